@@ -12,7 +12,7 @@ import org.quorate.daemon.control.CpgListener;
 import org.quorate.daemon.control.CpgMember;
 import org.quorate.ipc.libqb.IpcClient;
 import org.quorate.ipc.libqb.IpcSettings;
-import org.quorate.ipc.message.CpgData;
+import org.quorate.ipc.message.CpgDataMessages;
 import org.quorate.ipc.message.CpgMessages;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
@@ -60,7 +60,7 @@ final class Training {
 
         /** Sends messages, with so many of them at most sent and not yet delivered. */
         void send(int count, int bytes, int window) throws InterruptedException {
-            byte[] message = CpgData.Multicast.encode(0, new byte[bytes]);
+            byte[] message = CpgDataMessages.Multicast.encode(0, new byte[bytes]);
             int sent = 0;
             int delivered = 0;
             while (delivered < count) {

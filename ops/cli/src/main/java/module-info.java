@@ -42,6 +42,6 @@ module org.quorate.cli {
             info.picocli;
     opens org.quorate.cli.status to
             info.picocli;
-    opens org.quorate.cli.target to
+    opens org.quorate.cli.selection to
             info.picocli;
 }

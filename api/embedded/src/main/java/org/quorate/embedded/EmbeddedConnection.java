@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.quorate.client.connection.ServiceConnection;
-import org.quorate.ipc.libqb.EventLimits;
+import org.quorate.ipc.libqb.IpcEventQueueLimits;
 import org.quorate.posix.Errno;
 import org.quorate.runtime.ipc.InProcessClient;
 import org.quorate.services.framework.ServiceId;
@@ -26,7 +26,7 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
 
     private static final long MAX_WAITING_BYTES = 4 * 1024 * 1024;
 
-    private final EmbeddedClients clients;
+    private final EmbeddedClientRegistry clients;
     private final Runnable serving;
 
     // ---- Passed to the node's thread
@@ -57,7 +57,7 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
     private long silentSinceNanos;
     private long silentNanos;
 
-    EmbeddedConnection(EmbeddedClients clients, ServiceId service, long number) {
+    EmbeddedConnection(EmbeddedClientRegistry clients, ServiceId service, long number) {
         super(service, number);
         this.clients = clients;
         this.serving = () -> clients.serve(this);
@@ -237,7 +237,7 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
         clients.checkMemory();
         if (!told) {
             told = true;
-            clients.tell(this);
+            clients.scheduleWakeup(this);
         }
     }
 
@@ -248,7 +248,7 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
     }
 
     @Override
-    protected EventLimits limits() {
+    protected IpcEventQueueLimits limits() {
         return clients.limits().events();
     }
 
@@ -283,8 +283,10 @@ final class EmbeddedConnection extends InProcessClient implements ServiceConnect
 
     /** Compares the backlogs. A client that has stopped reading counts as further behind than one that still reads. */
     boolean isFurtherBehindThan(EmbeddedConnection other) {
-        boolean reads = silentNanos < EventLimits.READING_NANOS;
-        return reads != other.silentNanos < EventLimits.READING_NANOS ? !reads : unreadBytes() > other.unreadBytes();
+        boolean reads = silentNanos < IpcEventQueueLimits.READING_NANOS;
+        return reads != other.silentNanos < IpcEventQueueLimits.READING_NANOS
+                ? !reads
+                : unreadBytes() > other.unreadBytes();
     }
 
     @Override

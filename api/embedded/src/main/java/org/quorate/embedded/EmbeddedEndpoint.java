@@ -4,17 +4,17 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.quorate.client.ClusterException;
 import org.quorate.client.ClusterUnavailableException;
-import org.quorate.client.connection.Endpoint;
-import org.quorate.client.connection.Service;
+import org.quorate.client.connection.CorosyncService;
+import org.quorate.client.connection.NodeEndpoint;
 import org.quorate.client.connection.ServiceConnection;
 import org.quorate.posix.Errno;
 import org.quorate.runtime.ipc.InProcessSessions;
 
 /** Connects to the services of the node in this process. */
-final class EmbeddedEndpoint implements Endpoint {
+final class EmbeddedEndpoint implements NodeEndpoint {
     private static final Duration PAUSE = Duration.ofMillis(10);
 
-    private final EmbeddedClients clients;
+    private final EmbeddedClientRegistry clients;
     private final Duration patience;
 
     /**
@@ -22,20 +22,20 @@ final class EmbeddedEndpoint implements Endpoint {
      *
      * @param patience how long to wait for a node whose first ring is still forming
      */
-    EmbeddedEndpoint(EmbeddedClients clients, Duration patience) {
+    EmbeddedEndpoint(EmbeddedClientRegistry clients, Duration patience) {
         this.clients = clients;
         this.patience = patience;
     }
 
     @Override
-    public ServiceConnection connect(Service service) {
+    public ServiceConnection connect(CorosyncService service) {
         long start = System.nanoTime();
         while (true) {
             switch (ask(service)) {
-                case EmbeddedClients.Outcome.Connected connected -> {
+                case EmbeddedClientRegistry.ConnectResult.Connected connected -> {
                     return connected.connection();
                 }
-                case EmbeddedClients.Outcome.Refused refused -> {
+                case EmbeddedClientRegistry.ConnectResult.Refused refused -> {
                     if (refused.errno() != Errno.EAGAIN || System.nanoTime() - start > patience.toNanos()) {
                         throw failure(service, refused.errno());
                     }
@@ -45,7 +45,7 @@ final class EmbeddedEndpoint implements Endpoint {
         }
     }
 
-    private EmbeddedClients.Outcome ask(Service service) {
+    private EmbeddedClientRegistry.ConnectResult ask(CorosyncService service) {
         try {
             return clients.connect(InProcessSessions.serviceOf(service.socket()));
         } catch (InterruptedException e) {
@@ -54,7 +54,7 @@ final class EmbeddedEndpoint implements Endpoint {
         }
     }
 
-    private static ClusterUnavailableException failure(Service service, int errno) {
+    private static ClusterUnavailableException failure(CorosyncService service, int errno) {
         return new ClusterUnavailableException(
                 switch (errno) {
                     case Errno.EAGAIN ->

@@ -16,7 +16,7 @@ import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.engine.Node;
-import org.quorate.host.LocalMachine;
+import org.quorate.host.LocalHostEnvironment;
 
 /**
  * A cluster node that runs inside this process. The application is itself a member, and no daemon runs on its machine.
@@ -38,9 +38,9 @@ public final class EmbeddedNode implements AutoCloseable {
     /** The timeout for leaving the ring, which is much longer than a leave normally takes. */
     private static final Duration LEAVE = Duration.ofSeconds(10);
 
-    private final NodeThread thread;
+    private final EmbeddedNodeThread thread;
 
-    private EmbeddedNode(NodeThread thread) {
+    private EmbeddedNode(EmbeddedNodeThread thread) {
         this.thread = thread;
     }
 
@@ -51,11 +51,11 @@ public final class EmbeddedNode implements AutoCloseable {
      *     directory cannot be used; the message gives the reason
      */
     public static EmbeddedNode start(EmbeddedSettings settings) {
-        return start(settings, ClientLimits.GENEROUS);
+        return start(settings, EventBacklogLimits.GENEROUS);
     }
 
-    static EmbeddedNode start(EmbeddedSettings settings, ClientLimits limits) {
-        LocalMachine machine = new LocalMachine(
+    static EmbeddedNode start(EmbeddedSettings settings, EventBacklogLimits limits) {
+        LocalHostEnvironment machine = new LocalHostEnvironment(
                 settings.stateDirectory().map(EmbeddedNode::made).orElse(null),
                 settings.localName().orElse(null));
         String file = settings.configuration().toString();
@@ -72,7 +72,7 @@ public final class EmbeddedNode implements AutoCloseable {
         Path state = settings.stateDirectory()
                 .orElseGet(() -> Path.of(accepted.configuration().system().stateDirectory()));
         try {
-            return new EmbeddedNode(NodeThread.start(accepted, machine, file, state, limits));
+            return new EmbeddedNode(EmbeddedNodeThread.start(accepted, machine, file, state, limits));
         } catch (IOException e) {
             throw new ClusterException(
                     "the node cannot start with state directory " + state + ": " + e.getMessage(), e);

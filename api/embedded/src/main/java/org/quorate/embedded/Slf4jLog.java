@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.logging.LoggingConfiguration;
 import org.quorate.runtime.NodeLog;
 import org.slf4j.Logger;
@@ -23,16 +23,16 @@ import org.slf4j.LoggerFactory;
  */
 final class Slf4jLog implements NodeLog, AutoCloseable {
     private static final int QUEUE_LINES = 8192;
-    private static final LogEvent END = new LogEvent(0, Subsystem.MAIN, Level.TRACE, "", List.of());
+    private static final LogEvent END = new LogEvent(0, LogSubsystem.MAIN, Level.TRACE, "", List.of());
     private static final long CLOSE_WAIT_MS = 3000;
 
-    private final Map<Subsystem, Logger> loggers = new EnumMap<>(Subsystem.class);
+    private final Map<LogSubsystem, Logger> loggers = new EnumMap<>(LogSubsystem.class);
     private final BlockingQueue<LogEvent> queue = new ArrayBlockingQueue<>(QUEUE_LINES);
     private final AtomicLong dropped = new AtomicLong();
     private final Thread writer;
 
     Slf4jLog() {
-        for (Subsystem subsystem : Subsystem.values()) {
+        for (LogSubsystem subsystem : LogSubsystem.values()) {
             loggers.put(
                     subsystem,
                     LoggerFactory.getLogger(
@@ -41,7 +41,7 @@ final class Slf4jLog implements NodeLog, AutoCloseable {
         writer = Thread.ofPlatform().daemon().name("quorate-log").start(this::write);
     }
 
-    private Logger logger(Subsystem subsystem) {
+    private Logger logger(LogSubsystem subsystem) {
         Logger logger = loggers.get(subsystem);
         if (logger == null) {
             throw new IllegalStateException("no logger for " + subsystem);
@@ -60,7 +60,7 @@ final class Slf4jLog implements NodeLog, AutoCloseable {
     }
 
     @Override
-    public boolean isEnabled(Subsystem subsystem, Level level) {
+    public boolean isEnabled(LogSubsystem subsystem, Level level) {
         return logger(subsystem).isEnabledForLevel(level(level));
     }
 
@@ -96,7 +96,7 @@ final class Slf4jLog implements NodeLog, AutoCloseable {
             }
             long lost = dropped.get();
             if (lost != reported) {
-                logger(Subsystem.MAIN)
+                logger(LogSubsystem.MAIN)
                         .warn(
                                 "{} log lines were dropped because logging is too slow or an appender failed",
                                 lost - reported);

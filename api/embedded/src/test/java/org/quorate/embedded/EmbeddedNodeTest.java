@@ -34,7 +34,7 @@ import org.quorate.client.ListenerFailedException;
 import org.quorate.client.Member;
 import org.quorate.client.ReconnectPolicy;
 import org.quorate.client.RequestRefusedException;
-import org.quorate.ipc.libqb.EventLimits;
+import org.quorate.ipc.libqb.IpcEventQueueLimits;
 
 /** Runs nodes on 127.0.0.x. Each cluster uses its own free port. */
 class EmbeddedNodeTest {
@@ -73,7 +73,7 @@ class EmbeddedNodeTest {
     }
 
     /** Records the events of a group. */
-    private static class Heard implements GroupListener {
+    private static class RecordingListener implements GroupListener {
         final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
         final BlockingQueue<ClusterException> losses = new LinkedBlockingQueue<>();
 
@@ -100,14 +100,14 @@ class EmbeddedNodeTest {
 
     @Test
     void oneNodeAloneIsACluster() throws InterruptedException {
-        Heard heard = new Heard();
+        RecordingListener listener = new RecordingListener();
         try (EmbeddedNode node = EmbeddedNode.start(settings(1, 1, ""));
                 Cluster cluster = node.connect();
-                Group group = cluster.join("alone", heard)) {
+                Group group = cluster.join("alone", listener)) {
             assertThat(cluster.awaitQuorate(PATIENCE).nodes()).containsExactly(1);
             group.send("hello".getBytes(UTF_8));
-            assertThat(heard.next()).isEqualTo("1 members");
-            assertThat(heard.next()).isEqualTo("1: hello");
+            assertThat(listener.next()).isEqualTo("1 members");
+            assertThat(listener.next()).isEqualTo("1: hello");
             assertThat(cluster.configuration().get("totem.cluster_name")).isPresent();
             assertThat(cluster.votes().local().votes()).isEqualTo(1);
         }
@@ -115,7 +115,7 @@ class EmbeddedNodeTest {
 
     @Test
     void whoseListenerFailsIsOutAndKnowsWhy() throws InterruptedException {
-        Heard heard = new Heard() {
+        RecordingListener listener = new RecordingListener() {
             @Override
             public void onMessage(GroupMessage message) {
                 throw new IllegalStateException("a mistake");
@@ -123,9 +123,9 @@ class EmbeddedNodeTest {
         };
         try (EmbeddedNode node = EmbeddedNode.start(settings(1, 1, ""));
                 Cluster cluster = node.connect();
-                Group group = cluster.join("failing", heard)) {
+                Group group = cluster.join("failing", listener)) {
             group.send(new byte[1]);
-            assertThat(heard.losses.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+            assertThat(listener.losses.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                     .isInstanceOf(ListenerFailedException.class);
             assertThatThrownBy(() -> group.send(new byte[1])).hasRootCauseMessage("a mistake");
         }
@@ -134,19 +134,19 @@ class EmbeddedNodeTest {
     @Test
     void threeNodesOfOneProcessAgree() throws InterruptedException {
         List<EmbeddedNode> nodes = new ArrayList<>();
-        List<Heard> all = new ArrayList<>();
+        List<RecordingListener> all = new ArrayList<>();
         try {
             IntStream.rangeClosed(1, 3).forEach(id -> nodes.add(EmbeddedNode.start(settings(id, 3, ""))));
             List<Group> groups = new ArrayList<>();
             for (EmbeddedNode node : nodes) {
                 Cluster cluster = node.connect();
                 cluster.awaitQuorate(PATIENCE);
-                Heard heard = new Heard();
-                all.add(heard);
-                groups.add(cluster.join("three", heard));
+                RecordingListener listener = new RecordingListener();
+                all.add(listener);
+                groups.add(cluster.join("three", listener));
             }
-            for (Heard heard : all) {
-                while (!heard.next().equals("3 members")) {
+            for (RecordingListener listener : all) {
+                while (!listener.next().equals("3 members")) {
                     // The members join one at a time.
                 }
             }
@@ -161,10 +161,10 @@ class EmbeddedNodeTest {
                 sender.join();
             }
             List<List<String>> sequences = new ArrayList<>();
-            for (Heard heard : all) {
+            for (RecordingListener listener : all) {
                 List<String> sequence = new ArrayList<>();
                 for (int i = 0; i < 600; i++) {
-                    sequence.add(heard.next());
+                    sequence.add(listener.next());
                 }
                 sequences.add(sequence);
             }
@@ -178,14 +178,14 @@ class EmbeddedNodeTest {
 
     @Test
     void theEndOfANodeIsTold() throws Exception {
-        Heard heard = new Heard();
+        RecordingListener listener = new RecordingListener();
         EmbeddedNode node = EmbeddedNode.start(settings(1, 1, ""));
         Cluster cluster = node.connect(ConnectOptions.DEFAULT.withReconnect(ReconnectPolicy.NEVER));
-        Group group = cluster.join("end", heard);
+        Group group = cluster.join("end", listener);
         cluster.administration().shutDown(true);
         NodeEnd end = node.end().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         assertThat(end.isOrderly()).isTrue();
-        assertThat(heard.losses.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        assertThat(listener.losses.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                 .isInstanceOf(ClusterUnavailableException.class);
         assertThatThrownBy(() -> group.send(new byte[1])).isInstanceOf(ClusterUnavailableException.class);
         assertThatThrownBy(node::connect)
@@ -270,16 +270,16 @@ class EmbeddedNodeTest {
     /** The other clients and the node keep running. */
     @Test
     void whoReadsNothingIsDisconnected() throws InterruptedException {
-        EventLimits silence = new EventLimits(50_000, 200_000, 300_000_000);
+        IpcEventQueueLimits silence = new IpcEventQueueLimits(50_000, 200_000, 300_000_000);
         // The reader's backlog never reaches the limit, so it stays connected however long it waits for a CPU.
-        oneStandsAndTheOtherReads(new ClientLimits(silence, 100_000_000), 2000, 1000, 40);
+        oneStandsAndTheOtherReads(new EventBacklogLimits(silence, 100_000_000), 2000, 1000, 40);
     }
 
     /** One listener must not use up the application's memory. */
     @Test
     void whoHasTheMostUnreadIsDisconnectedWhenMemoryRunsOut() throws InterruptedException {
-        EventLimits patient = new EventLimits(400_000, 100_000_000, 600_000_000_000L);
-        oneStandsAndTheOtherReads(new ClientLimits(patient, 1_000_000), 30, 100_000, 1);
+        IpcEventQueueLimits patient = new IpcEventQueueLimits(400_000, 100_000_000, 600_000_000_000L);
+        oneStandsAndTheOtherReads(new EventBacklogLimits(patient, 1_000_000), 30, 100_000, 1);
     }
 
     /**
@@ -287,17 +287,17 @@ class EmbeddedNodeTest {
      *
      * @param ahead the number of messages by which the sender may be ahead of the reader
      */
-    private void oneStandsAndTheOtherReads(ClientLimits limits, int messages, int size, int ahead)
+    private void oneStandsAndTheOtherReads(EventBacklogLimits limits, int messages, int size, int ahead)
             throws InterruptedException {
         CountDownLatch goOn = new CountDownLatch(1);
         AtomicInteger heard = new AtomicInteger();
-        Heard standing = new Heard() {
+        RecordingListener standing = new RecordingListener() {
             @Override
             public void onMessage(GroupMessage message) {
                 awaitUninterruptibly(goOn);
             }
         };
-        GroupListener reading = new Heard() {
+        GroupListener reading = new RecordingListener() {
             @Override
             public void onMessage(GroupMessage message) {
                 heard.incrementAndGet();

@@ -33,7 +33,7 @@ public final class ClusterExtension implements ParameterResolver, TestExecutionE
                 .orElseThrow(() -> new IllegalStateException(
                         "a test with a TestCluster parameter must be annotated with @ClusterTest"));
         TestCluster made = TestCluster.ofNodes(wanted.nodes(), seed(wanted));
-        context.getStore(NAMESPACE).put(CLUSTER, new Made(made));
+        context.getStore(NAMESPACE).put(CLUSTER, new ClusterHolder(made));
         made.awaitRing();
         return made;
     }
@@ -62,12 +62,12 @@ public final class ClusterExtension implements ParameterResolver, TestExecutionE
     }
 
     private static Optional<TestCluster> made(ExtensionContext context) {
-        return Optional.ofNullable(context.getStore(NAMESPACE).get(CLUSTER, Made.class))
-                .map(Made::cluster);
+        return Optional.ofNullable(context.getStore(NAMESPACE).get(CLUSTER, ClusterHolder.class))
+                .map(ClusterHolder::cluster);
     }
 
     /** Wraps the cluster, because JUnit versions differ in how they treat a closeable value in a store. */
-    private record Made(TestCluster cluster) {}
+    private record ClusterHolder(TestCluster cluster) {}
 
     /** Is added to the failure as a suppressed exception, so that every report of the failure shows the seed. */
     private static final class SeedOfThisRun extends Exception {

@@ -3,7 +3,7 @@ package org.quorate.testkit;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 import org.quorate.client.connection.ServiceConnection;
-import org.quorate.ipc.libqb.EventLimits;
+import org.quorate.ipc.libqb.IpcEventQueueLimits;
 import org.quorate.posix.Errno;
 import org.quorate.runtime.ipc.InProcessClient;
 import org.quorate.services.framework.ServiceId;
@@ -15,8 +15,8 @@ import org.quorate.services.framework.ServiceId;
 final class SimulatedConnection extends InProcessClient implements ServiceConnection {
     private static final int MAX_WAITING = 1024;
 
-    private final NodeClients clients;
-    private final SimulatedThreads threads;
+    private final SimulatedNodeEndpoint clients;
+    private final DeterministicThreadScheduler threads;
     private final ArrayDeque<byte[]> requests = new ArrayDeque<>();
     private final ArrayDeque<byte[]> events = new ArrayDeque<>();
     private @Nullable Call call;
@@ -27,7 +27,8 @@ final class SimulatedConnection extends InProcessClient implements ServiceConnec
     /** The time at which the client last read an event or had no unread events. */
     private long readNanos;
 
-    SimulatedConnection(NodeClients clients, SimulatedThreads threads, ServiceId service, long number) {
+    SimulatedConnection(
+            SimulatedNodeEndpoint clients, DeterministicThreadScheduler threads, ServiceId service, long number) {
         super(service, number);
         this.clients = clients;
         this.threads = threads;
@@ -122,8 +123,8 @@ final class SimulatedConnection extends InProcessClient implements ServiceConnec
     }
 
     @Override
-    protected EventLimits limits() {
-        return EventLimits.GENEROUS;
+    protected IpcEventQueueLimits limits() {
+        return IpcEventQueueLimits.GENEROUS;
     }
 
     @Override

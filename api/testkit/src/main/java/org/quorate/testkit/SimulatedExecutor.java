@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * time.
  */
 final class SimulatedExecutor extends AbstractExecutorService {
-    private final SimulatedThreads threads;
+    private final DeterministicThreadScheduler threads;
     private final String name;
-    private final List<SimulatedThreads.SimulatedTask> tasks = new ArrayList<>();
+    private final List<DeterministicThreadScheduler.SimulatedTask> tasks = new ArrayList<>();
     private boolean isShutdown;
 
-    SimulatedExecutor(SimulatedThreads threads, String name) {
+    SimulatedExecutor(DeterministicThreadScheduler threads, String name) {
         this.threads = threads;
         this.name = name;
     }
@@ -33,7 +33,7 @@ final class SimulatedExecutor extends AbstractExecutorService {
         if (isShutdown) {
             throw new RejectedExecutionException("executor '" + name + "' has been shut down");
         }
-        SimulatedThreads.SimulatedTask task = threads.newTask(name + "-" + (tasks.size() + 1), work);
+        DeterministicThreadScheduler.SimulatedTask task = threads.newTask(name + "-" + (tasks.size() + 1), work);
         tasks.add(task);
         task.start();
     }
@@ -90,7 +90,7 @@ final class SimulatedExecutor extends AbstractExecutorService {
 
     @Override
     public boolean isTerminated() {
-        return isShutdown && tasks.stream().allMatch(SimulatedThreads.SimulatedTask::isOver);
+        return isShutdown && tasks.stream().allMatch(DeterministicThreadScheduler.SimulatedTask::isOver);
     }
 
     @Override

@@ -18,12 +18,12 @@ import org.quorate.client.ClusterTimeoutException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.service.ConnectedCluster;
 import org.quorate.services.framework.ServiceId;
-import org.quorate.simulation.ClusterPlan;
-import org.quorate.simulation.Observer;
-import org.quorate.simulation.OperatorCluster;
-import org.quorate.simulation.RefusedClusterException;
+import org.quorate.simulation.ConfFileClusterBuilder;
+import org.quorate.simulation.InvalidSimulationConfigException;
 import org.quorate.simulation.SimulatedCluster;
+import org.quorate.simulation.SimulatedClusterBuilder;
 import org.quorate.simulation.SimulatedNode;
+import org.quorate.simulation.SimulationObserver;
 
 /**
  * A cluster that runs in this process, in virtual time. The nodes run the real protocol code, the machines and the
@@ -53,20 +53,20 @@ public final class TestCluster implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(10);
 
     private final SimulatedCluster cluster;
-    private final SimulatedThreads threads;
-    private final Map<Integer, NodeClients> clients = new LinkedHashMap<>();
-    private final Map<String, SimulatedThreads.SimulatedTask> applications = new LinkedHashMap<>();
+    private final DeterministicThreadScheduler threads;
+    private final Map<Integer, SimulatedNodeEndpoint> clients = new LinkedHashMap<>();
+    private final Map<String, DeterministicThreadScheduler.SimulatedTask> applications = new LinkedHashMap<>();
     private final Set<Integer> stopWhenResumed = new HashSet<>();
     private int pids = FIRST_PID;
 
-    private TestCluster(OperatorCluster plan, long seed) {
-        cluster = plan.build(seed, new Watch());
-        threads = new SimulatedThreads(cluster, RandomSource.seeded(seed + 1));
+    private TestCluster(ConfFileClusterBuilder plan, long seed) {
+        cluster = plan.build(seed, new NodeLifecycleObserver());
+        threads = new DeterministicThreadScheduler(cluster, RandomSource.seeded(seed + 1));
         RandomSource delays = RandomSource.seeded(seed + 2);
         for (SimulatedNode node : cluster.nodes()) {
             clients.put(
                     node.nodeId(),
-                    new NodeClients(
+                    new SimulatedNodeEndpoint(
                             cluster,
                             node,
                             threads,
@@ -82,7 +82,7 @@ public final class TestCluster implements AutoCloseable {
      * @param nodes the number of nodes, 1 to 250
      */
     public static TestCluster ofNodes(int nodes, long seed) {
-        return ofConfiguration(ClusterPlan.ofNodes(nodes).corosyncConf(), seed);
+        return ofConfiguration(SimulatedClusterBuilder.ofNodes(nodes).corosyncConf(), seed);
     }
 
     /**
@@ -93,14 +93,14 @@ public final class TestCluster implements AutoCloseable {
      */
     public static TestCluster ofConfiguration(String corosyncConf, long seed) {
         try {
-            return new TestCluster(OperatorCluster.read("corosync.conf", corosyncConf.getBytes(UTF_8)), seed);
-        } catch (RefusedClusterException e) {
+            return new TestCluster(ConfFileClusterBuilder.read("corosync.conf", corosyncConf.getBytes(UTF_8)), seed);
+        } catch (InvalidSimulationConfigException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 
     /** Forwards each node's lifecycle events to its clients. */
-    private final class Watch implements Observer {
+    private final class NodeLifecycleObserver implements SimulationObserver {
         @Override
         public void onStart(SimulatedNode node) {
             of(node.nodeId()).onGone(); // The previous process may have exited at this same instant.
@@ -122,8 +122,8 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    private NodeClients of(int nodeId) {
-        NodeClients found = clients.get(nodeId);
+    private SimulatedNodeEndpoint of(int nodeId) {
+        SimulatedNodeEndpoint found = clients.get(nodeId);
         if (found == null) {
             throw new IllegalArgumentException(
                     "this cluster has nodes " + nodeIds() + " and no node " + Integer.toUnsignedString(nodeId));
@@ -178,7 +178,7 @@ public final class TestCluster implements AutoCloseable {
         if (applications.containsKey(name)) {
             throw new IllegalArgumentException("a thread named '" + name + "' already exists");
         }
-        SimulatedThreads.SimulatedTask task = threads.newTask(name, work);
+        DeterministicThreadScheduler.SimulatedTask task = threads.newTask(name, work);
         applications.put(name, task);
         task.start();
     }
@@ -192,7 +192,7 @@ public final class TestCluster implements AutoCloseable {
      * @throws AssertionError if the thread threw an exception
      */
     public void awaitEnd(String name, Duration patience) {
-        SimulatedThreads.SimulatedTask task = applications.get(name);
+        DeterministicThreadScheduler.SimulatedTask task = applications.get(name);
         if (task == null) {
             throw new IllegalArgumentException("there is no thread '" + name + "'");
         }

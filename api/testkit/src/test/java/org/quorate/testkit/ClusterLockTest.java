@@ -24,7 +24,7 @@ import org.quorate.client.Quorum;
 import org.quorate.client.Subscription;
 import org.quorate.client.replicated.ClusterLock;
 import org.quorate.client.replicated.LeaderElection;
-import org.quorate.simulation.ClusterPlan;
+import org.quorate.simulation.SimulatedClusterBuilder;
 
 class ClusterLockTest {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -167,7 +167,8 @@ class ClusterLockTest {
     /** The holder's node gives up quorum when its lease expires, before the others may evict it. */
     @Test
     void withSilenceTimeoutALockIsLostBeforeItIsGrantedAgain() {
-        String conf = ClusterPlan.ofNodes(3).totem("silence_timeout: 500").corosyncConf();
+        String conf =
+                SimulatedClusterBuilder.ofNodes(3).totem("silence_timeout: 500").corosyncConf();
         try (TestCluster nodes = TestCluster.ofConfiguration(conf, 1)) {
             nodes.awaitRing();
             ClusterLock second = ClusterLock.join(nodes.connect(2), "backup");
@@ -241,7 +242,7 @@ class ClusterLockTest {
 
     /** The resource lets in nearly all holders, and never two with the same token; nor are there two leaders of one term. */
     @ParameterizedTest
-    @MethodSource("org.quorate.testkit.Mishaps#seeds")
+    @MethodSource("org.quorate.testkit.RandomNodeFaults#seeds")
     void noTwoHaveTheSameTokenWhateverHappensToTheNodes(long seed) {
         try (TestCluster nodes = TestCluster.ofNodes(5, seed)) {
             nodes.awaitRing();
@@ -272,7 +273,7 @@ class ClusterLockTest {
                     nodes.await("a leader", () -> election.now().leader().isPresent(), MINUTE);
                 });
             }
-            Mishaps.happen(nodes, seed, Duration.ofMinutes(2));
+            RandomNodeFaults.happen(nodes, seed, Duration.ofMinutes(2));
             isOver[0] = true;
             for (int id : nodes.nodeIds()) {
                 nodes.awaitEnd("worker " + id, MINUTE);

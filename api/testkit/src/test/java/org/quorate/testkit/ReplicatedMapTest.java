@@ -147,7 +147,7 @@ class ReplicatedMapTest {
      * neither lost nor duplicated an increment.
      */
     @ParameterizedTest
-    @MethodSource("org.quorate.testkit.Mishaps#seeds")
+    @MethodSource("org.quorate.testkit.RandomNodeFaults#seeds")
     void nothingIsLostOrDoneTwiceWhateverHappensToTheNodes(long seed) {
         try (TestCluster nodes = TestCluster.ofNodes(5, seed)) {
             nodes.awaitRing();
@@ -174,7 +174,7 @@ class ReplicatedMapTest {
                     }
                 });
             }
-            Mishaps.happen(nodes, seed, Duration.ofMinutes(2));
+            RandomNodeFaults.happen(nodes, seed, Duration.ofMinutes(2));
             isOver[0] = true;
             for (int id : nodes.nodeIds()) {
                 nodes.awaitEnd("writer " + id, MINUTE);

@@ -34,7 +34,7 @@ class TestClusterTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     /** Records the events that a group member receives. */
-    private static class Told implements GroupListener {
+    private static class RecordingListener implements GroupListener {
         final List<String> lines = new ArrayList<>();
 
         @Override
@@ -59,12 +59,12 @@ class TestClusterTest {
      * chronological order.
      */
     private static List<String> story(long seed) {
-        List<Told> told = new ArrayList<>();
+        List<RecordingListener> told = new ArrayList<>();
         List<String> end = new ArrayList<>();
         try (TestCluster nodes = TestCluster.ofNodes(3, seed)) {
             nodes.awaitRing();
             for (int id : nodes.nodeIds()) {
-                Told one = new Told();
+                RecordingListener one = new RecordingListener();
                 told.add(one);
                 nodes.start("application " + id, () -> {
                     Group group = nodes.connect(id).join("story", one);
@@ -127,16 +127,16 @@ class TestClusterTest {
 
     @Test
     void aMemberComesBackWhenItsNodeDoes() {
-        Told told = new Told();
-        Told other = new Told();
+        RecordingListener listener = new RecordingListener();
+        RecordingListener other = new RecordingListener();
         try (TestCluster nodes = TestCluster.ofNodes(3, 2)) {
             nodes.awaitRing();
             Cluster cluster = nodes.connect(3);
-            Group group = cluster.join("back", told);
+            Group group = cluster.join("back", listener);
             Group observing = nodes.connect(1).join("back", other);
             nodes.crash(3);
             assertThat(nodes.isRunning(3)).isFalse();
-            nodes.await("the loss", () -> told.lines.contains("lost"), MINUTE);
+            nodes.await("the loss", () -> listener.lines.contains("lost"), MINUTE);
             assertThatThrownBy(() -> group.send(new byte[1])).isInstanceOf(ClusterUnavailableException.class);
             assertThatThrownBy(() -> nodes.connect(3))
                     .isInstanceOf(ClusterUnavailableException.class)
@@ -152,9 +152,9 @@ class TestClusterTest {
 
     @Test
     void whoseListenerFailsIsOutAndKnowsWhy() {
-        Told other = new Told();
+        RecordingListener other = new RecordingListener();
         List<ClusterException> lost = new ArrayList<>();
-        Told failing = new Told() {
+        RecordingListener failing = new RecordingListener() {
             @Override
             public void onMessage(GroupMessage message) {
                 throw new IllegalStateException("a mistake");
@@ -179,16 +179,16 @@ class TestClusterTest {
 
     @Test
     void anOrderlyStopTakesItsMembersAlong() {
-        Told told = new Told();
-        Told other = new Told();
+        RecordingListener listener = new RecordingListener();
+        RecordingListener other = new RecordingListener();
         try (TestCluster nodes = TestCluster.ofNodes(2, 3)) {
             nodes.awaitRing();
             Group _ = nodes.connect(1).join("stop", other);
-            Group _ = nodes.connect(2).join("stop", told);
+            Group _ = nodes.connect(2).join("stop", listener);
             nodes.await("both", () -> other.lines.contains("members [1, 2]"), MINUTE);
             nodes.stop(2);
             nodes.await("one left", () -> other.lines.getLast().equals("members [1]"), MINUTE);
-            nodes.await("the loss", () -> told.lines.contains("lost"), MINUTE);
+            nodes.await("the loss", () -> listener.lines.contains("lost"), MINUTE);
             assertThat(nodes.isRunning(2)).isFalse();
         }
     }
@@ -233,17 +233,17 @@ class TestClusterTest {
 
     @Test
     void floodsArePacedAndComplete() {
-        Told told = new Told();
+        RecordingListener listener = new RecordingListener();
         try (TestCluster nodes = TestCluster.ofNodes(3, 6)) {
             nodes.awaitRing();
             nodes.network(0.01, Duration.ofMillis(1), Duration.ofMillis(1));
-            Group _ = nodes.connect(2).join("flood", told);
-            Group group = nodes.connect(1).join("flood", new Told());
+            Group _ = nodes.connect(2).join("flood", listener);
+            Group group = nodes.connect(1).join("flood", new RecordingListener());
             for (int i = 0; i < 3000; i++) {
                 group.send(Integer.toString(i).getBytes(UTF_8));
             }
-            nodes.await("the last", () -> told.lines.contains("1:2999"), MINUTE);
-            assertThat(told.lines.stream().filter(line -> line.startsWith("1:")))
+            nodes.await("the last", () -> listener.lines.contains("1:2999"), MINUTE);
+            assertThat(listener.lines.stream().filter(line -> line.startsWith("1:")))
                     .hasSize(3000);
         }
     }
@@ -254,7 +254,8 @@ class TestClusterTest {
             nodes.awaitRing();
             Cluster cluster = nodes.connect(3);
             nodes.crash(3);
-            assertThatThrownBy(() -> cluster.join("late", new Told())).isInstanceOf(ClusterUnavailableException.class);
+            assertThatThrownBy(() -> cluster.join("late", new RecordingListener()))
+                    .isInstanceOf(ClusterUnavailableException.class);
         }
     }
 
@@ -263,8 +264,9 @@ class TestClusterTest {
         try (TestCluster nodes = TestCluster.ofNodes(1, 11)) {
             nodes.awaitRing();
             Cluster cluster = nodes.connect(1);
-            Group _ = cluster.join("once", new Told());
-            assertThatThrownBy(() -> cluster.join("once", new Told())).isInstanceOf(RequestRefusedException.class);
+            Group _ = cluster.join("once", new RecordingListener());
+            assertThatThrownBy(() -> cluster.join("once", new RecordingListener()))
+                    .isInstanceOf(RequestRefusedException.class);
         }
     }
 
@@ -303,13 +305,14 @@ class TestClusterTest {
     void aSecondNodeOfTheSameNameInTimeIsTheNextIncarnation() {
         try (TestCluster nodes = TestCluster.ofNodes(3, 14)) {
             nodes.awaitRing();
-            Told told = new Told();
-            Group _ = nodes.connect(3).join("again", told);
+            RecordingListener listener = new RecordingListener();
+            Group _ = nodes.connect(3).join("again", listener);
             nodes.crash(3);
             nodes.restart(3);
             nodes.await(
                     "the return",
-                    () -> told.lines.contains("lost") && told.lines.getLast().equals("members [3]"),
+                    () -> listener.lines.contains("lost")
+                            && listener.lines.getLast().equals("members [3]"),
                     MINUTE);
         }
     }
@@ -402,7 +405,7 @@ class TestClusterTest {
                 Thread.currentThread().interrupt();
             }
         });
-        StallWatch watch = new StallWatch(() -> waiting, told::complete, Duration.ofMillis(1));
+        BlockedThreadDetector watch = new BlockedThreadDetector(() -> waiting, told::complete, Duration.ofMillis(1));
         watch.start();
         assertThat(told.get()).contains("is blocked at " + getClass().getName(), "which stops virtual time");
         waiting.interrupt();

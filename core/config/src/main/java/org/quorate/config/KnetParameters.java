@@ -1,7 +1,7 @@
 package org.quorate.config;
 
 import java.util.List;
-import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.ConfigKeyValues;
 import org.quorate.config.key.TotemKeys;
 
 /**
@@ -24,7 +24,7 @@ public record KnetParameters(
         int compressionLevel,
         boolean blockUnlistedIps,
         CryptoParameters crypto,
-        FailureDetection detection) {
+        FailureDetectionSettings detection) {
     public KnetParameters {
         links = List.copyOf(links);
     }
@@ -50,11 +50,11 @@ public record KnetParameters(
                 compressionLevel,
                 blockUnlistedIps,
                 crypto,
-                FailureDetection.BY_TIMEOUTS);
+                FailureDetectionSettings.BY_TIMEOUTS);
     }
 
     /** Returns a copy with different failure detection settings. */
-    public KnetParameters with(FailureDetection other) {
+    public KnetParameters with(FailureDetectionSettings other) {
         return new KnetParameters(
                 linkMode,
                 links,
@@ -70,7 +70,7 @@ public record KnetParameters(
 
     /** Creates the settings from the values of {@link TotemKeys}. */
     public static KnetParameters of(
-            KeyValues values, LinkMode linkMode, List<LinkParameters> links, CryptoParameters crypto) {
+            ConfigKeyValues values, LinkMode linkMode, List<LinkParameters> links, CryptoParameters crypto) {
         return new KnetParameters(
                 linkMode,
                 links,
@@ -81,6 +81,6 @@ public record KnetParameters(
                 values.integer(TotemKeys.KNET_COMPRESSION_LEVEL),
                 values.isOn(TotemKeys.BLOCK_UNLISTED_IPS),
                 crypto,
-                FailureDetection.of(values));
+                FailureDetectionSettings.of(values));
     }
 }

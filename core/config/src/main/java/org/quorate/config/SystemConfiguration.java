@@ -2,7 +2,7 @@ package org.quorate.config;
 
 import java.util.OptionalInt;
 import org.quorate.config.cmap.Cmap;
-import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.ConfigKeyValues;
 import org.quorate.config.key.ProcessKeys;
 
 /**
@@ -31,7 +31,7 @@ public record SystemConfiguration(
 
     /** Reads the {@code system.*} keys, which the parser has already checked. */
     public static SystemConfiguration of(Cmap map) {
-        KeyValues values = KeyValues.of(map);
+        ConfigKeyValues values = ConfigKeyValues.of(map);
         return new SystemConfiguration(
                 values.text(ProcessKeys.QB_IPC_TYPE),
                 values.isOn(ProcessKeys.SCHED_RR),

@@ -7,9 +7,9 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
-import org.quorate.config.key.Key;
-import org.quorate.config.key.KeyValues;
-import org.quorate.config.key.Reload;
+import org.quorate.config.key.ConfigKey;
+import org.quorate.config.key.ConfigKeyValues;
+import org.quorate.config.key.ReloadBehavior;
 import org.quorate.config.key.TotemKeys;
 
 /**
@@ -17,22 +17,22 @@ import org.quorate.config.key.TotemKeys;
  * (spec 20 §9.1, spec 50 §5.1).
  */
 public final class TotemParameters {
-    private static final List<Key> KEYS = TotemKeys.TOTEM.keys();
+    private static final List<ConfigKey> KEYS = TotemKeys.TOTEM.keys();
 
-    /** The values, indexed by {@link Key#position} because the ring reads them at every token. */
+    /** The values, indexed by {@link ConfigKey#position} because the ring reads them at every token. */
     private final int[] values;
 
-    private TotemParameters(ToIntFunction<Key> value) {
+    private TotemParameters(ToIntFunction<ConfigKey> value) {
         values = KEYS.stream()
                 .mapToInt(key -> isParameter(key) ? value.applyAsInt(key) : 0)
                 .toArray();
     }
 
-    private static boolean isParameter(Key key) {
+    private static boolean isParameter(ConfigKey key) {
         return key.isFlag() || key.type().isInteger();
     }
 
-    public static TotemParameters of(KeyValues configured) {
+    public static TotemParameters of(ConfigKeyValues configured) {
         return new TotemParameters(configured::integer);
     }
 
@@ -41,21 +41,21 @@ public final class TotemParameters {
      *
      * @param given the configured numbers, with 1 or 0 for flags
      */
-    public static TotemParameters of(int nodes, Map<Key, Integer> given) {
+    public static TotemParameters of(int nodes, Map<ConfigKey, Integer> given) {
         Cmap map = new Cmap();
         given.forEach((key, value) -> map.set(
                 key.path(),
                 key.isFlag() ? CmapValue.string(value == 0 ? "no" : "yes") : CmapValue.ofInteger(key.type(), value)));
-        return of(KeyValues.of(map, nodes));
+        return of(ConfigKeyValues.of(map, nodes));
     }
 
     /** Returns a copy with the new values of those keys that can change while a node is running. */
-    public TotemParameters changedTo(KeyValues configured) {
-        return new TotemParameters(key -> key.reload() == Reload.AT_ONCE ? configured.integer(key) : get(key));
+    public TotemParameters changedTo(ConfigKeyValues configured) {
+        return new TotemParameters(key -> key.reload() == ReloadBehavior.AT_ONCE ? configured.integer(key) : get(key));
     }
 
     /** Returns a copy in which one key has a different value, given in the key's unit. */
-    public TotemParameters with(Key changed, int value) {
+    public TotemParameters with(ConfigKey changed, int value) {
         return new TotemParameters(key -> key.position() == changed.position() ? value : get(key));
     }
 
@@ -64,7 +64,7 @@ public final class TotemParameters {
      *
      * @param key a numeric key of {@link TotemKeys}
      */
-    public int get(Key key) {
+    public int get(ConfigKey key) {
         return values[key.position()];
     }
 
@@ -73,7 +73,7 @@ public final class TotemParameters {
      *
      * @param key a flag of {@link TotemKeys}
      */
-    public boolean isOn(Key key) {
+    public boolean isOn(ConfigKey key) {
         return get(key) != 0;
     }
 

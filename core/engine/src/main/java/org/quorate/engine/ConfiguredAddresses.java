@@ -7,10 +7,10 @@ import org.quorate.base.IpAddress;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.Member;
-import org.quorate.services.framework.AddressBook;
+import org.quorate.services.framework.NodeAddressLookup;
 
 /** Looks up node addresses in the current node list. */
-final class ConfiguredAddresses implements AddressBook {
+final class ConfiguredAddresses implements NodeAddressLookup {
     private ClusterConfiguration configuration;
 
     ConfiguredAddresses(ClusterConfiguration configuration) {

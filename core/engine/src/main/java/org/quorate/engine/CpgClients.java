@@ -1,8 +1,8 @@
 package org.quorate.engine;
 
-import static org.quorate.base.wire.FragmentAssembly.CONTINUED;
-import static org.quorate.base.wire.FragmentAssembly.FIRST;
-import static org.quorate.base.wire.FragmentAssembly.LAST;
+import static org.quorate.base.wire.CpgMessageReassembler.CONTINUED;
+import static org.quorate.base.wire.CpgMessageReassembler.FIRST;
+import static org.quorate.base.wire.CpgMessageReassembler.LAST;
 
 import java.util.HashMap;
 import java.util.List;
@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
-import org.quorate.base.wire.FragmentAssembly;
-import org.quorate.services.RequestGate;
+import org.quorate.base.wire.CpgMessageReassembler;
+import org.quorate.services.ClientRequestGate;
 import org.quorate.services.cpg.CpgConnection;
 import org.quorate.services.cpg.CpgListener;
 import org.quorate.services.cpg.CpgMember;
@@ -34,11 +34,11 @@ final class CpgClients {
     private static final long ASSEMBLY_BYTES = 96 << 20;
 
     private final CpgService service;
-    private final RequestGate gate;
+    private final ClientRequestGate gate;
     private final NodeOutputs outputs;
     private final Map<Long, CpgConnection> connections = new HashMap<>();
-    private final Map<Long, Deliveries> deliveries = new TreeMap<>();
-    private final FragmentAssembly.Budget budget = new FragmentAssembly.Budget(ASSEMBLY_BYTES);
+    private final Map<Long, ClientListener> deliveries = new TreeMap<>();
+    private final CpgMessageReassembler.MemoryBudget budget = new CpgMessageReassembler.MemoryBudget(ASSEMBLY_BYTES);
     /**
      * The number of bytes of a fragmented message that were already sent, for each client that is waiting for queue
      * space.
@@ -48,7 +48,7 @@ final class CpgClients {
     private long lastClient;
     private @Nullable CpgConnection lastConnection;
 
-    CpgClients(CpgService service, RequestGate gate, NodeOutputs outputs) {
+    CpgClients(CpgService service, ClientRequestGate gate, NodeOutputs outputs) {
         this.service = service;
         this.gate = gate;
         this.outputs = outputs;
@@ -64,7 +64,7 @@ final class CpgClients {
         }
         CpgConnection connection = connections.get(client);
         if (connection == null) {
-            connection = service.connect(deliveries.computeIfAbsent(client, Deliveries::new));
+            connection = service.connect(deliveries.computeIfAbsent(client, ClientListener::new));
             connections.put(client, connection);
         }
         return service.join(connection, GroupName.of(group), pid, 0);
@@ -125,7 +125,7 @@ final class CpgClients {
 
     StatusCode disconnect(long client) {
         CpgConnection connection = connections.remove(client);
-        Deliveries gone = deliveries.remove(client);
+        ClientListener gone = deliveries.remove(client);
         if (gone != null) {
             gone.assembly.clear();
         }
@@ -153,12 +153,12 @@ final class CpgClients {
     }
 
     /** Delivers the events of one client. */
-    private final class Deliveries implements CpgListener {
+    private final class ClientListener implements CpgListener {
         private final long client;
-        private final FragmentAssembly assembly = new FragmentAssembly(budget);
+        private final CpgMessageReassembler assembly = new CpgMessageReassembler(budget);
         private boolean isCutOff;
 
-        Deliveries(long client) {
+        ClientListener(long client) {
             this.client = client;
         }
 
@@ -186,7 +186,7 @@ final class CpgClients {
                         outputs.cpgMessage(client, nodeId, pid, whole, 0, whole.length);
                     }
                     return;
-                } catch (FragmentAssembly.FullException full) {
+                } catch (CpgMessageReassembler.BudgetExceededException full) {
                     cutOffLargest(String.valueOf(full.getMessage()));
                 }
             }
@@ -197,8 +197,8 @@ final class CpgClients {
          * this one.
          */
         private void cutOffLargest(String reason) {
-            Deliveries largest = this;
-            for (Deliveries other : deliveries.values()) {
+            ClientListener largest = this;
+            for (ClientListener other : deliveries.values()) {
                 largest = other.assembly.heldBytes() > largest.assembly.heldBytes() ? other : largest;
             }
             largest.isCutOff = true;

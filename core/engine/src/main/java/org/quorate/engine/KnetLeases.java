@@ -1,7 +1,7 @@
 package org.quorate.engine;
 
 import org.quorate.knet.LeaseListener;
-import org.quorate.knet.Leases;
+import org.quorate.knet.MembershipLeases;
 import org.quorate.services.framework.MemberLeases;
 import org.quorate.services.votequorum.QuorumLease;
 import org.quorate.totem.Totem;
@@ -11,10 +11,10 @@ import org.quorate.totem.Totem;
  * carries out those decisions.
  */
 final class KnetLeases implements MemberLeases {
-    private final Leases leases;
+    private final MembershipLeases leases;
     private final Totem totem;
 
-    KnetLeases(Leases leases, Totem totem) {
+    KnetLeases(MembershipLeases leases, Totem totem) {
         this.leases = leases;
         this.totem = totem;
     }
@@ -75,7 +75,7 @@ final class KnetLeases implements MemberLeases {
     @Override
     public void evict(int[] silent) {
         for (int id : silent) {
-            totem.giveUp(id, "answers no member on any link, and its lease has expired (totem.silence_timeout)");
+            totem.evict(id, "answers no member on any link, and its lease has expired (totem.silence_timeout)");
         }
     }
 

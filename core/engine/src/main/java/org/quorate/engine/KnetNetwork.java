@@ -8,27 +8,27 @@ import org.quorate.config.CryptoParameters;
 import org.quorate.config.KnetParameters;
 import org.quorate.knet.HostStatus;
 import org.quorate.knet.Knet;
-import org.quorate.knet.Leases;
+import org.quorate.knet.MembershipLeases;
 import org.quorate.knet.PreparedDatagram;
 import org.quorate.knet.SendError;
 import org.quorate.knet.StatisticVisitor;
-import org.quorate.totem.LossRepair;
+import org.quorate.totem.FastLossRecovery;
 import org.quorate.totem.TotemTransport;
 
 /** Carries Totem over data channel 0 of knet (spec 20 §8). */
-final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
+final class KnetNetwork implements RingNetwork, TotemTransport, FastLossRecovery {
     private static final int CHANNEL = 0;
 
     private final Knet knet;
-    private final SendFailures failures;
+    private final SendFailureReporter failures;
 
-    private final Behavior behavior;
+    private final ReplayCompatibility replayCompatibility;
     private boolean repairs;
     private boolean announcesExit;
     private int changes;
 
-    KnetNetwork(Knet knet, SendFailures failures, Behavior behavior) {
-        this.behavior = behavior;
+    KnetNetwork(Knet knet, SendFailureReporter failures, ReplayCompatibility compatibility) {
+        this.replayCompatibility = compatibility;
         this.knet = knet;
         this.failures = failures;
     }
@@ -38,7 +38,7 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
         return this;
     }
 
-    Leases leases() {
+    MembershipLeases leases() {
         return knet.leases();
     }
 
@@ -60,7 +60,7 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
     }
 
     @Override
-    public @Nullable LossRepair repair() {
+    public @Nullable FastLossRecovery repair() {
         return repairs ? this : null;
     }
 
@@ -80,13 +80,13 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
     }
 
     @Override
-    public boolean tellsDeafness() {
-        return repairs && behavior.tellsDeafness();
+    public boolean detectsDeafness() {
+        return repairs && replayCompatibility.tellsDeafness();
     }
 
     @Override
     public boolean isDeafSince(int nodeId, long sinceNanos) {
-        return tellsDeafness() && knet.isDeafSince(nodeId, sinceNanos);
+        return detectsDeafness() && knet.isDeafSince(nodeId, sinceNanos);
     }
 
     // ---- Exit notice
@@ -107,7 +107,9 @@ final class KnetNetwork implements RingNetwork, TotemTransport, LossRepair {
     // ---- Delegation to knet
 
     private KnetParameters parameters(ClusterConfiguration configuration) {
-        return configuration.knet().with(behavior.detection(configuration.knet().detection()));
+        return configuration
+                .knet()
+                .with(replayCompatibility.detection(configuration.knet().detection()));
     }
 
     @Override

@@ -10,7 +10,7 @@ import org.quorate.base.StatusCode;
 import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.time.Timer;
 import org.quorate.base.time.TimerQueue;
 import org.quorate.config.ClusterConfiguration;
@@ -24,14 +24,14 @@ import org.quorate.knet.DatagramSender;
 import org.quorate.knet.HostStatus;
 import org.quorate.knet.Knet;
 import org.quorate.knet.SendError;
-import org.quorate.services.Services;
-import org.quorate.services.StartResult;
+import org.quorate.services.ServiceManager;
+import org.quorate.services.ServiceStartResult;
 import org.quorate.services.cfg.ShutdownNegotiation;
 import org.quorate.services.framework.MemberLeases;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.services.votequorum.QuorumDevice;
-import org.quorate.totem.QueueLevel;
 import org.quorate.totem.RingObserver;
+import org.quorate.totem.SendQueueLevel;
 import org.quorate.totem.Totem;
 
 /**
@@ -62,14 +62,14 @@ public final class Node {
     private final SchedulingGaps schedulingGaps = new SchedulingGaps();
     private final RingNetwork network;
     private final Totem totem;
-    private final Services services;
-    private final Reconfiguration reconfiguration;
-    private final Stopping stopping;
+    private final ServiceManager services;
+    private final ConfigurationApplier configurationApplier;
+    private final GracefulShutdown gracefulShutdown;
     private final CpgClients cpgClients;
     private final StatsMap stats;
-    private final StatusReports reports;
+    private final NodeStatusReporter reports;
     private final Timer linksTimer;
-    private final OwnMessages ownMessages;
+    private final LoopbackMessagePump loopbackMessagePump;
     private final @Nullable ExitNoticePublisher exitNotice;
     private boolean started;
     private boolean over;
@@ -85,10 +85,10 @@ public final class Node {
     public Node(
             ClusterConfiguration configuration,
             Cmap cmap,
-            StoredState stored,
+            PersistentNodeState stored,
             RandomSource random,
             NodeOutputs outputs) {
-        this(configuration, cmap, stored, NodeSurroundings.of(random, outputs));
+        this(configuration, cmap, stored, NodeDependencies.of(random, outputs));
     }
 
     /**
@@ -98,7 +98,8 @@ public final class Node {
      * @param cmap all keys of the same file; the node adds the runtime keys
      * @throws IllegalArgumentException if the configuration is not supported
      */
-    public Node(ClusterConfiguration configuration, Cmap cmap, StoredState stored, NodeSurroundings surroundings) {
+    public Node(
+            ClusterConfiguration configuration, Cmap cmap, PersistentNodeState stored, NodeDependencies surroundings) {
         ConfigurationError unsupported = unsupported(configuration);
         if (unsupported != null) {
             throw new IllegalArgumentException(unsupported.text());
@@ -110,10 +111,10 @@ public final class Node {
         int nodeId = configuration.localNodeId();
         log = new NodeLog(timers, outputs);
         addresses = new ConfiguredAddresses(configuration);
-        OrderedDelivery delivery = new OrderedDelivery(outputs);
-        LinkDelivery links = new LinkDelivery(outputs);
+        TotemToServicesAdapter delivery = new TotemToServicesAdapter(outputs);
+        KnetToTotemAdapter links = new KnetToTotemAdapter(outputs);
         Transport transport = configuration.transport();
-        SendFailures failures = new SendFailures(timers, log);
+        SendFailureReporter failures = new SendFailureReporter(timers, log);
         UdpNetwork udp = transport == Transport.KNET
                 ? null
                 : new UdpNetwork(nodeId, transport == Transport.UDP, outputs, timers, log, failures);
@@ -141,7 +142,7 @@ public final class Node {
                 network.transport(),
                 outputs::storeRingSequence,
                 delivery);
-        if (surroundings.behavior() == Behavior.LAYOUT_3) {
+        if (surroundings.behavior() == ReplayCompatibility.LAYOUT_3) {
             totem.deliverAheadAsInLayout3();
         }
         links.connect(totem);
@@ -152,9 +153,9 @@ public final class Node {
         if (udp != null) {
             udp.connect(totem);
         }
-        reconfiguration = new Reconfiguration(
+        configurationApplier = new ConfigurationApplier(
                 configuration, cmap, network, totem, addresses, outputs, log, surroundings.behavior());
-        stopping = new Stopping(timers, totem, this::leave);
+        gracefulShutdown = new GracefulShutdown(timers, totem, this::leave);
         KnetLeases leases = network instanceof KnetNetwork knet ? new KnetLeases(knet.leases(), totem) : null;
         NodeServiceHost host = new NodeServiceHost(
                 stored,
@@ -162,15 +163,15 @@ public final class Node {
                 network,
                 leases == null ? MemberLeases.NONE : leases,
                 outputs,
-                reconfiguration,
-                stopping,
+                configurationApplier,
+                gracefulShutdown,
                 this::exit);
-        services = new Services(nodeId, cmap, addresses, timers, log, totem, host, allowsUnsafeQuorum(cmap));
+        services = new ServiceManager(nodeId, cmap, addresses, timers, log, totem, host, allowsUnsafeQuorum(cmap));
         if (leases != null) {
             leases.connect(services.votequorum().lease());
         }
-        delivery.connect(services, stopping);
-        stopping.connect(services);
+        delivery.connect(services, gracefulShutdown);
+        gracefulShutdown.connect(services);
         services.quorum().addInternalListener((view, quorate, ringId) -> {
             // A node may have enough votes as soon as it starts, but subscribers are not notified before there is a
             // ring.
@@ -182,9 +183,9 @@ public final class Node {
         services.votequorum().addCountListener(() -> outputs.event(new NodeEvent.VotesCounted()));
         cpgClients = new CpgClients(services.cpg(), services.gate(), outputs);
         stats = new StatsMap(network, totem, schedulingGaps);
-        reports = new StatusReports(nodeId, reconfiguration, cmap, addresses, network, services);
+        reports = new NodeStatusReporter(nodeId, configurationApplier, cmap, addresses, network, services);
         linksTimer = timers.create("configure links", this::configureLinks);
-        ownMessages = new OwnMessages(timers, log, () -> !over && totem.runLocal());
+        loopbackMessagePump = new LoopbackMessagePump(timers, log, () -> !over && totem.runLocal());
     }
 
     /** Returns an error if a valid configuration requires something that a node cannot do, otherwise {@code null}. */
@@ -228,15 +229,15 @@ public final class Node {
         recorder.input(timers.nowNanos(), new NodeInput.Start());
         try {
             Transport transport = configuration().transport();
-            log.log(Subsystem.TOTEM, Level.NOTICE, "Initializing transport (%s).", transport.title());
+            log.log(LogSubsystem.TOTEM, Level.NOTICE, "Initializing transport (%s).", transport.title());
             if (transport == Transport.KNET) {
-                log.log(Subsystem.TOTEM, Level.INFO, "totemknet initialized");
+                log.log(LogSubsystem.TOTEM, Level.INFO, "totemknet initialized");
             }
             network.initialise(configuration());
-            reconfiguration.watchTotemKeys();
+            configurationApplier.watchTotemKeys();
             switch (services.start()) {
-                case StartResult.Started _ -> linksTimer.start(LINKS_DELAY_NANOS);
-                case StartResult.Failed failed -> {
+                case ServiceStartResult.Started _ -> linksTimer.start(LINKS_DELAY_NANOS);
+                case ServiceStartResult.Failed failed -> {
                     startError = failed.error();
                     exit(failed.exitStatus(), "service.c:356");
                 }
@@ -249,7 +250,7 @@ public final class Node {
     }
 
     private void configureLinks() {
-        reconfiguration.configureLinks();
+        configurationApplier.configureLinks();
         if (exitNotice != null) {
             exitNotice.start();
         }
@@ -261,11 +262,11 @@ public final class Node {
      * {@link NodeOutputs#exit} with status 0.
      */
     public void shutDown(long nowNanos) {
-        if (begin(nowNanos) && !stopping.hasBegun()) {
+        if (begin(nowNanos) && !gracefulShutdown.hasBegun()) {
             recorder.input(timers.nowNanos(), new NodeInput.ShutDown());
             try {
-                log.log(Subsystem.MAIN, Level.NOTICE, "Node was shut down by a signal");
-                stopping.begin(0);
+                log.log(LogSubsystem.MAIN, Level.NOTICE, "Node was shut down by a signal");
+                gracefulShutdown.begin(0);
                 finishInput();
             } catch (RuntimeException | Error e) {
                 stopBroken("a signal", e);
@@ -297,7 +298,7 @@ public final class Node {
     }
 
     /** Returns whether the node has called {@link NodeOutputs#exit}. From then on it ignores all inputs. */
-    public boolean isOver() {
+    public boolean hasExited() {
         return over;
     }
 
@@ -401,7 +402,7 @@ public final class Node {
             schedulingGaps.add(epochMillis, gapNanos);
             log.log(
                     EventData.of(EventCode.STALLED).withAmount(gapNanos / 1_000_000),
-                    Subsystem.MAIN,
+                    LogSubsystem.MAIN,
                     Level.WARNING,
                     "Corosync main process was not scheduled (@%d) for %.4f ms (threshold is %.4f ms). "
                             + "Consider token timeout increase.",
@@ -610,7 +611,7 @@ public final class Node {
     }
 
     /** Returns the services, for handling the requests of local clients. */
-    public Services services() {
+    public ServiceManager services() {
         return services;
     }
 
@@ -685,7 +686,7 @@ public final class Node {
 
     /** Returns the configuration that is currently in effect. */
     public ClusterConfiguration configuration() {
-        return reconfiguration.current();
+        return configurationApplier.current();
     }
 
     /** Returns the live configuration map. Callers may read it, but must change it only through inputs. */
@@ -708,7 +709,7 @@ public final class Node {
     }
 
     /** Returns how full the ring's send queue is, which determines how fast clients may send. */
-    public QueueLevel queueLevel() {
+    public SendQueueLevel queueLevel() {
         return totem.queueLevel();
     }
 
@@ -726,7 +727,7 @@ public final class Node {
 
     /** Completes an input. The messages that it made this node send to itself are handled as part of the same input. */
     private void finishInput() {
-        ownMessages.handle();
+        loopbackMessagePump.handle();
         if (exitNotice != null) {
             exitNotice.update();
         }
@@ -736,7 +737,7 @@ public final class Node {
     /**
      * Checks the cheap invariants, as each input does when it ends.
      *
-     * @throws org.quorate.base.BrokenInvariant if one does not hold
+     * @throws org.quorate.base.BrokenInvariantException if one does not hold
      */
     public void check() {
         totem.check();
@@ -747,7 +748,7 @@ public final class Node {
      * Checks the invariants that are expensive or that assume honest peers. It must be called between inputs, and
      * changes nothing.
      *
-     * @throws org.quorate.base.BrokenInvariant if one does not hold
+     * @throws org.quorate.base.BrokenInvariantException if one does not hold
      */
     public void audit() {
         totem.audit();
@@ -759,21 +760,21 @@ public final class Node {
      * in a healthy node.
      */
     public int unfinishedInputs() {
-        return ownMessages.pauses();
+        return loopbackMessagePump.pauses();
     }
 
     private void stopBroken(String input, Throwable failure) {
         StackTraceElement[] trace = failure.getStackTrace();
         String where = trace.length == 0 ? "unknown:0" : trace[0].getFileName() + ":" + trace[0].getLineNumber();
         log.log(
-                Subsystem.MAIN,
+                LogSubsystem.MAIN,
                 Level.CRIT,
                 "This node stops, because an invariant is broken (%s at %s while handling %s). Please report it with this log",
                 failure.toString(),
                 where,
                 input);
         for (int i = 0; i < Math.min(trace.length, 20); i++) {
-            log.log(Subsystem.MAIN, Level.CRIT, "    at %s", trace[i].toString());
+            log.log(LogSubsystem.MAIN, Level.CRIT, "    at %s", trace[i].toString());
         }
         exit(FATAL_STATUS, where);
     }

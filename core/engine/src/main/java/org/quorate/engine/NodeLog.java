@@ -6,7 +6,7 @@ import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.time.Timers;
 
 /** Turns the layers' log calls into events with the time of the input that caused them. */
@@ -20,17 +20,17 @@ final class NodeLog implements Log {
     }
 
     @Override
-    public boolean isEnabled(Subsystem subsystem, Level level) {
+    public boolean isEnabled(LogSubsystem subsystem, Level level) {
         return outputs.isLogEnabled(subsystem, level);
     }
 
     @Override
-    public void log(Subsystem subsystem, Level level, String template, Object... arguments) {
+    public void log(LogSubsystem subsystem, Level level, String template, Object... arguments) {
         log(EventData.MESSAGE, subsystem, level, template, arguments);
     }
 
     @Override
-    public void log(EventData data, Subsystem subsystem, Level level, String template, Object... arguments) {
+    public void log(EventData data, LogSubsystem subsystem, Level level, String template, Object... arguments) {
         if (!outputs.isLogEnabled(subsystem, level)) {
             return;
         }

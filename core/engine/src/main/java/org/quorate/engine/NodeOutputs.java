@@ -3,7 +3,7 @@ package org.quorate.engine;
 import java.util.List;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.knet.DatagramSender;
 import org.quorate.knet.PreparedDatagram;
@@ -28,7 +28,7 @@ public interface NodeOutputs extends DatagramSender {
     /**
      * Returns whether a line of this subsystem and level would be logged anywhere. If not, the node does not build it.
      */
-    boolean isLogEnabled(Subsystem subsystem, Level level);
+    boolean isLogEnabled(LogSubsystem subsystem, Level level);
 
     /** Logs one line. */
     void log(LogEvent event);
@@ -60,7 +60,7 @@ public interface NodeOutputs extends DatagramSender {
      * Reads the configuration file again, synchronously. The file must be read at this point in the message order (spec
      * 30 §6.2).
      */
-    ReloadAnswer readConfiguration();
+    ReloadReadResult readConfiguration();
 
     /** Closes and reopens the log files (spec 30 §6.6). */
     void reopenLogs();

@@ -14,31 +14,31 @@ final class NodeServiceHost implements ServiceHost {
         void now(int status, String where);
     }
 
-    private final StoredState stored;
+    private final PersistentNodeState stored;
     private final Totem totem;
     private final RingNetwork network;
     private final MemberLeases leases;
     private final NodeOutputs outputs;
-    private final Reconfiguration reconfiguration;
-    private final Stopping stopping;
+    private final ConfigurationApplier configurationApplier;
+    private final GracefulShutdown gracefulShutdown;
     private final Exit exit;
 
     NodeServiceHost(
-            StoredState stored,
+            PersistentNodeState stored,
             Totem totem,
             RingNetwork network,
             MemberLeases leases,
             NodeOutputs outputs,
-            Reconfiguration reconfiguration,
-            Stopping stopping,
+            ConfigurationApplier applier,
+            GracefulShutdown gracefulShutdown,
             Exit exit) {
         this.stored = stored;
         this.totem = totem;
         this.network = network;
         this.leases = leases;
         this.outputs = outputs;
-        this.reconfiguration = reconfiguration;
-        this.stopping = stopping;
+        this.configurationApplier = applier;
+        this.gracefulShutdown = gracefulShutdown;
         this.exit = exit;
     }
 
@@ -50,7 +50,7 @@ final class NodeServiceHost implements ServiceHost {
 
     @Override
     public void requestShutdown(int exitStatus) {
-        stopping.begin(exitStatus);
+        gracefulShutdown.begin(exitStatus);
     }
 
     @Override
@@ -95,7 +95,7 @@ final class NodeServiceHost implements ServiceHost {
 
     @Override
     public ReloadResult reloadConfiguration() {
-        return reconfiguration.reload();
+        return configurationApplier.reload();
     }
 
     @Override

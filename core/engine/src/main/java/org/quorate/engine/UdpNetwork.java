@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.time.Timers;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.CryptoParameters;
@@ -43,7 +43,7 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
     private final int localNodeId;
     private final boolean toGroup;
     private final Timers timers;
-    private final SendFailures failures;
+    private final SendFailureReporter failures;
     private final DatagramSender below;
     private final Log log;
     private IntPredicate isInRing = nodeId -> false;
@@ -57,14 +57,20 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
     private boolean failedSinceSending;
     private long sentNanos = -1;
     private boolean started;
-    private @Nullable UnheardMembers unheard;
+    private @Nullable MissingMemberReporter unheard;
 
     /**
      * Creates the network.
      *
      * @param toGroup whether one datagram reaches all nodes
      */
-    UdpNetwork(int localNodeId, boolean toGroup, DatagramSender below, Timers timers, Log log, SendFailures failures) {
+    UdpNetwork(
+            int localNodeId,
+            boolean toGroup,
+            DatagramSender below,
+            Timers timers,
+            Log log,
+            SendFailureReporter failures) {
         this.localNodeId = localNodeId;
         this.toGroup = toGroup;
         this.timers = timers;
@@ -168,7 +174,7 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
                 .toArray(IpAddress[]::new);
         for (IpAddress address : addresses) {
             if (!toGroup && !contains(before, address)) {
-                log.log(Subsystem.TOTEM, Level.NOTICE, "adding new UDPU member {%s}", address);
+                log.log(LogSubsystem.TOTEM, Level.NOTICE, "adding new UDPU member {%s}", address);
             }
         }
     }
@@ -177,10 +183,10 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
     public void start() {
         started = true;
         if (configuration != null) {
-            unheard = new UnheardMembers(localNodeId, toGroup, configuration, isInRing, timers, log);
+            unheard = new MissingMemberReporter(localNodeId, toGroup, configuration, isInRing, timers, log);
         }
         if (local != null) {
-            log.log(Subsystem.TOTEM, Level.NOTICE, "The network interface [%s] is now up.", local);
+            log.log(LogSubsystem.TOTEM, Level.NOTICE, "The network interface [%s] is now up.", local);
         }
     }
 
@@ -205,7 +211,7 @@ final class UdpNetwork implements RingNetwork, TotemTransport {
         }
         // The source port is not checked, because corosync sends each kind of message from a different port.
         if (blockUnlisted && !contains(addresses, source)) {
-            log.log(Subsystem.TOTEM, Level.DEBUG, "Packet rejected from %s", source);
+            log.log(LogSubsystem.TOTEM, Level.DEBUG, "Packet rejected from %s", source);
             return;
         }
         totem.onPacket(buffer, offset, length);

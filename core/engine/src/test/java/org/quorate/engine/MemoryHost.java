@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
-import org.quorate.config.host.Account;
-import org.quorate.config.host.FileRead;
+import org.quorate.config.host.AccountLookupResult;
+import org.quorate.config.host.FileReadResult;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.host.SystemError;
 
@@ -29,9 +29,9 @@ public final class MemoryHost implements HostEnvironment {
     }
 
     @Override
-    public FileRead read(String path) {
+    public FileReadResult read(String path) {
         byte[] content = files.get(path);
-        return content == null ? new FileRead.NotOpened(NO_SUCH_FILE) : new FileRead.Content(content);
+        return content == null ? new FileReadResult.NotOpened(NO_SUCH_FILE) : new FileReadResult.Content(content);
     }
 
     @Override
@@ -70,12 +70,12 @@ public final class MemoryHost implements HostEnvironment {
     }
 
     @Override
-    public Account user(String name) {
-        return new Account.Unknown();
+    public AccountLookupResult user(String name) {
+        return new AccountLookupResult.Unknown();
     }
 
     @Override
-    public Account group(String name) {
-        return new Account.Unknown();
+    public AccountLookupResult group(String name) {
+        return new AccountLookupResult.Unknown();
     }
 }

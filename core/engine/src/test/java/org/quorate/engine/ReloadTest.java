@@ -21,11 +21,11 @@ final class ReloadTest {
     private static final String KEY_FILE = "/etc/corosync/authkey";
 
     private final List<MemoryHost> hosts;
-    private final Bus bus;
+    private final InMemoryNodeNetwork inMemoryNodeNetwork;
 
     ReloadTest() {
-        hosts = Bus.hosts(4);
-        bus = new Bus(hosts);
+        hosts = InMemoryNodeNetwork.hosts(4);
+        inMemoryNodeNetwork = new InMemoryNodeNetwork(hosts);
     }
 
     // ---- files
@@ -35,7 +35,7 @@ final class ReloadTest {
     }
 
     private static void write(MemoryHost host, String conf) {
-        host.addFile(Bus.FILE, bytes(conf));
+        host.addFile(InMemoryNodeNetwork.FILE, bytes(conf));
     }
 
     private static String conf(int nodes, int links, String totem) {
@@ -51,7 +51,7 @@ final class ReloadTest {
                 text.append("ring")
                         .append(link)
                         .append("_addr: ")
-                        .append(Bus.address(id, link))
+                        .append(InMemoryNodeNetwork.address(id, link))
                         .append('\n');
             }
             text.append("}\n");
@@ -72,9 +72,9 @@ final class ReloadTest {
     private void form(int nodes, String conf) {
         writeAll(conf);
         for (int id = 1; id <= nodes; id++) {
-            bus.station(id).start();
+            inMemoryNodeNetwork.station(id).start();
         }
-        bus.run(15_000);
+        inMemoryNodeNetwork.run(15_000);
         assertRing(nodes);
     }
 
@@ -84,28 +84,32 @@ final class ReloadTest {
             ids[id - 1] = id;
         }
         for (int id : ids) {
-            assertThat(bus.station(id).members()).as("members at node %d", id).containsExactly(ids);
+            assertThat(inMemoryNodeNetwork.station(id).members())
+                    .as("members at node %d", id)
+                    .containsExactly(ids);
         }
     }
 
     private void reload() {
-        assertThat(bus.station(1).node().reload(bus.nowNanos(), 1)).isEqualTo(StatusCode.OK);
-        bus.run(1_000);
+        assertThat(inMemoryNodeNetwork.station(1).node().reload(inMemoryNodeNetwork.nowNanos(), 1))
+                .isEqualTo(StatusCode.OK);
+        inMemoryNodeNetwork.run(1_000);
     }
 
-    private static long memberships(Bus.Station station) {
-        return station.lines.stream()
+    private static long memberships(InMemoryNodeNetwork.TestNode testNode) {
+        return testNode.lines.stream()
                 .filter(line -> line.contains("A new membership"))
                 .count();
     }
 
     private long number(int station, String key) {
-        return Objects.requireNonNull(bus.station(station).node().cmap().get(key), key)
+        return Objects.requireNonNull(
+                        inMemoryNodeNetwork.station(station).node().cmap().get(key), key)
                 .asLong();
     }
 
     private List<String> pending() {
-        return bus.station(1).node().cmap().withPrefix("config.reload_pending.").values().stream()
+        return inMemoryNodeNetwork.station(1).node().cmap().withPrefix("config.reload_pending.").values().stream()
                 .map(CmapValue::asString)
                 .toList();
     }
@@ -115,12 +119,12 @@ final class ReloadTest {
     @Test
     void aTokenChangeReachesAllThatIsDerivedFromIt() {
         form(3, conf(3, 1, ""));
-        long before = memberships(bus.station(2));
-        int mark = bus.station(2).lines.size();
+        long before = memberships(inMemoryNodeNetwork.station(2));
+        int mark = inMemoryNodeNetwork.station(2).lines.size();
         writeAll(conf(3, 1, "token: 6000\n"));
         reload();
         for (int id = 1; id <= 3; id++) {
-            Node node = bus.station(id).node();
+            Node node = inMemoryNodeNetwork.station(id).node();
             assertThat(node.configuration().totem().get(TOKEN_MS)).isEqualTo(6650);
             assertThat(node.configuration().totem().get(CONSENSUS_MS)).isEqualTo(7980);
             assertThat(node.configuration().knet().links().getFirst().pingTimeoutMs())
@@ -132,15 +136,18 @@ final class ReloadTest {
             assertThat(number(id, "config.reload_in_progress")).isZero();
         }
         // These are the lines that reload.json has for node 2.
-        assertThat(bus.station(2).lines.subList(mark, bus.station(2).lines.size()))
+        assertThat(inMemoryNodeNetwork
+                        .station(2)
+                        .lines
+                        .subList(mark, inMemoryNodeNetwork.station(2).lines.size()))
                 .filteredOn(line -> line.startsWith("["))
                 .containsExactly(
                         "[CFG] Config reload requested by node 1",
                         "[TOTEM] Configuring link 0",
                         "[TOTEM] Configured link number 0: local addr: 10.0.0.2, port=5405",
                         "[KNET] pmtud: MTU manually set to: 0");
-        bus.run(20_000);
-        assertThat(memberships(bus.station(2))).isEqualTo(before);
+        inMemoryNodeNetwork.run(20_000);
+        assertThat(memberships(inMemoryNodeNetwork.station(2))).isEqualTo(before);
     }
 
     @Test
@@ -149,22 +156,30 @@ final class ReloadTest {
         writeAll(conf(4, 1, ""));
         reload();
         assertThat(number(1, "runtime.config.totem.token")).isEqualTo(4300);
-        bus.station(4).start();
-        bus.run(15_000);
+        inMemoryNodeNetwork.station(4).start();
+        inMemoryNodeNetwork.run(15_000);
         assertRing(4);
-        assertThat(Objects.requireNonNull(bus.station(1).node().quorumStatus().votes())
+        assertThat(Objects.requireNonNull(inMemoryNodeNetwork
+                                .station(1)
+                                .node()
+                                .quorumStatus()
+                                .votes())
                         .expectedVotes())
                 .isEqualTo(4);
 
-        bus.station(4).node().shutDown(bus.nowNanos());
-        bus.run(3_000);
+        inMemoryNodeNetwork.station(4).node().shutDown(inMemoryNodeNetwork.nowNanos());
+        inMemoryNodeNetwork.run(3_000);
         writeAll(conf(3, 1, ""));
         reload();
         assertRing(3);
-        assertThat(Objects.requireNonNull(bus.station(1).node().quorumStatus().votes())
+        assertThat(Objects.requireNonNull(inMemoryNodeNetwork
+                                .station(1)
+                                .node()
+                                .quorumStatus()
+                                .votes())
                         .expectedVotes())
                 .isEqualTo(3);
-        assertThat(bus.station(1).node().peers()).hasSize(3);
+        assertThat(inMemoryNodeNetwork.station(1).node().peers()).hasSize(3);
     }
 
     @Test
@@ -173,69 +188,75 @@ final class ReloadTest {
         writeAll(conf(2, 1, ""));
         write(hosts.get(2), conf(3, 1, ""));
         reload();
-        bus.run(15_000);
-        assertThat(bus.station(1).members()).containsExactly(1, 2);
-        assertThat(bus.station(2).members()).containsExactly(1, 2);
-        assertThat(bus.station(3).members()).containsExactly(3);
+        inMemoryNodeNetwork.run(15_000);
+        assertThat(inMemoryNodeNetwork.station(1).members()).containsExactly(1, 2);
+        assertThat(inMemoryNodeNetwork.station(2).members()).containsExactly(1, 2);
+        assertThat(inMemoryNodeNetwork.station(3).members()).containsExactly(3);
     }
 
     @Test
     void aLinkIsAddedPreferredAndTakenAway() {
         form(3, conf(3, 1, ""));
-        long before = memberships(bus.station(1));
+        long before = memberships(inMemoryNodeNetwork.station(1));
         writeAll(conf(3, 2, ""));
         reload();
-        bus.run(10_000);
-        assertThat(bus.station(1).node().peers().get(1).links()).hasSize(2).allMatch(PeerStatus.Link::connected);
+        inMemoryNodeNetwork.run(10_000);
+        assertThat(inMemoryNodeNetwork.station(1).node().peers().get(1).links())
+                .hasSize(2)
+                .allMatch(PeerStatus.Link::connected);
 
         writeAll(conf(3, 2, "interface {\nlinknumber: 1\nknet_link_priority: 10\n}\n"));
         reload();
-        assertThat(bus.station(1).lines).contains("[KNET] host: host: 2 (passive) best link: 1 (pri: 10)");
+        assertThat(inMemoryNodeNetwork.station(1).lines)
+                .contains("[KNET] host: host: 2 (passive) best link: 1 (pri: 10)");
 
         writeAll(conf(3, 1, ""));
         reload();
-        bus.run(10_000);
-        assertThat(bus.station(1).node().peers().get(1).links()).hasSize(1);
-        assertThat(bus.station(1).lines.getLast()).doesNotContain("has no active links");
-        assertThat(memberships(bus.station(1))).isEqualTo(before);
+        inMemoryNodeNetwork.run(10_000);
+        assertThat(inMemoryNodeNetwork.station(1).node().peers().get(1).links()).hasSize(1);
+        assertThat(inMemoryNodeNetwork.station(1).lines.getLast()).doesNotContain("has no active links");
+        assertThat(memberships(inMemoryNodeNetwork.station(1))).isEqualTo(before);
     }
 
     @Test
     void workingLinksStayOnTheirPortAndLaterOnesAreOnTheNewOne() {
         form(3, conf(3, 1, ""));
-        long before = memberships(bus.station(1));
+        long before = memberships(inMemoryNodeNetwork.station(1));
         String port = "interface {\nlinknumber: 0\nmcastport: 5505\n}\n";
         writeAll(conf(3, 1, port));
         reload();
-        bus.run(20_000);
-        assertThat(memberships(bus.station(1))).isEqualTo(before);
-        assertThat(bus.station(1).lines)
+        inMemoryNodeNetwork.run(20_000);
+        assertThat(memberships(inMemoryNodeNetwork.station(1))).isEqualTo(before);
+        assertThat(inMemoryNodeNetwork.station(1).lines)
                 .anySatisfy(line -> assertThat(line).startsWith("[CFG] Link 0 stays on port 5405 until a restart"));
 
         // A new node that starts with the new port reaches all others. Changing a key in the map does not affect the
         // old nodes' ports.
         writeAll(conf(4, 1, port));
         reload();
-        assertThat(bus.station(1).node().setCmap(bus.nowNanos(), "totem.token", CmapValue.u32(5000)))
+        assertThat(inMemoryNodeNetwork
+                        .station(1)
+                        .node()
+                        .setCmap(inMemoryNodeNetwork.nowNanos(), "totem.token", CmapValue.u32(5000)))
                 .isEqualTo(StatusCode.OK);
-        bus.station(4).start();
-        bus.run(15_000);
+        inMemoryNodeNetwork.station(4).start();
+        inMemoryNodeNetwork.run(15_000);
         assertRing(4);
-        assertThat(bus.station(1).node().peers())
+        assertThat(inMemoryNodeNetwork.station(1).node().peers())
                 .extracting(peer -> peer.links().getFirst().port())
                 .containsExactly(5505, 5405, 5405, 5505);
 
         // With two links, one is removed and added again on the new port while the other keeps working.
         writeAll(conf(4, 2, port));
         reload();
-        bus.run(5_000);
+        inMemoryNodeNetwork.run(5_000);
         writeAll(conf(4, 2, "interface {\nlinknumber: 1\n}\n").replaceAll("ring0_addr.*\n", ""));
         reload();
         writeAll(conf(4, 2, port));
         reload();
-        bus.run(5_000);
+        inMemoryNodeNetwork.run(5_000);
         assertRing(4);
-        assertThat(bus.station(1).node().peers())
+        assertThat(inMemoryNodeNetwork.station(1).node().peers())
                 .allMatch(peer -> peer.links().getFirst().port() == 5505)
                 .allMatch(peer -> peer.links().getFirst().connected());
         assertThat(pending()).isEmpty();
@@ -250,7 +271,8 @@ final class ReloadTest {
                 .containsExactly(
                         "Modified entry 'totem.netmtu' in corosync.conf cannot be changed at run-time",
                         "Modified entry 'totem.link_mode' in corosync.conf takes effect at the next start only");
-        assertThat(bus.station(1).node().configuration().knet().linkMode()).isEqualTo(LinkMode.PASSIVE);
+        assertThat(inMemoryNodeNetwork.station(1).node().configuration().knet().linkMode())
+                .isEqualTo(LinkMode.PASSIVE);
         writeAll(conf(2, 1, "link_mode: rr\n"));
         reload();
         assertThat(pending())
@@ -274,21 +296,21 @@ final class ReloadTest {
         writeKeys(1);
         form(3, conf(3, 1, "crypto_cipher: aes256\ncrypto_hash: sha256\n"));
         joinGroups();
-        long before = memberships(bus.station(3));
+        long before = memberships(inMemoryNodeNetwork.station(3));
         writeKeys(2);
         int sent = reloadUnderTraffic();
         assertDelivered(sent);
-        assertThat(memberships(bus.station(3))).isEqualTo(before);
+        assertThat(memberships(inMemoryNodeNetwork.station(3))).isEqualTo(before);
 
         // A node that still has the old key no longer receives anything.
-        bus.station(3).kill();
+        inMemoryNodeNetwork.station(3).kill();
         byte[] oldKey = new byte[256];
         hosts.get(2).addFile(KEY_FILE, oldKey);
-        bus.run(12_000);
-        bus.station(3).start();
-        bus.run(12_000);
-        assertThat(bus.station(1).members()).containsExactly(1, 2);
-        assertThat(bus.station(1).lines)
+        inMemoryNodeNetwork.run(12_000);
+        inMemoryNodeNetwork.station(3).start();
+        inMemoryNodeNetwork.run(12_000);
+        assertThat(inMemoryNodeNetwork.station(1).members()).containsExactly(1, 2);
+        assertThat(inMemoryNodeNetwork.station(1).lines)
                 .anySatisfy(line -> assertThat(line)
                         .contains("node 3 (10.0.0.3 link 0)")
                         .contains("packets that fail authentication: its authkey differs, or crypto is off there"));
@@ -298,50 +320,58 @@ final class ReloadTest {
     void cryptoIsSwitchedOnUnderTraffic() {
         form(3, conf(3, 1, ""));
         joinGroups();
-        long before = memberships(bus.station(3));
+        long before = memberships(inMemoryNodeNetwork.station(3));
         writeKeys(1);
         writeAll(conf(3, 1, "crypto_cipher: aes256\ncrypto_hash: sha256\n"));
         int sent = reloadUnderTraffic();
         assertDelivered(sent);
-        assertThat(memberships(bus.station(3))).isEqualTo(before);
-        bus.run(5_000);
+        assertThat(memberships(inMemoryNodeNetwork.station(3))).isEqualTo(before);
+        inMemoryNodeNetwork.run(5_000);
         for (int id = 1; id <= 3; id++) {
             // Unencrypted packets start with knet's version and a type. An encrypted one starts with a random salt.
-            assertThat(new String(bus.station(id).lastSent, StandardCharsets.ISO_8859_1))
+            assertThat(new String(inMemoryNodeNetwork.station(id).lastSent, StandardCharsets.ISO_8859_1))
                     .doesNotContain(new String(new byte[] {0, 0, 0, 0, 0, 0}, StandardCharsets.ISO_8859_1));
         }
     }
 
     private void joinGroups() {
         for (int id = 1; id <= 3; id++) {
-            assertThat(bus.station(id).node().cpgJoin(bus.nowNanos(), 7, 100, bytes("g")))
+            assertThat(inMemoryNodeNetwork
+                            .station(id)
+                            .node()
+                            .cpgJoin(inMemoryNodeNetwork.nowNanos(), 7, 100, bytes("g")))
                     .isEqualTo(StatusCode.OK);
         }
-        bus.run(1_000);
+        inMemoryNodeNetwork.run(1_000);
     }
 
     private int reloadUnderTraffic() {
-        assertThat(bus.station(2).node().reload(bus.nowNanos(), 1)).isEqualTo(StatusCode.OK);
+        assertThat(inMemoryNodeNetwork.station(2).node().reload(inMemoryNodeNetwork.nowNanos(), 1))
+                .isEqualTo(StatusCode.OK);
         int sent = 0;
         for (int round = 0; round < 100; round++) {
             for (int id = 1; id <= 3; id++) {
                 byte[] message = bytes("m" + round);
-                if (bus.station(id).node().cpgSend(bus.nowNanos(), 7, message, 0, message.length) == StatusCode.OK) {
+                if (inMemoryNodeNetwork
+                                .station(id)
+                                .node()
+                                .cpgSend(inMemoryNodeNetwork.nowNanos(), 7, message, 0, message.length)
+                        == StatusCode.OK) {
                     sent++;
                 }
             }
-            bus.run(10);
+            inMemoryNodeNetwork.run(10);
         }
-        bus.run(5_000);
+        inMemoryNodeNetwork.run(5_000);
         return sent;
     }
 
     private void assertDelivered(int sent) {
         assertThat(sent).isGreaterThan(200);
-        List<String> expected = new ArrayList<>(bus.station(1).delivered);
+        List<String> expected = new ArrayList<>(inMemoryNodeNetwork.station(1).delivered);
         assertThat(expected).hasSize(sent);
-        assertThat(bus.station(2).delivered).isEqualTo(expected);
-        assertThat(bus.station(3).delivered).isEqualTo(expected);
+        assertThat(inMemoryNodeNetwork.station(2).delivered).isEqualTo(expected);
+        assertThat(inMemoryNodeNetwork.station(3).delivered).isEqualTo(expected);
     }
 
     @Test
@@ -356,14 +386,17 @@ final class ReloadTest {
                 conf(3, 1, "token: 4000\n").replace("10.0.0.3", "10.0.0.9"),
                 conf(3, 1, "token: 4000\n").replace("nodeid: 3", "nodeid: 2"))) {
             Map<String, CmapValue> before = map(2);
-            int mark = bus.station(2).lines.size();
+            int mark = inMemoryNodeNetwork.station(2).lines.size();
             writeAll(broken);
             reload();
             Map<String, CmapValue> after = map(2);
             assertThat(after.remove("config.reload_status")).isEqualTo(CmapValue.i32(7));
             before.remove("config.reload_status");
             assertThat(after).isEqualTo(before);
-            assertThat(bus.station(2).lines.subList(mark, bus.station(2).lines.size()))
+            assertThat(inMemoryNodeNetwork
+                            .station(2)
+                            .lines
+                            .subList(mark, inMemoryNodeNetwork.station(2).lines.size()))
                     .anySatisfy(line -> assertThat(line)
                             .startsWith("[CFG] ")
                             .containsAnyOf(
@@ -383,7 +416,7 @@ final class ReloadTest {
     /** Returns the map without the message counters. */
     private Map<String, CmapValue> map(int station) {
         Map<String, CmapValue> map =
-                new TreeMap<>(bus.station(station).node().cmap().withPrefix(""));
+                new TreeMap<>(inMemoryNodeNetwork.station(station).node().cmap().withPrefix(""));
         map.keySet().removeIf(key -> key.startsWith("runtime.services."));
         return map;
     }
@@ -403,12 +436,12 @@ final class ReloadTest {
     @Test
     void aKeyChangedInTheMapTakesEffectWithAllThatIsDerived() {
         form(2, conf(2, 1, ""));
-        Node node = bus.station(1).node();
-        assertThat(node.setCmap(bus.nowNanos(), "totem.token", CmapValue.u32(8000)))
+        Node node = inMemoryNodeNetwork.station(1).node();
+        assertThat(node.setCmap(inMemoryNodeNetwork.nowNanos(), "totem.token", CmapValue.u32(8000)))
                 .isEqualTo(StatusCode.OK);
-        assertThat(node.setCmap(bus.nowNanos(), "totem.knet_mtu", CmapValue.u32(1200)))
+        assertThat(node.setCmap(inMemoryNodeNetwork.nowNanos(), "totem.knet_mtu", CmapValue.u32(1200)))
                 .isEqualTo(StatusCode.OK);
-        assertThat(node.setCmap(bus.nowNanos(), "totem.knet_pmtud_interval", CmapValue.u32(60)))
+        assertThat(node.setCmap(inMemoryNodeNetwork.nowNanos(), "totem.knet_pmtud_interval", CmapValue.u32(60)))
                 .isEqualTo(StatusCode.OK);
         assertThat(node.configuration().totem().get(TOKEN_MS)).isEqualTo(8000);
         assertThat(node.configuration().knet().links().getFirst().pingTimeoutMs())
@@ -416,33 +449,34 @@ final class ReloadTest {
         assertThat(node.configuration().knet().pmtudIntervalS()).isEqualTo(60);
         assertThat(number(1, "runtime.config.totem.interface.0.knet_ping_timeout"))
                 .isEqualTo(4000);
-        assertThat(bus.station(1).lines).contains("[KNET] pmtud: MTU manually set to: 1200");
+        assertThat(inMemoryNodeNetwork.station(1).lines).contains("[KNET] pmtud: MTU manually set to: 1200");
 
         // As in corosync, an invalid value is only logged.
-        assertThat(node.setCmap(bus.nowNanos(), "totem.token", CmapValue.u32(5)))
+        assertThat(node.setCmap(inMemoryNodeNetwork.nowNanos(), "totem.token", CmapValue.u32(5)))
                 .isEqualTo(StatusCode.OK);
-        assertThat(bus.station(1).lines)
+        assertThat(inMemoryNodeNetwork.station(1).lines)
                 .contains("[TOTEM] parse error in config: The token timeout parameter (5 ms) may not be less than (30"
                         + " ms).");
-        assertThat(node.deleteCmap(bus.nowNanos(), "totem.token")).isEqualTo(StatusCode.OK);
+        assertThat(node.deleteCmap(inMemoryNodeNetwork.nowNanos(), "totem.token"))
+                .isEqualTo(StatusCode.OK);
         assertThat(node.configuration().totem().get(TOKEN_MS)).isEqualTo(3000);
         assertThat(node.cmap().getInteger("runtime.config.totem.token_retransmit", CmapType.U32, 0))
                 .isEqualTo(714);
-        assertThat(node.setCmap(bus.nowNanos(), "totem.transport", CmapValue.string("udpu")))
+        assertThat(node.setCmap(inMemoryNodeNetwork.nowNanos(), "totem.transport", CmapValue.string("udpu")))
                 .isEqualTo(StatusCode.ACCESS);
-        bus.run(10_000);
+        inMemoryNodeNetwork.run(10_000);
         assertRing(2);
     }
 
     @Test
     void countersAreClearedByWritingToTheMap() {
         form(2, conf(2, 1, ""));
-        Node node = bus.station(1).node();
+        Node node = inMemoryNodeNetwork.station(1).node();
         assertThat(rxTokens(node)).isGreaterThan(10);
-        assertThat(node.setCmap(bus.nowNanos(), "stats.clear.totem", CmapValue.u32(1)))
+        assertThat(node.setCmap(inMemoryNodeNetwork.nowNanos(), "stats.clear.totem", CmapValue.u32(1)))
                 .isEqualTo(StatusCode.OK);
         assertThat(rxTokens(node)).isZero();
-        assertThat(node.setCmap(bus.nowNanos(), "stats.clear.nothing", CmapValue.u32(1)))
+        assertThat(node.setCmap(inMemoryNodeNetwork.nowNanos(), "stats.clear.nothing", CmapValue.u32(1)))
                 .isEqualTo(StatusCode.NOT_SUPPORTED);
     }
 
@@ -454,13 +488,17 @@ final class ReloadTest {
     @Test
     void aChangeOfVotesAloneIsTold() {
         form(2, conf(2, 1, ""));
-        bus.stations.forEach(station -> station.events.clear());
-        assertThat(bus.station(1).node().setVotes(bus.nowNanos(), 2, 2)).isEqualTo(StatusCode.OK);
-        bus.run(500);
+        inMemoryNodeNetwork.stations.forEach(testNode -> testNode.events.clear());
+        assertThat(inMemoryNodeNetwork.station(1).node().setVotes(inMemoryNodeNetwork.nowNanos(), 2, 2))
+                .isEqualTo(StatusCode.OK);
+        inMemoryNodeNetwork.run(500);
         for (int id = 1; id <= 2; id++) {
-            assertThat(bus.station(id).events).contains(new NodeEvent.VotesCounted());
-            assertThat(Objects.requireNonNull(
-                                    bus.station(id).node().quorumStatus().votes())
+            assertThat(inMemoryNodeNetwork.station(id).events).contains(new NodeEvent.VotesCounted());
+            assertThat(Objects.requireNonNull(inMemoryNodeNetwork
+                                    .station(id)
+                                    .node()
+                                    .quorumStatus()
+                                    .votes())
                             .totalVotes())
                     .isEqualTo(3);
         }

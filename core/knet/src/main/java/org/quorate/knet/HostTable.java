@@ -6,14 +6,14 @@ import org.quorate.base.IpAddress;
 
 /** Holds the configured hosts in ascending order of node id. */
 final class HostTable {
-    private Host[] hosts = new Host[0];
+    private KnetHost[] hosts = new KnetHost[0];
 
-    Host[] all() {
+    KnetHost[] all() {
         return hosts;
     }
 
     @Nullable
-    Host find(int nodeId) {
+    KnetHost find(int nodeId) {
         int low = 0;
         int high = hosts.length - 1;
         while (low <= high) {
@@ -33,10 +33,10 @@ final class HostTable {
 
     /** Returns the first reachable host after this node, wrapping around at the end of the table. */
     @Nullable
-    Host nextReachable() {
-        Host first = null;
+    KnetHost nextReachable() {
+        KnetHost first = null;
         boolean isBehind = false;
-        for (Host host : hosts) {
+        for (KnetHost host : hosts) {
             if (host.self) {
                 isBehind = true;
             } else if (host.reachable && isBehind) {
@@ -48,21 +48,21 @@ final class HostTable {
         return first;
     }
 
-    void add(Host host) {
-        Host[] grown = Arrays.copyOf(hosts, hosts.length + 1);
+    void add(KnetHost host) {
+        KnetHost[] grown = Arrays.copyOf(hosts, hosts.length + 1);
         grown[hosts.length] = host;
         Arrays.sort(grown, (a, b) -> Integer.compareUnsigned(a.id, b.id));
         hosts = grown;
     }
 
-    void remove(Host host) {
-        hosts = Arrays.stream(hosts).filter(other -> other != host).toArray(Host[]::new);
+    void remove(KnetHost host) {
+        hosts = Arrays.stream(hosts).filter(other -> other != host).toArray(KnetHost[]::new);
     }
 
     /** Returns the first link to another host whose remote address is the given one. */
     @Nullable
     Link linkFrom(IpAddress address) {
-        for (Host host : hosts) {
+        for (KnetHost host : hosts) {
             Link link = host.self ? null : host.linkFrom(address);
             if (link != null) {
                 return link;

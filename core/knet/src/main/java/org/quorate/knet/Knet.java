@@ -7,17 +7,17 @@ import org.quorate.base.IpAddress;
 import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 import org.quorate.config.CryptoParameters;
 import org.quorate.config.KnetParameters;
 import org.quorate.config.Member;
-import org.quorate.knet.compress.Compression;
-import org.quorate.knet.compress.MessageCodec;
+import org.quorate.knet.compress.CompressionCodec;
+import org.quorate.knet.compress.MessageCompressor;
 import org.quorate.knet.crypto.CryptoSlots;
 import org.quorate.knet.crypto.PacketProtection;
-import org.quorate.knet.packet.Protocol;
+import org.quorate.knet.packet.KnetConstants;
 
 /**
  * Implements kronosnet: encrypted, redundant links to all other members, and the messages over them (spec 10). This
@@ -36,19 +36,19 @@ public final class Knet {
     private final HostTable hosts = new HostTable();
     private final HandleStatistics statistics = new HandleStatistics();
     private final CryptoSlots crypto;
-    private final Compression compression;
-    private final LinkSelection selection;
+    private final MessageCompressor messageCompressor;
+    private final LinkSelector selection;
     private final PathMtuDiscovery mtuDiscovery;
-    private final Heartbeat heartbeat;
-    private final Inquiries inquiries;
-    private final ReplayedSilenceEviction replayedSilence;
-    private final ReplayedIcmpEviction replayedIcmpEviction;
-    private final Leases leases;
-    private final PeerFaults faults;
-    private final Topology topology;
-    private final Transmitter transmitter;
-    private final Receiver receiver;
-    private final ExitDatagrams exitDatagrams;
+    private final LinkHeartbeat heartbeat;
+    private final LinkProber linkProber;
+    private final LegacySilenceEviction replayedSilence;
+    private final LegacyIcmpEviction legacyIcmpEviction;
+    private final MembershipLeases leases;
+    private final DroppedPacketReporter faults;
+    private final LinkConfigurator linkConfigurator;
+    private final KnetTransmitter transmitter;
+    private final KnetReceiver receiver;
+    private final ExitNoticeEncoder exitNoticeEncoder;
 
     private @Nullable KnetParameters parameters;
     private boolean configured;
@@ -74,7 +74,7 @@ public final class Knet {
      */
     public Knet(
             int localNodeId, Timers timers, Log log, RandomSource random, DatagramSender below, KnetListener above) {
-        this(localNodeId, timers, log, random, PacketProtection.ENCRYPTING, MessageCodec.COMPRESSING, below, above);
+        this(localNodeId, timers, log, random, PacketProtection.ENCRYPTING, CompressionCodec.COMPRESSING, below, above);
     }
 
     /**
@@ -88,40 +88,49 @@ public final class Knet {
             Log log,
             RandomSource random,
             PacketProtection.Factory protection,
-            MessageCodec.Factory codecs,
+            CompressionCodec.Factory codecs,
             DatagramSender below,
             KnetListener above) {
-        if (localNodeId < 1 || localNodeId > Protocol.MAX_NODE_ID) {
+        if (localNodeId < 1 || localNodeId > KnetConstants.MAX_NODE_ID) {
             throw new IllegalArgumentException("Knet requires nodeid to be 1..65535, not " + localNodeId);
         }
         this.log = log;
         this.timers = timers;
         this.tick = timers.create("knet tick", this::onTick);
         crypto = new CryptoSlots(protection, random, log);
-        compression = new Compression(log, codecs);
-        selection = new LinkSelection(log);
-        ControlSender control = new ControlSender(localNodeId, crypto, below, statistics);
-        mtuDiscovery = new PathMtuDiscovery(timers, log, hosts, crypto, control, selection, this::tellAbove);
-        topology = new Topology(localNodeId, log, hosts, crypto, selection, mtuDiscovery, above);
-        inquiries = new Inquiries(timers, log, hosts, control, selection, above);
-        replayedSilence = new ReplayedSilenceEviction(timers, hosts, inquiries, above);
-        replayedIcmpEviction = new ReplayedIcmpEviction(timers, hosts, inquiries, replayedSilence);
-        leases = new Leases(timers, hosts, control, inquiries);
-        heartbeat = new Heartbeat(timers, log, hosts, control, selection, mtuDiscovery, inquiries);
-        faults = new PeerFaults(timers, log, hosts);
-        transmitter = new Transmitter(
-                localNodeId, log, hosts, crypto, compression, mtuDiscovery, heartbeat, selection, below, statistics);
-        exitDatagrams = new ExitDatagrams(localNodeId, hosts, crypto);
-        inquiries.connect(transmitter::lastSeq);
-        receiver = new Receiver(
+        messageCompressor = new MessageCompressor(log, codecs);
+        selection = new LinkSelector(log);
+        ControlPacketSender control = new ControlPacketSender(localNodeId, crypto, below, statistics);
+        mtuDiscovery = new PathMtuDiscovery(timers, log, hosts, crypto, control, selection, this::notifyListener);
+        linkConfigurator = new LinkConfigurator(localNodeId, log, hosts, crypto, selection, mtuDiscovery, above);
+        linkProber = new LinkProber(timers, log, hosts, control, selection, above);
+        replayedSilence = new LegacySilenceEviction(timers, hosts, linkProber, above);
+        legacyIcmpEviction = new LegacyIcmpEviction(timers, hosts, linkProber, replayedSilence);
+        leases = new MembershipLeases(timers, hosts, control, linkProber);
+        heartbeat = new LinkHeartbeat(timers, log, hosts, control, selection, mtuDiscovery, linkProber);
+        faults = new DroppedPacketReporter(timers, log, hosts);
+        transmitter = new KnetTransmitter(
                 localNodeId,
                 log,
                 hosts,
                 crypto,
-                compression,
+                messageCompressor,
                 mtuDiscovery,
                 heartbeat,
-                inquiries,
+                selection,
+                below,
+                statistics);
+        exitNoticeEncoder = new ExitNoticeEncoder(localNodeId, hosts, crypto);
+        linkProber.connect(transmitter::lastSeq);
+        receiver = new KnetReceiver(
+                localNodeId,
+                log,
+                hosts,
+                crypto,
+                messageCompressor,
+                mtuDiscovery,
+                heartbeat,
+                linkProber,
                 selection,
                 control,
                 leases,
@@ -155,8 +164,8 @@ public final class Knet {
             takeOver(next);
         }
         configured = true;
-        topology.configure(next, members);
-        topology.tellAbove();
+        linkConfigurator.configure(next, members);
+        linkConfigurator.notifyListener();
     }
 
     private void takeOver(KnetParameters next) {
@@ -170,10 +179,10 @@ public final class Knet {
         configureCompression(old, next);
         selection.setMode(next.linkMode());
         mtuDiscovery.setRepeating(next.detection().fastRecovery());
-        inquiries.configure(next.detection());
+        linkProber.configure(next.detection());
         replayedSilence.configure(next.detection());
         leases.configure(next.detection().leaseMs());
-        replayedIcmpEviction.setOn(next.detection().evictsOnIcmp());
+        legacyIcmpEviction.setOn(next.detection().evictsOnIcmp());
         firewallLimitsMtu = !next.detection().fastRecovery() || next.detection().isOfLayout3();
     }
 
@@ -184,11 +193,11 @@ public final class Knet {
         }
         started = true;
         transmitter.setForwarding(true);
-        topology.enableLinks();
-        topology.reselectAll();
+        linkConfigurator.enableLinks();
+        linkConfigurator.reselectAll();
         leases.start();
-        tick.start(Protocol.TICK_NANOS / 2);
-        topology.tellAbove();
+        tick.start(KnetConstants.TICK_NANOS / 2);
+        linkConfigurator.notifyListener();
     }
 
     /** Stops all activity without notifying the peers (spec 10 §12.11). */
@@ -199,7 +208,7 @@ public final class Knet {
         started = false;
         tick.cancel();
         transmitter.setForwarding(false);
-        topology.removeAll();
+        linkConfigurator.removeAll();
     }
 
     /**
@@ -213,7 +222,7 @@ public final class Knet {
             return;
         }
         receiver.onDatagram(source, sourcePort, buffer, offset, length);
-        topology.tellAbove();
+        linkConfigurator.notifyListener();
     }
 
     /**
@@ -235,7 +244,7 @@ public final class Knet {
         if (kind == SendError.MESSAGE_TOO_BIG || (kind == SendError.NOT_PERMITTED && firewallLimitsMtu)) {
             mtuDiscovery.onSendRefused(failed, Math.max(0, kernelMtu));
         }
-        topology.tellAbove();
+        linkConfigurator.notifyListener();
     }
 
     /**
@@ -250,23 +259,23 @@ public final class Knet {
             return;
         }
         log.log(
-                Subsystem.KNET,
+                LogSubsystem.KNET,
                 Level.DEBUG,
                 "udp: Received ICMP error from %s: %s %s",
                 offender,
                 errnoText,
                 destination);
-        for (Host host : hosts.all()) {
+        for (KnetHost host : hosts.all()) {
             Link failed = host.self ? null : host.link(link);
             if (failed != null && failed.peer.isSameAddress(destination)) {
                 heartbeat.onPeerError(failed, errnoText);
                 faults.countRefusal(failed);
-                if (errnoText.equals(Heartbeat.REFUSED) && offender.isSameAddress(destination)) {
-                    replayedIcmpEviction.onRefused(failed);
+                if (errnoText.equals(LinkHeartbeat.REFUSED) && offender.isSameAddress(destination)) {
+                    legacyIcmpEviction.onRefused(failed);
                 }
             }
         }
-        topology.tellAbove();
+        linkConfigurator.notifyListener();
     }
 
     /**
@@ -305,7 +314,7 @@ public final class Knet {
      * @param message at most 400 bytes, so that it fits into one datagram on every path
      */
     public List<PreparedDatagram> prepareExitMessage(int channel, byte[] message, int[] hostIds) {
-        return exitDatagrams.prepare(channel, message, hostIds);
+        return exitNoticeEncoder.prepare(channel, message, hostIds);
     }
 
     /**
@@ -317,21 +326,21 @@ public final class Knet {
             return;
         }
         nextProbeNanos = timers.nowNanos() + PROBE_INTERVAL_NANOS;
-        for (Host host : hosts.all()) {
+        for (KnetHost host : hosts.all()) {
             if (Integer.bitCount(host.linksUp()) > 1 || replayedSilence.countsSilence()) {
-                inquiries.ask(host);
+                linkProber.probe(host);
             }
         }
     }
 
     /** Returns the leases that implement {@code totem.silence_timeout}. */
-    public Leases leases() {
+    public MembershipLeases leases() {
         return leases;
     }
 
     /** Returns whether data can be sent to the host. This is always true for the local node. */
     public boolean isReachable(int nodeId) {
-        Host host = hosts.find(nodeId);
+        KnetHost host = hosts.find(nodeId);
         return host != null && host.reachable;
     }
 
@@ -340,8 +349,8 @@ public final class Knet {
      * clock. Returns false without {@code fast_recovery}, and for a node that is not configured.
      */
     public boolean isDeafSince(int nodeId, long sinceNanos) {
-        Host host = hosts.find(nodeId);
-        return host != null && inquiries.isOn() && Deafness.isLasting(host, sinceNanos);
+        KnetHost host = hosts.find(nodeId);
+        return host != null && linkProber.isOn() && OneWayFailureDetector.isLasting(host, sinceNanos);
     }
 
     /** Returns the number of payload bytes that fit into one datagram on every connected link. */
@@ -371,7 +380,7 @@ public final class Knet {
         crypto.activate();
         mtuDiscovery.resetDataMtu();
         mtuDiscovery.requestRerun("crypto");
-        topology.tellAbove();
+        linkConfigurator.notifyListener();
     }
 
     /** Performs the last step, once all nodes send with the new configuration: the old one is discarded. */
@@ -381,13 +390,18 @@ public final class Knet {
     }
 
     private void logPhase(int phase) {
-        log.log(Subsystem.TOTEM, Level.DEBUG, "totemknet_crypto_reconfigure_phase %d, index=%d", phase, crypto.index());
+        log.log(
+                LogSubsystem.TOTEM,
+                Level.DEBUG,
+                "totemknet_crypto_reconfigure_phase %d, index=%d",
+                phase,
+                crypto.index());
     }
 
     /** Returns all hosts with their links, including this node, in ascending order of node id. */
     public List<HostStatus> hostStatus() {
         List<HostStatus> statuses = new ArrayList<>();
-        for (Host host : hosts.all()) {
+        for (KnetHost host : hosts.all()) {
             statuses.add(host.status());
         }
         return statuses;
@@ -404,7 +418,7 @@ public final class Knet {
 
     /** Passes all counters to the visitor, starting with those of the links in order of node id and link number. */
     public void visitStatistics(StatisticVisitor visitor) {
-        for (Host host : hosts.all()) {
+        for (KnetHost host : hosts.all()) {
             for (Link link : host.links) {
                 if (link != null) {
                     link.statistics.visit(link, visitor);
@@ -417,7 +431,7 @@ public final class Knet {
 
     /** Sets all counters to 0 ({@code stats.clear.knet}). */
     public void clearStatistics() {
-        for (Host host : hosts.all()) {
+        for (KnetHost host : hosts.all()) {
             for (Link link : host.links) {
                 if (link != null) {
                     link.statistics.clear();
@@ -429,20 +443,20 @@ public final class Knet {
     }
 
     private void onTick() {
-        tick.start(Protocol.TICK_NANOS);
+        tick.start(KnetConstants.TICK_NANOS);
         heartbeat.onTick();
         mtuDiscovery.onTick();
         replayedSilence.onTick();
         leases.onTick();
-        topology.tellAbove();
+        linkConfigurator.notifyListener();
     }
 
-    private void tellAbove() {
-        topology.tellAbove();
+    private void notifyListener() {
+        linkConfigurator.notifyListener();
     }
 
     private @Nullable Link find(int link, int hostId) {
-        Host host = hosts.find(hostId);
+        KnetHost host = hosts.find(hostId);
         return host == null || host.self || link < 0 ? null : host.link(link);
     }
 
@@ -453,7 +467,7 @@ public final class Knet {
                 && old.compressionLevel() == next.compressionLevel();
         if (!same) {
             String model = next.compressionModel().isEmpty() ? DEFAULT_COMPRESSION : next.compressionModel();
-            compression.configure(model, next.compressionThreshold(), next.compressionLevel());
+            messageCompressor.configure(model, next.compressionThreshold(), next.compressionLevel());
         }
     }
 }

@@ -1,6 +1,6 @@
 package org.quorate.knet;
 
-/** Receives the events of {@link Leases}. It is called while knet handles an input, and may send messages. */
+/** Receives the events of {@link MembershipLeases}. It is called while knet handles an input, and may send messages. */
 public interface LeaseListener {
     /** Ignores everything. */
     LeaseListener NONE = new LeaseListener() {

@@ -2,25 +2,25 @@ package org.quorate.knet;
 
 import org.quorate.base.IpAddress;
 import org.quorate.config.LinkParameters;
-import org.quorate.knet.crypto.PacketSizes;
-import org.quorate.knet.packet.Protocol;
+import org.quorate.knet.crypto.CryptoOverhead;
+import org.quorate.knet.packet.KnetConstants;
 
 /**
- * Holds the state of one link to one host (spec 10 §8.1). {@link Heartbeat} and {@link PathMtuDiscovery} each update
+ * Holds the state of one link to one host (spec 10 §8.1). {@link LinkHeartbeat} and {@link PathMtuDiscovery} each update
  * the fields that concern them.
  */
 final class Link {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final long NANOS_PER_MICRO = 1_000L;
 
-    final Host host;
+    final KnetHost host;
     final int id;
     final boolean loopback;
     final IpAddress source;
     final IpAddress peer;
     final int port;
     final LinkStatistics statistics = new LinkStatistics();
-    final Inquiry inquiry = new Inquiry();
+    final LinkProbeState linkProbeState = new LinkProbeState();
 
     int priority;
     long pingIntervalNanos;
@@ -34,7 +34,7 @@ final class Link {
     /** This is false from an ICMP error until the link has been taken down because of it (spec 10 §11.2). */
     boolean transportConnected = true;
 
-    int backoff = Protocol.MAX_BACKOFF;
+    int backoff = KnetConstants.MAX_BACKOFF;
     long adjustedTimeoutNanos;
     long latencyMicros;
     int samples;
@@ -58,17 +58,17 @@ final class Link {
 
     boolean mtuRunDue = true;
     long lastMtuRunNanos;
-    int cryptoTimeoutMultiplier = Protocol.MIN_CRYPTO_TIMEOUT_MULTIPLIER;
+    int cryptoTimeoutMultiplier = KnetConstants.MIN_CRYPTO_TIMEOUT_MULTIPLIER;
 
-    Link(Host host, int id, boolean loopback, IpAddress source, IpAddress peer, int port, PacketSizes sizes) {
+    Link(KnetHost host, int id, boolean loopback, IpAddress source, IpAddress peer, int port, CryptoOverhead sizes) {
         this.host = host;
         this.id = id;
         this.loopback = loopback;
         this.source = source;
         this.peer = peer;
         this.port = port;
-        int minimum = peer.isV6() ? Protocol.IPV6_MIN_MTU : Protocol.IPV4_MIN_MTU;
-        this.mtu = loopback ? Protocol.LOOPBACK_MTU : sizes.maxUserData(minimum - overhead());
+        int minimum = peer.isV6() ? KnetConstants.IPV6_MIN_MTU : KnetConstants.IPV4_MIN_MTU;
+        this.mtu = loopback ? KnetConstants.LOOPBACK_MTU : sizes.maxUserData(minimum - overhead());
     }
 
     /** Applies the ping settings and returns whether any of them changed. */
@@ -86,7 +86,7 @@ final class Link {
 
     /** Returns the size of the IP and UDP headers, in bytes. */
     int overhead() {
-        return (peer.isV6() ? Protocol.IPV6_OVERHEAD : Protocol.IPV4_OVERHEAD) + Protocol.UDP_OVERHEAD;
+        return (peer.isV6() ? KnetConstants.IPV6_OVERHEAD : KnetConstants.IPV4_OVERHEAD) + KnetConstants.UDP_OVERHEAD;
     }
 
     boolean isUp() {
@@ -107,7 +107,7 @@ final class Link {
      * first seconds of a link.
      */
     long timeoutNanos(int factor) {
-        return pongTimeoutNanos * factor + Protocol.LATENCY_MULTIPLIER * latencyMicros * NANOS_PER_MICRO;
+        return pongTimeoutNanos * factor + KnetConstants.LATENCY_MULTIPLIER * latencyMicros * NANOS_PER_MICRO;
     }
 
     LinkStatus status() {

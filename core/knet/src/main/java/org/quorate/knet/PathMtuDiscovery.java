@@ -7,12 +7,12 @@ import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
+import org.quorate.knet.crypto.CryptoOverhead;
 import org.quorate.knet.crypto.CryptoSlots;
-import org.quorate.knet.crypto.PacketSizes;
-import org.quorate.knet.packet.Protocol;
+import org.quorate.knet.packet.KnetConstants;
 
 /**
  * Finds the largest packet that each link carries (spec 10 §10). A pass visits the links that are due in turn, with one
@@ -33,8 +33,8 @@ final class PathMtuDiscovery {
     private final Log log;
     private final HostTable hosts;
     private final CryptoSlots crypto;
-    private final ControlSender control;
-    private final LinkSelection selection;
+    private final ControlPacketSender control;
+    private final LinkSelector selection;
     private final Timer replyTimer;
 
     private long intervalNanos = 60 * NANOS_PER_SECOND;
@@ -80,9 +80,9 @@ final class PathMtuDiscovery {
         /** Returns whether no size above the answered probe is left to try, given the cipher's block size. */
         boolean isExact(int block) {
             if (block > 0) {
-                return probe + block >= Protocol.MAX_PROBE || (bad != 0 && bad <= probe + block);
+                return probe + block >= KnetConstants.MAX_PROBE || (bad != 0 && bad <= probe + block);
             }
-            return probe == Protocol.MAX_PROBE || bad == probe + 1 || bad == good;
+            return probe == KnetConstants.MAX_PROBE || bad == probe + 1 || bad == good;
         }
     }
 
@@ -91,8 +91,8 @@ final class PathMtuDiscovery {
             Log log,
             HostTable hosts,
             CryptoSlots crypto,
-            ControlSender control,
-            LinkSelection selection,
+            ControlPacketSender control,
+            LinkSelector selection,
             Runnable afterTimer) {
         this.timers = timers;
         this.log = log;
@@ -104,7 +104,7 @@ final class PathMtuDiscovery {
             onReplyTimeout();
             afterTimer.run();
         });
-        this.dataMtu = PacketSizes.CLEAR.minimumDataMtu();
+        this.dataMtu = CryptoOverhead.CLEAR.minimumDataMtu();
     }
 
     /** Returns the number of payload bytes per packet that fit every connected link. */
@@ -151,7 +151,7 @@ final class PathMtuDiscovery {
     /** Falls back to the minimum data MTU, which fits every path, until discovery has run again. */
     void resetDataMtu() {
         dataMtu = crypto.sizes().minimumDataMtu();
-        log.log(Subsystem.TOTEM, Level.DEBUG, "Knet pMTU change: %d", dataMtu);
+        log.log(LogSubsystem.TOTEM, Level.DEBUG, "Knet pMTU change: %d", dataMtu);
         debug("link: PMTUd has been reset to default");
     }
 
@@ -180,7 +180,7 @@ final class PathMtuDiscovery {
             rerunRequested = false;
             debug("pmtud: PMTUd request to rerun has been received");
         }
-        for (Host host : hosts.all()) {
+        for (KnetHost host : hosts.all()) {
             for (Link link : host.links) {
                 if (link != null && isDue(link, forced)) {
                     pending.add(link);
@@ -223,7 +223,7 @@ final class PathMtuDiscovery {
         long waited = timers.nowNanos() - search.probeSentNanos;
         if (crypto.sending() != null
                 && waited < search.allowedNanos / 2
-                && link.cryptoTimeoutMultiplier > Protocol.MIN_CRYPTO_TIMEOUT_MULTIPLIER) {
+                && link.cryptoTimeoutMultiplier > KnetConstants.MIN_CRYPTO_TIMEOUT_MULTIPLIER) {
             link.cryptoTimeoutMultiplier /= 2;
             debug(
                     "pmtud: Decreasing PMTUd response timeout multiplier to (%d) for host %d link: %d",
@@ -282,20 +282,20 @@ final class PathMtuDiscovery {
             return;
         }
         debug("pmtud: Starting PMTUD for host: %d link: %d", link.host.id, link.id);
-        nextProbe(search, Protocol.MAX_PROBE);
+        nextProbe(search, KnetConstants.MAX_PROBE);
     }
 
     private void nextProbe(Search search, int size) {
         Link link = search.link;
-        if (++search.attempt > Protocol.PMTUD_MAX_ATTEMPTS) {
+        if (++search.attempt > KnetConstants.PMTUD_MAX_ATTEMPTS) {
             log.log(
-                    Subsystem.KNET,
+                    LogSubsystem.KNET,
                     Level.ERROR,
                     "pmtud: Aborting PMTUD process: Too many attempts. MTU might have changed during discovery.");
             fail(link);
             return;
         }
-        PacketSizes sizes = crypto.sizes();
+        CryptoOverhead sizes = crypto.sizes();
         int userData = sizes.maxUserData(size - link.overhead());
         if (userData <= 0) {
             debug("pmtud: Aborting PMTUD process: link mtu smaller than crypto header detected (link might have been"
@@ -303,7 +303,7 @@ final class PathMtuDiscovery {
             fail(link);
             return;
         }
-        search.probe = sizes.wire(userData + Protocol.FULL_HEADER) + link.overhead();
+        search.probe = sizes.wire(userData + KnetConstants.FULL_HEADER) + link.overhead();
         sendProbe(search);
     }
 
@@ -316,7 +316,7 @@ final class PathMtuDiscovery {
     }
 
     private void transmitProbe(Search search) {
-        int clearLength = crypto.sizes().maxUserData(search.probe - search.link.overhead()) + Protocol.FULL_HEADER;
+        int clearLength = crypto.sizes().maxUserData(search.probe - search.link.overhead()) + KnetConstants.FULL_HEADER;
         replyTimer.start(search.allowedNanos / sendings);
         control.probe(search.link, clearLength, search.probe);
     }
@@ -332,7 +332,7 @@ final class PathMtuDiscovery {
             return;
         }
         Link link = search.link;
-        if (crypto.sending() != null && link.cryptoTimeoutMultiplier < Protocol.MAX_CRYPTO_TIMEOUT_MULTIPLIER) {
+        if (crypto.sending() != null && link.cryptoTimeoutMultiplier < KnetConstants.MAX_CRYPTO_TIMEOUT_MULTIPLIER) {
             link.cryptoTimeoutMultiplier *= 2;
             debug(
                     "pmtud: Increasing PMTUd response timeout multiplier to (%d) for host %d link: %d",
@@ -358,7 +358,7 @@ final class PathMtuDiscovery {
                                 .withNode(link.host.id)
                                 .withLink(link.id)
                                 .withAmount(mtu),
-                        Subsystem.KNET,
+                        LogSubsystem.KNET,
                         Level.INFO,
                         "pmtud: PMTUD link change for host: %d link: %d from %d to %d",
                         link.host.id,
@@ -400,7 +400,7 @@ final class PathMtuDiscovery {
 
     private void finishPass() {
         int smallest = Integer.MAX_VALUE;
-        for (Host host : hosts.all()) {
+        for (KnetHost host : hosts.all()) {
             for (Link link : host.links) {
                 if (link != null && !link.loopback && link.isActive()) {
                     smallest = Math.min(smallest, link.mtu);
@@ -409,7 +409,7 @@ final class PathMtuDiscovery {
         }
         if (smallest != Integer.MAX_VALUE && smallest != dataMtu) {
             dataMtu = smallest;
-            log.log(Subsystem.TOTEM, Level.DEBUG, "Knet pMTU change: %d", dataMtu);
+            log.log(LogSubsystem.TOTEM, Level.DEBUG, "Knet pMTU change: %d", dataMtu);
             info("pmtud: Global data MTU changed to: %d", dataMtu);
         }
     }
@@ -426,7 +426,7 @@ final class PathMtuDiscovery {
                         .withNode(link.host.id)
                         .withLink(link.id)
                         .withAmount(mtu),
-                Subsystem.KNET,
+                LogSubsystem.KNET,
                 Level.WARNING,
                 "pmtud: possible MTU misconfiguration detected. kernel is reporting MTU: %d bytes for host %d link %d but"
                         + " the other node is not acknowledging packets of this size. ",
@@ -434,17 +434,17 @@ final class PathMtuDiscovery {
                 link.host.id,
                 link.id);
         log.log(
-                Subsystem.KNET,
+                LogSubsystem.KNET,
                 Level.WARNING,
                 "pmtud: This can be caused by this node interface MTU too big or a network device that does not support or"
                         + " has been misconfigured to manage MTU of this size, or packet loss. ");
     }
 
     private void info(String template, Object... arguments) {
-        log.log(Subsystem.KNET, Level.INFO, template, arguments);
+        log.log(LogSubsystem.KNET, Level.INFO, template, arguments);
     }
 
     private void debug(String template, Object... arguments) {
-        log.log(Subsystem.KNET, Level.DEBUG, template, arguments);
+        log.log(LogSubsystem.KNET, Level.DEBUG, template, arguments);
     }
 }

@@ -126,7 +126,7 @@ final class CryptoTest {
     @Test
     void strangersAreNamed() {
         Node a = network.add(1, with(CryptoParameters.NONE), VirtualNetwork.members(2, 1));
-        byte[] ping = Vectors.bytes("clear/ping.bin");
+        byte[] ping = KnetTestVectors.bytes("clear/ping.bin");
         IpAddress stranger = IpAddress.of("10.9.9.9");
         a.knet.onDatagram(0, stranger, 40000, ping, 0, ping.length);
         assertThat(a.lines)

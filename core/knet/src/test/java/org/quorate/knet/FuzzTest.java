@@ -10,7 +10,7 @@ import org.quorate.base.IpAddress;
 import org.quorate.base.RandomSource;
 import org.quorate.config.CryptoParameters;
 import org.quorate.config.LinkMode;
-import org.quorate.knet.Vectors.Vector;
+import org.quorate.knet.KnetTestVectors.Vector;
 import org.quorate.knet.VirtualNetwork.Node;
 
 /** No datagram throws, and after a flood of hostile ones the link still works. */
@@ -29,7 +29,7 @@ final class FuzzTest {
         network.runMillis(3_000);
         List<byte[]> seeds = new ArrayList<>();
         for (String directory : List.of("clear", "compress", "crypto")) {
-            for (Vector vector : Vectors.packets(directory)) {
+            for (Vector vector : KnetTestVectors.packets(directory)) {
                 seeds.add(vector.bytes());
             }
         }

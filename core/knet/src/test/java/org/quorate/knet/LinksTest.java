@@ -54,11 +54,11 @@ final class LinksTest {
         network.runMillis(3_000);
         byte[] message = new byte[45];
         List<PreparedDatagram> prepared = sender.knet.prepareExitMessage(0, message, new int[] {1, 2});
-        for (int seq = 1; seq <= ExitDatagrams.SEQ + 10; seq++) {
+        for (int seq = 1; seq <= ExitNoticeEncoder.SEQ + 10; seq++) {
             sender.knet.unicast(0, 2, message, 0, message.length);
         }
         network.runMillis(1_000);
-        assertThat(receiver.messages).hasSize(ExitDatagrams.SEQ + 10);
+        assertThat(receiver.messages).hasSize(ExitNoticeEncoder.SEQ + 10);
         receiver.messages.clear();
 
         for (int round = 0; round < 3; round++) {

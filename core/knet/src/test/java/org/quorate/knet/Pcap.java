@@ -25,7 +25,7 @@ public final class Pcap {
     public record Packet(long nanos, IpAddress source, IpAddress destination, int port, byte[] payload, int length) {}
 
     public static List<Packet> read(String file) {
-        byte[] bytes = Vectors.bytes(file);
+        byte[] bytes = KnetTestVectors.bytes(file);
         boolean nanosecond = Endian.LITTLE.getInt(bytes, 0) == 0xa1b23c4d;
         List<Packet> packets = new ArrayList<>();
         int at = FILE_HEADER;

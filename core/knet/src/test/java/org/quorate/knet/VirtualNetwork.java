@@ -12,7 +12,7 @@ import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.time.TimerQueue;
 import org.quorate.config.CryptoParameters;
 import org.quorate.config.CryptoParameters.Cipher;
@@ -225,12 +225,12 @@ final class VirtualNetwork {
         }
 
         @Override
-        public boolean isEnabled(Subsystem subsystem, Level level) {
+        public boolean isEnabled(LogSubsystem subsystem, Level level) {
             return true;
         }
 
         @Override
-        public void log(Subsystem subsystem, Level level, String template, Object... arguments) {
+        public void log(LogSubsystem subsystem, Level level, String template, Object... arguments) {
             LogEvent event = new LogEvent(nowNanos, subsystem, level, template, List.of(arguments));
             lines.add(level.word() + " " + event.text());
         }

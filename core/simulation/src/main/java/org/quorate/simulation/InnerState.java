@@ -1,6 +1,6 @@
 package org.quorate.simulation;
 
-import org.quorate.base.BrokenInvariant;
+import org.quorate.base.BrokenInvariantException;
 
 /**
  * Checks the invariants of a node's internal state that a real node does not check ({@link Node#audit}). A violation
@@ -19,7 +19,7 @@ final class InnerState {
         if (++inputs % EVERY == 0) {
             try {
                 node.node().audit();
-            } catch (BrokenInvariant broken) {
+            } catch (BrokenInvariantException broken) {
                 throw new InvariantViolation("InnerState", node + ": " + broken.getMessage());
             }
         }

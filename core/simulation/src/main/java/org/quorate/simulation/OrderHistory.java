@@ -32,7 +32,7 @@ import org.quorate.services.cpg.CpgMember;
  *   <li>A client that stays alive delivers its own messages.
  * </ul>
  */
-public final class OrderHistory implements Observer {
+public final class OrderHistory implements SimulationObserver {
     /**
      * The size of the header of each message, in bytes. It holds the node id, the incarnation of the client and the
      * message number.
@@ -69,7 +69,7 @@ public final class OrderHistory implements Observer {
         }
     }
 
-    private record Seat(int nodeId, int incarnation, long client) {}
+    private record ClientSlot(int nodeId, int incarnation, long client) {}
 
     /** A client as the members of its group see it. */
     public record MemberId(int nodeId, int pid) implements Comparable<MemberId> {
@@ -86,9 +86,9 @@ public final class OrderHistory implements Observer {
         }
     }
 
-    private final Map<Seat, ClientId> seats = new HashMap<>();
-    private final Map<Seat, SortedSet<MemberId>> views = new HashMap<>();
-    private final Set<Seat> left = new HashSet<>();
+    private final Map<ClientSlot, ClientId> seats = new HashMap<>();
+    private final Map<ClientSlot, SortedSet<MemberId>> views = new HashMap<>();
+    private final Set<ClientSlot> left = new HashSet<>();
     private final Map<Integer, Integer> livesOfNode = new HashMap<>();
 
     // ---- what clients do
@@ -104,20 +104,20 @@ public final class OrderHistory implements Observer {
      * @param client the number of the client, 1 or more
      */
     public void join(SimulatedNode node, int client) {
-        Seat seat = seat(node, client);
-        if (seats.containsKey(seat)) {
+        ClientSlot clientSlot = seat(node, client);
+        if (seats.containsKey(clientSlot)) {
             return;
         }
         node.input(running -> {
-            if (left.remove(seat)) {
+            if (left.remove(clientSlot)) {
                 running.cpgDisconnect(node.clockNanos(), client);
             }
             // The client is registered before it joins, because its first configuration may arrive within the call.
             ClientId id = new ClientId(node.nodeId(), livesOfNode.merge(node.nodeId(), 1, Integer::sum));
-            seats.put(seat, id);
+            seats.put(clientSlot, id);
             StatusCode status = running.cpgJoin(node.clockNanos(), client, pidOf(node.nodeId(), client), GROUP);
             if (status != StatusCode.OK) {
-                seats.remove(seat);
+                seats.remove(clientSlot);
             }
             if (status != StatusCode.OK && status != StatusCode.TRY_AGAIN && status != StatusCode.EXIST) {
                 violate(node + ": client " + client + " could not join: " + status);
@@ -154,9 +154,9 @@ public final class OrderHistory implements Observer {
                         .collect(Collectors.toCollection(TreeSet::new)));
         for (CpgMember member : change.left()) {
             if (member.nodeId() == node.nodeId() && member.pid() == pidOf(node.nodeId(), client)) {
-                Seat seat = seat(node, client);
-                if (seats.remove(seat) != null) {
-                    left.add(seat);
+                ClientSlot clientSlot = seat(node, client);
+                if (seats.remove(clientSlot) != null) {
+                    left.add(clientSlot);
                 }
             }
         }
@@ -174,8 +174,8 @@ public final class OrderHistory implements Observer {
         return FIRST_PID + nodeId + 1000 * (int) (client - FIRST_CLIENT);
     }
 
-    private static Seat seat(SimulatedNode node, long client) {
-        return new Seat(node.nodeId(), node.incarnation(), client);
+    private static ClientSlot seat(SimulatedNode node, long client) {
+        return new ClientSlot(node.nodeId(), node.incarnation(), client);
     }
 
     /** Sends a message from the node's first client, like {@link #send(SimulatedNode, int, int)}. */
@@ -316,14 +316,14 @@ public final class OrderHistory implements Observer {
     }
 
     /** Returns the latest view of the group of each client that is a member and whose node is running. */
-    public SortedMap<MemberId, SortedSet<MemberId>> viewsOfTheLiving(SimulatedCluster cluster) {
+    public SortedMap<MemberId, SortedSet<MemberId>> viewsOfLiveClients(SimulatedCluster cluster) {
         SortedMap<MemberId, SortedSet<MemberId>> living = new TreeMap<>();
-        seats.keySet().forEach(seat -> {
-            SimulatedNode node = cluster.node(seat.nodeId());
-            if (node.isRunning() && node.incarnation() == seat.incarnation()) {
+        seats.keySet().forEach(clientSlot -> {
+            SimulatedNode node = cluster.node(clientSlot.nodeId());
+            if (node.isRunning() && node.incarnation() == clientSlot.incarnation()) {
                 living.put(
-                        new MemberId(seat.nodeId(), pidOf(seat.nodeId(), seat.client())),
-                        views.getOrDefault(seat, new TreeSet<>()));
+                        new MemberId(clientSlot.nodeId(), pidOf(clientSlot.nodeId(), clientSlot.client())),
+                        views.getOrDefault(clientSlot, new TreeSet<>()));
             }
         });
         return living;
@@ -367,8 +367,8 @@ public final class OrderHistory implements Observer {
      * idle.
      */
     public void checkSelfDelivery(SimulatedNode node) {
-        seats.forEach((seat, client) -> {
-            if (seat.nodeId() == node.nodeId() && seat.incarnation() == node.incarnation()) {
+        seats.forEach((clientSlot, client) -> {
+            if (clientSlot.nodeId() == node.nodeId() && clientSlot.incarnation() == node.incarnation()) {
                 checkSelfDelivery(client);
             }
         });

@@ -20,15 +20,15 @@ import org.quorate.config.Member;
  * randomness comes from one seed, so the same seed gives the same run bit for bit (see {@link #fingerprint()}).
  */
 public final class SimulatedCluster {
-    private final EventQueue events = new EventQueue();
-    private final RunHash hash = new RunHash();
+    private final SimulationEventQueue events = new SimulationEventQueue();
+    private final SimulationFingerprint hash = new SimulationFingerprint();
     private final SimulatedNetwork network;
-    private final ArrayDeque<Wake> freeWakes = new ArrayDeque<>();
+    private final ArrayDeque<TimerWakeup> freeWakes = new ArrayDeque<>();
     private final List<SimulatedNode> nodes = new ArrayList<>();
-    private final Map<Integer, Impostor> impostors = new HashMap<>();
+    private final Map<Integer, MalformedPacketSender> impostors = new HashMap<>();
     private final List<Member> members;
     private final int[] ports = new int[LinkParameters.MAX_LINKS];
-    private final Observer observer;
+    private final SimulationObserver observer;
     private final long seed;
     private final long recordingBytes;
     private final RandomSource random;
@@ -40,7 +40,7 @@ public final class SimulatedCluster {
     private long lastFaultNanos = -1;
     private long previousFaultNanos = -1;
 
-    SimulatedCluster(List<SimulatedHost> hosts, long recordingBytes, long seed, Observer observer) {
+    SimulatedCluster(List<SimulatedHost> hosts, long recordingBytes, long seed, SimulationObserver observer) {
         this.seed = seed;
         this.recordingBytes = recordingBytes;
         this.observer = observer;
@@ -145,7 +145,7 @@ public final class SimulatedCluster {
     }
 
     private void step() {
-        EventQueue.Event event = events.take();
+        SimulationEventQueue.Event event = events.take();
         if (event.atNanos() > nowNanos) {
             nowNanos = event.atNanos();
             stepsNow = 0;
@@ -167,7 +167,7 @@ public final class SimulatedCluster {
     }
 
     void wakeAt(long atNanos, SimulatedNode node, int incarnation) {
-        Wake wake = freeWakes.isEmpty() ? new Wake() : freeWakes.removeLast();
+        TimerWakeup wake = freeWakes.isEmpty() ? new TimerWakeup() : freeWakes.removeLast();
         wake.node = node;
         wake.incarnation = incarnation;
         events.schedule(atNanos, wake);
@@ -266,16 +266,16 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Puts an {@link Impostor} in the place of a stopped node until that node is started. If there already is one, it
+     * Puts an {@link MalformedPacketSender} in the place of a stopped node until that node is started. If there already is one, it
      * switches to this kind of packets.
      */
-    public void impersonate(int nodeId, Lie lie) {
+    public void impersonate(int nodeId, MalformedPacketKind kind) {
         SimulatedNode node = node(nodeId);
-        Impostor there = impostors.get(nodeId);
+        MalformedPacketSender there = impostors.get(nodeId);
         if (there != null) {
-            there.tell(lie);
+            there.switchTo(kind);
         } else if (!node.isRunning()) {
-            impostors.put(nodeId, new Impostor(this, positionOf(nodeId), node.configuration(), lie));
+            impostors.put(nodeId, new MalformedPacketSender(this, positionOf(nodeId), node.configuration(), kind));
         }
     }
 
@@ -306,7 +306,7 @@ public final class SimulatedCluster {
      * uses both when it starts or reloads.
      */
     public void changeKeys() {
-        byte[] key = new byte[ClusterPlan.KEY_BYTES];
+        byte[] key = new byte[SimulatedClusterBuilder.KEY_BYTES];
         random.nextBytes(key, 0, key.length);
         for (SimulatedNode node : nodes) {
             node.host().changeKey(key);
@@ -345,11 +345,11 @@ public final class SimulatedCluster {
         return recordingBytes;
     }
 
-    Observer observer() {
+    SimulationObserver observer() {
         return observer;
     }
 
-    RunHash hash() {
+    SimulationFingerprint hash() {
         return hash;
     }
 
@@ -368,9 +368,9 @@ public final class SimulatedCluster {
 
     void onIncarnation(SimulatedNode node) {
         hash.add(((long) node.nodeId() << 32) | node.incarnation());
-        Impostor impostor = impostors.remove(node.nodeId());
-        if (impostor != null) {
-            impostor.leave();
+        MalformedPacketSender sender = impostors.remove(node.nodeId());
+        if (sender != null) {
+            sender.leave();
         }
         onFault();
         observer.onStart(node);
@@ -383,10 +383,10 @@ public final class SimulatedCluster {
 
     private void arrive(int from, int to, int link, byte[] buffer, int length) {
         IpAddress source = members.get(from).address(link).orElseThrow();
-        Impostor impostor = impostors.get(nodes.get(to).nodeId());
-        if (impostor != null) {
-            impostor.onArrival(link, source, ports[link], buffer, length);
-        } else if (nodes.get(to).refuses(source)) {
+        MalformedPacketSender sender = impostors.get(nodes.get(to).nodeId());
+        if (sender != null) {
+            sender.onArrival(link, source, ports[link], buffer, length);
+        } else if (nodes.get(to).answersPortUnreachable(source)) {
             IpAddress destination = members.get(to).address(link).orElseThrow();
             network.sendError(nowNanos, to, from, link)
                     .ifPresent(
@@ -397,7 +397,7 @@ public final class SimulatedCluster {
     }
 
     /** The event that a node's next timer is due. These events are frequent, so they are pooled. */
-    private final class Wake extends EventQueue.Event {
+    private final class TimerWakeup extends SimulationEventQueue.Event {
         private @Nullable SimulatedNode node;
         private int incarnation;
 
@@ -411,7 +411,7 @@ public final class SimulatedCluster {
         }
     }
 
-    private static final class Action extends EventQueue.Event {
+    private static final class Action extends SimulationEventQueue.Event {
         private final Runnable action;
 
         Action(Runnable action) {

@@ -1,6 +1,6 @@
 package org.quorate.simulation;
 
-import org.quorate.engine.StoredState;
+import org.quorate.engine.PersistentNodeState;
 
 /**
  * The state directory of one machine. A write is normally durable at once. A faulty disk either keeps it in a cache
@@ -19,14 +19,14 @@ public final class SimulatedDisk {
         FAILING
     }
 
-    private StoredState written = StoredState.NEW;
-    private StoredState durable = StoredState.NEW;
-    private StoredState first = StoredState.NEW;
+    private PersistentNodeState written = PersistentNodeState.NEW;
+    private PersistentNodeState durable = PersistentNodeState.NEW;
+    private PersistentNodeState first = PersistentNodeState.NEW;
     private Fault fault = Fault.NONE;
     private boolean isTorn;
 
     /** Returns what a process that starts now would read. A torn ring id file counts as missing (spec 20 §6). */
-    public StoredState read() {
+    public PersistentNodeState read() {
         return written;
     }
 
@@ -44,7 +44,7 @@ public final class SimulatedDisk {
     }
 
     /** Writes the state, and returns whether the disk reports success. */
-    boolean write(StoredState state) {
+    boolean write(PersistentNodeState state) {
         if (fault == Fault.FAILING) {
             return false;
         }
@@ -64,7 +64,7 @@ public final class SimulatedDisk {
     boolean crash() {
         if (isTorn) {
             isTorn = false;
-            durable = new StoredState(0, written.expectedVotesTracking());
+            durable = new PersistentNodeState(0, written.expectedVotesTracking());
         }
         boolean isLost = !written.equals(durable);
         written = durable;
@@ -73,8 +73,8 @@ public final class SimulatedDisk {
 
     /** Erases the whole state. */
     void lose() {
-        written = StoredState.NEW;
-        durable = StoredState.NEW;
+        written = PersistentNodeState.NEW;
+        durable = PersistentNodeState.NEW;
     }
 
     /** Takes a backup of the current state for {@link #restore}. */

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
-import org.quorate.config.host.Account;
-import org.quorate.config.host.FileRead;
+import org.quorate.config.host.AccountLookupResult;
+import org.quorate.config.host.FileReadResult;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.host.SystemError;
 
@@ -40,12 +40,12 @@ final class SimulatedHost implements HostEnvironment {
      * {@code none}.
      */
     void changeKey(byte[] key) {
-        files.replaceAll((path, content) -> path.equals(ClusterPlan.PATH) ? encrypted(content) : key);
+        files.replaceAll((path, content) -> path.equals(SimulatedClusterBuilder.PATH) ? encrypted(content) : key);
     }
 
     /** Replaces the configuration file, which the node reads when it starts or reloads. */
     void writeConfiguration(String text) {
-        files.put(ClusterPlan.PATH, text.getBytes(StandardCharsets.UTF_8));
+        files.put(SimulatedClusterBuilder.PATH, text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static byte[] encrypted(byte[] configuration) {
@@ -56,9 +56,9 @@ final class SimulatedHost implements HostEnvironment {
     }
 
     @Override
-    public FileRead read(String path) {
+    public FileReadResult read(String path) {
         byte[] content = files.get(path);
-        return content == null ? new FileRead.NotOpened(MISSING) : new FileRead.Content(content);
+        return content == null ? new FileReadResult.NotOpened(MISSING) : new FileReadResult.Content(content);
     }
 
     @Override
@@ -98,12 +98,12 @@ final class SimulatedHost implements HostEnvironment {
     }
 
     @Override
-    public Account user(String name) {
-        return new Account.Unknown();
+    public AccountLookupResult user(String name) {
+        return new AccountLookupResult.Unknown();
     }
 
     @Override
-    public Account group(String name) {
-        return new Account.Unknown();
+    public AccountLookupResult group(String name) {
+        return new AccountLookupResult.Unknown();
     }
 }

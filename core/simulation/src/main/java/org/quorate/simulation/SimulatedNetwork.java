@@ -22,13 +22,13 @@ final class SimulatedNetwork {
     private static final int SHORTEST_BUFFER = 512;
 
     private final int size;
-    private final EventQueue events;
+    private final SimulationEventQueue events;
     private final RandomSource random;
     private final Receiver receiver;
     private final PathFaults[] paths;
     private final int[] burstLeft;
     private final int[] mtu = new int[LinkParameters.MAX_LINKS];
-    private final ArrayDeque<Flight> freeFlights = new ArrayDeque<>();
+    private final ArrayDeque<InFlightDatagram> freeFlights = new ArrayDeque<>();
 
     private boolean isChecksummed;
     private final List<Captured> captured = new ArrayList<>();
@@ -45,7 +45,7 @@ final class SimulatedNetwork {
         void onArrival(int from, int to, int link, byte[] buffer, int length);
     }
 
-    SimulatedNetwork(int size, EventQueue events, RandomSource random, Receiver receiver) {
+    SimulatedNetwork(int size, SimulationEventQueue events, RandomSource random, Receiver receiver) {
         this.size = size;
         this.events = events;
         this.random = random;
@@ -92,7 +92,8 @@ final class SimulatedNetwork {
      */
     void replay(long nowNanos) {
         for (Captured datagram : captured) {
-            Flight flight = flight(datagram.from, datagram.to, datagram.link, datagram.bytes, 0, datagram.bytes.length);
+            InFlightDatagram flight =
+                    flight(datagram.from, datagram.to, datagram.link, datagram.bytes, 0, datagram.bytes.length);
             takeOff(nowNanos + datagram.afterNanos, flight);
         }
     }
@@ -171,7 +172,7 @@ final class SimulatedNetwork {
 
     private void launch(
             long nowNanos, PathFaults faults, int from, int to, int link, byte[] buffer, int offset, int length) {
-        Flight flight = flight(from, to, link, buffer, offset, length);
+        InFlightDatagram flight = flight(from, to, link, buffer, offset, length);
         if (isHit(faults.corruption()) && !isChecksummed) {
             int bit = random.nextInt(length * Byte.SIZE);
             flight.bytes[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
@@ -182,8 +183,8 @@ final class SimulatedNetwork {
         takeOff(nowNanos + faults.delayNanos() + jitter + late, flight);
     }
 
-    private Flight flight(int from, int to, int link, byte[] buffer, int offset, int length) {
-        Flight flight = freeFlights.isEmpty() ? new Flight() : freeFlights.removeLast();
+    private InFlightDatagram flight(int from, int to, int link, byte[] buffer, int offset, int length) {
+        InFlightDatagram flight = freeFlights.isEmpty() ? new InFlightDatagram() : freeFlights.removeLast();
         flight.from = from;
         flight.to = to;
         flight.link = link;
@@ -195,7 +196,7 @@ final class SimulatedNetwork {
         return flight;
     }
 
-    private void takeOff(long landsAtNanos, Flight flight) {
+    private void takeOff(long landsAtNanos, InFlightDatagram flight) {
         inFlight++;
         events.schedule(landsAtNanos, flight);
     }
@@ -204,7 +205,7 @@ final class SimulatedNetwork {
         return probability > 0 && (random.nextLong() >>> 11) * 0x1.0p-53 < probability;
     }
 
-    private final class Flight extends EventQueue.Event {
+    private final class InFlightDatagram extends SimulationEventQueue.Event {
         private int from;
         private int to;
         private int link;

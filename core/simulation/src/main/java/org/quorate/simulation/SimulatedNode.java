@@ -8,7 +8,7 @@ import org.quorate.base.IpAddress;
 import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.Member;
 import org.quorate.config.cmap.Cmap;
@@ -20,11 +20,11 @@ import org.quorate.config.reading.ReloadResult;
 import org.quorate.config.reading.RunningConfiguration;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.Node;
+import org.quorate.engine.NodeDependencies;
 import org.quorate.engine.NodeEvent;
 import org.quorate.engine.NodeOutputs;
-import org.quorate.engine.NodeSurroundings;
-import org.quorate.engine.ReloadAnswer;
-import org.quorate.engine.StoredState;
+import org.quorate.engine.PersistentNodeState;
+import org.quorate.engine.ReloadReadResult;
 import org.quorate.engine.recording.FlightRecorder;
 import org.quorate.engine.recording.HostRecorder;
 import org.quorate.engine.recording.Recording;
@@ -52,11 +52,11 @@ public final class SimulatedNode implements NodeOutputs {
     private final int nodeId;
     private final SimulatedHost host;
     private final RandomSource seeds;
-    private final SocketBuffer waiting = new SocketBuffer(this::onArrival);
-    private final RefusalLimit refusals = new RefusalLimit();
+    private final SimulatedSocketBuffer waiting = new SimulatedSocketBuffer(this::onArrival);
+    private final IcmpRateLimiter refusals = new IcmpRateLimiter();
     private final SimulatedDisk disk = new SimulatedDisk();
     private final SimulatedClock clock = new SimulatedClock();
-    private final RingObserver ringObserver = new Packets();
+    private final RingObserver ringObserver = new RingPacketForwarder();
 
     private final List<FlightRecorder> recorders = new ArrayList<>();
     private @Nullable Node node;
@@ -98,7 +98,7 @@ public final class SimulatedNode implements NodeOutputs {
         this.position = position;
         this.host = host;
         this.machine = host;
-        ConfigurationResult.Accepted first = ReadConfiguration.on(host);
+        ConfigurationResult.Accepted first = SimulatedConfigLoader.on(host);
         this.cmap = first.map();
         this.running = first.configuration();
         this.nodeId = running.cluster().localNodeId();
@@ -167,7 +167,7 @@ public final class SimulatedNode implements NodeOutputs {
 
     /** Returns whether the process is alive, even if it is paused. */
     public boolean isRunning() {
-        return node != null && !node.isOver() && !isMuted;
+        return node != null && !node.hasExited() && !isMuted;
     }
 
     /** Returns whether a clean shutdown is in progress. */
@@ -220,18 +220,18 @@ public final class SimulatedNode implements NodeOutputs {
         incarnation++;
         forgetInputs();
         cluster.onIncarnation(this);
-        StoredState state = disk.read();
-        NodeSurroundings surroundings = NodeSurroundings.of(RandomSource.seeded(seeds.nextLong()), this);
-        HostRecorder recorded = new HostRecorder(host, ClusterPlan.PATH);
+        PersistentNodeState state = disk.read();
+        NodeDependencies surroundings = NodeDependencies.of(RandomSource.seeded(seeds.nextLong()), this);
+        HostRecorder recorded = new HostRecorder(host, SimulatedClusterBuilder.PATH);
         machine = cluster.recordingBytes() > 0 ? recorded : host;
-        ConfigurationResult.Accepted read = ReadConfiguration.on(machine);
+        ConfigurationResult.Accepted read = SimulatedConfigLoader.on(machine);
         cmap = read.map();
         running = read.configuration();
         if (cluster.recordingBytes() > 0) {
             FlightRecorder recorder = new FlightRecorder(
                     "simulation",
                     nodeId,
-                    ClusterPlan.PATH,
+                    SimulatedClusterBuilder.PATH,
                     state,
                     recorded,
                     cluster.recordingBytes(),
@@ -337,7 +337,7 @@ public final class SimulatedNode implements NodeOutputs {
     }
 
     /** Returns whether the machine answers this datagram with "port unreachable". */
-    boolean refuses(IpAddress source) {
+    boolean answersPortUnreachable(IpAddress source) {
         return (isRefusing || isRejecting()) && isAddressed && refusals.allows(source, cluster.nowNanos());
     }
 
@@ -445,7 +445,7 @@ public final class SimulatedNode implements NodeOutputs {
      */
     public void input(NodeCall input) {
         Node running = node;
-        if (running == null || running.isOver() || isPaused) {
+        if (running == null || running.hasExited() || isPaused) {
             return;
         }
         input.apply(running);
@@ -460,7 +460,7 @@ public final class SimulatedNode implements NodeOutputs {
 
     void onArrival(int link, IpAddress source, int port, byte[] buffer, int length) {
         Node running = node;
-        if (running == null || running.isOver() || !isAddressed || isRejecting()) {
+        if (running == null || running.hasExited() || !isAddressed || isRejecting()) {
             return;
         }
         if (isPaused || isBusy()) {
@@ -520,7 +520,7 @@ public final class SimulatedNode implements NodeOutputs {
             return;
         }
         Node running = node;
-        if (running != null && !running.isOver() && !isPaused) {
+        if (running != null && !running.hasExited() && !isPaused) {
             running.onTimers(now());
             spendTime();
             scheduleWake();
@@ -529,7 +529,7 @@ public final class SimulatedNode implements NodeOutputs {
 
     private void scheduleWake() {
         Node running = node;
-        if (running == null || running.isOver()) {
+        if (running == null || running.hasExited()) {
             return;
         }
         TimeProgress.check(this, running.unfinishedInputs());
@@ -602,12 +602,12 @@ public final class SimulatedNode implements NodeOutputs {
 
     @Override
     public void storeRingSequence(long sequence) {
-        StoredState before = disk.read();
+        PersistentNodeState before = disk.read();
         if (Long.compareUnsigned(sequence, before.ringSequence()) < 0) {
             throw new IllegalStateException("node " + nodeId + ": the ring sequence went back from "
                     + Long.toHexString(before.ringSequence()) + " to " + Long.toHexString(sequence));
         }
-        store(new StoredState(sequence, before.expectedVotesTracking()));
+        store(new PersistentNodeState(sequence, before.expectedVotesTracking()));
         cluster.hash().add(sequence);
     }
 
@@ -616,7 +616,7 @@ public final class SimulatedNode implements NodeOutputs {
      * on that state. The rest of the input, which a real process would not have reached, is neither carried out nor
      * shown to observers.
      */
-    private void store(StoredState state) {
+    private void store(PersistentNodeState state) {
         if (!isMuted && !disk.write(state)) {
             isMuted = true;
             exit(STORE_FAILED_STATUS, "");
@@ -625,11 +625,11 @@ public final class SimulatedNode implements NodeOutputs {
 
     @Override
     public void storeExpectedVotesTracking(int barrier) {
-        store(new StoredState(disk.read().ringSequence(), barrier));
+        store(new PersistentNodeState(disk.read().ringSequence(), barrier));
     }
 
     @Override
-    public boolean isLogEnabled(Subsystem subsystem, Level level) {
+    public boolean isLogEnabled(LogSubsystem subsystem, Level level) {
         return cluster.observer().isLogEnabled(subsystem, level);
     }
 
@@ -659,12 +659,12 @@ public final class SimulatedNode implements NodeOutputs {
     }
 
     @Override
-    public ReloadAnswer readConfiguration() {
-        ReloadResult result = ConfigurationReload.prepare(ClusterPlan.PATH, machine, cmap, running);
+    public ReloadReadResult readConfiguration() {
+        ReloadResult result = ConfigurationReload.prepare(SimulatedClusterBuilder.PATH, machine, cmap, running);
         if (result instanceof ReloadResult.Ready ready) {
             running = ready.configuration();
         }
-        return new ReloadAnswer.Judged(result);
+        return new ReloadReadResult.Validated(result);
     }
 
     @Override
@@ -716,7 +716,7 @@ public final class SimulatedNode implements NodeOutputs {
     }
 
     /** Forwards the Totem packets to the observer of the run. */
-    private final class Packets implements RingObserver {
+    private final class RingPacketForwarder implements RingObserver {
         @Override
         public void onSend(byte[] packet, int offset, int length) {
             if (!isMuted) {

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.TotemParameters;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.simulation.QuorumReportRecorder.Verdict;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
-import org.quorate.simulation.WatchedRing.Verdict;
 import org.quorate.simulation.invariant.Liveness;
 
 /** The guarantees of docs/operating/failures.md where an exit notice or a lease meets a second fault or a quorum option. */
@@ -35,7 +35,7 @@ class CombinedFaultsTest {
     @Test
     void aNoticeDoesNotProlongTheQuorumOfANodeThatCannotSend() {
         assertNoticeAddsNoOverlap(crash -> {
-            WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(5));
+            QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(5));
             ring.cut((from, _, _) -> from == 4);
             ring.cluster.runFor(300);
             crash.accept(ring.cluster.node(5));
@@ -46,7 +46,7 @@ class CombinedFaultsTest {
     @Test
     void norDoesItAmongThreeNodesWhenTheCrashedOneIsRestarted() {
         assertNoticeAddsNoOverlap(crash -> {
-            WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(3));
+            QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(3));
             ring.cut((from, _, _) -> from == 3);
             ring.cluster.runFor(300);
             crash.accept(ring.cluster.node(2));
@@ -59,7 +59,7 @@ class CombinedFaultsTest {
     @Test
     void aMemberThatMissesTheNoticeEvictsNoLivingNodeEarly() {
         assertNoticeAddsNoOverlap(crash -> {
-            WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(5));
+            QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(5));
             ring.cut((from, to, _) -> from == 4 || to == 4);
             ring.cluster.runFor(300);
             ring.cluster.node(2).reject(100 * MS, false);
@@ -82,7 +82,7 @@ class CombinedFaultsTest {
             int crashed = (victim + random.nextInt(size - 1)) % size + 1;
             int unaware = random.nextInt(2 * size) + 1;
             int direction = random.nextInt(3);
-            WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(size));
+            QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(size));
             ring.cluster.runFor(random.nextInt(1000));
             ring.cut((from, to, _) -> (direction != 0 && from == victim) || (direction != 1 && to == victim));
             ring.cluster.runFor(random.nextInt(random.nextBoolean() ? 1000 : 6000));
@@ -108,7 +108,7 @@ class CombinedFaultsTest {
     @ParameterizedTest(name = "notice: {0}")
     @ValueSource(booleans = {false, true})
     void theHealthyNodeKeepsQuorumWhenTheCrashedOneIsBackInTime(boolean isAnnounced) {
-        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(3));
+        QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(3));
         ring.cut((from, to, _) -> from == 3 || to == 3);
         ring.cluster.runFor(300);
         if (isAnnounced) {
@@ -132,8 +132,8 @@ class CombinedFaultsTest {
     @Test
     void leaseRenewalsDoNotKeepUpTheLinkOfANodeThatCannotSend() {
         for (int waitMs = 0; waitMs < 11_000; waitMs += 250) {
-            WatchedRing ring =
-                    new WatchedRing(ClusterPlan.ofNodes(2).totem("token: 1000").totem("silence_timeout: 500"));
+            QuorumReportRecorder ring = new QuorumReportRecorder(
+                    SimulatedClusterBuilder.ofNodes(2).totem("token: 1000").totem("silence_timeout: 500"));
             ring.cluster.node(1).driftClock(-18_000);
             ring.cluster.runFor(waitMs);
             assertThat(ring.nodesWithDeadLinks).isEmpty();
@@ -148,8 +148,9 @@ class CombinedFaultsTest {
     @CsvSource({"500, 0", "1000, 20", "1000, 50", "3650, 150"})
     void aSlowPathDoesNotProlongTheQuorumOfANodeThatCannotSend(int tokenMs, int roundTripMs) {
         for (int waitMs = 0; waitMs < 1200; waitMs += 50) {
-            WatchedRing ring = new WatchedRing(
-                    ClusterPlan.ofNodes(3).totem("token: " + tokenMs).totem("token_coefficient: 0"));
+            QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(3)
+                    .totem("token: " + tokenMs)
+                    .totem("token_coefficient: 0"));
             ring.cluster.setFaults((_, _, _) -> true, faults -> faults.withDelay(roundTripMs * MS / 2, 0));
             ring.settle(5000 + waitMs);
             ring.cut((from, _, _) -> from == 1);
@@ -165,7 +166,7 @@ class CombinedFaultsTest {
     @ValueSource(ints = {800, 900})
     void aDistantNodeThatCannotSendKeepsQuorumNoLongerThanWithCorosync(int roundTripMs) {
         for (int waitMs = 0; waitMs < 1200; waitMs += 100) {
-            WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(3));
+            QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(3));
             ring.cluster.setFaults(
                     (from, to, _) -> from == 1 || to == 1, faults -> faults.withDelay(roundTripMs * MS / 2, 0));
             ring.settle(8000 + waitMs);
@@ -181,7 +182,7 @@ class CombinedFaultsTest {
     @Test
     void aCutWhileTheNewRingIsCommittedCostsLessThanATokenTimeout() {
         for (long micros = 0; micros <= 900; micros += 150) {
-            WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(5));
+            QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(5));
             ring.cluster.node(5).crashProcessAndWatcher();
             ring.cluster.runFor(2500);
             ring.cluster.node(5).sendLastExitNotice();
@@ -194,8 +195,9 @@ class CombinedFaultsTest {
     @ParameterizedTest(name = "fast_failover: {0}")
     @ValueSource(strings = {"no", "yes"})
     void aNoticeThatCostsQuorumMakesWaitForAllWaitForTheAbsentNode(String fastFailover) {
-        WatchedRing ring = new WatchedRing(
-                ClusterPlan.ofNodes(3).totem("fast_failover: " + fastFailover).quorum("wait_for_all: 1"));
+        QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(3)
+                .totem("fast_failover: " + fastFailover)
+                .quorum("wait_for_all: 1"));
         ring.cluster.node(3).shutDown();
         ring.settle(5000);
         ring.cluster.node(2).crashProcess();
@@ -207,7 +209,8 @@ class CombinedFaultsTest {
 
     @Test
     void theLeaveMessageOfAnEarlierProcessEndsNoLease() {
-        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(3).totem("silence_timeout: 6000"));
+        QuorumReportRecorder ring =
+                new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(3).totem("silence_timeout: 6000"));
         ring.cluster.capture(50 * MS);
         ring.cluster.node(3).shutDown();
         ring.cluster.runFor(3000);
@@ -222,7 +225,8 @@ class CombinedFaultsTest {
 
     @Test
     void anExpiredLeaseMakesWaitForAllWaitForTheAbsentNode() {
-        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(3).totem(LEASE).quorum("wait_for_all: 1"));
+        QuorumReportRecorder ring = new QuorumReportRecorder(
+                SimulatedClusterBuilder.ofNodes(3).totem(LEASE).quorum("wait_for_all: 1"));
         ring.cluster.node(3).shutDown();
         ring.settle(5000);
         ring.pause(2, 2000);
@@ -236,7 +240,7 @@ class CombinedFaultsTest {
     /** Node 1 answers pings as corosync does. */
     @Test
     void aStalledNodeGivesUpQuorumIfAMajorityHasLeases() {
-        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(5));
+        QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(5));
         for (int id = 2; id <= 5; id++) {
             ring.set(id, "totem.silence_timeout", CmapValue.u32(1200));
         }
@@ -252,7 +256,8 @@ class CombinedFaultsTest {
 
     @Test
     void aNodeThatStartsHoldsUpARingThatLacksAnotherForOneTerm() {
-        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(5).totem("silence_timeout: 5000"));
+        QuorumReportRecorder ring =
+                new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(5).totem("silence_timeout: 5000"));
         ring.cluster.node(5).shutDown();
         ring.settle(10_000);
         ring.cluster.node(4).shutDown();
@@ -266,7 +271,8 @@ class CombinedFaultsTest {
 
     @Test
     void aMemberThatFailsWhileTheRingIsHeldUpCostsQuorumForAWhile() {
-        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(5).totem("silence_timeout: 5000"));
+        QuorumReportRecorder ring =
+                new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(5).totem("silence_timeout: 5000"));
         ring.cluster.node(5).shutDown();
         ring.cluster.node(4).shutDown();
         ring.settle(10_000);
@@ -284,7 +290,8 @@ class CombinedFaultsTest {
     @ParameterizedTest
     @ValueSource(ints = {100, 400})
     void aTimeoutOfTwoRoundTripsAndHalfASecondKeepsQuorum(int roundTripMs) {
-        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(3).totem("silence_timeout: " + (2 * roundTripMs + 500)));
+        QuorumReportRecorder ring = new QuorumReportRecorder(
+                SimulatedClusterBuilder.ofNodes(3).totem("silence_timeout: " + (2 * roundTripMs + 500)));
         ring.cluster.setFaults(PathSelection.ALL, faults -> faults.withDelay(roundTripMs * MS / 2, 0));
         ring.cluster.runFor(20_000);
         assertThat(ring.verdicts).isEmpty();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.StatusCode;
-import org.quorate.simulation.invariant.Invariants;
+import org.quorate.simulation.invariant.InvariantChecker;
 import org.quorate.simulation.invariant.Liveness;
 
 /** A node that is cut off delivers no more of its own messages to itself than corosync does: one token visit's worth (docs/operating/speed.md). */
@@ -20,16 +20,16 @@ class CutOffSenderTest {
     private static final int OTHER_CLIENT = 2;
 
     /** Three nodes. Node 1 sends, and at some point none of its packets arrive any more. */
-    private static final class Run implements Observer {
-        private final Invariants invariants = new Invariants();
+    private static final class Run implements SimulationObserver {
+        private final InvariantChecker invariants = new InvariantChecker();
         private final SimulatedCluster cluster;
         private final int[] messages = new int[4];
         private final int[] packets = new int[4];
         private boolean repliesToItself;
         private int packetsUntilCut = -1;
 
-        Run(ClusterPlan plan, String group) {
-            cluster = plan.build(1, new Observers(List.of(invariants, this)));
+        Run(SimulatedClusterBuilder plan, String group) {
+            cluster = plan.build(1, new CompositeSimulationObserver(List.of(invariants, this)));
             cluster.startAll();
             assertThat(cluster.runUntilEach(
                             5, () -> Liveness.stragglers(cluster).isEmpty(), 60_000))
@@ -93,7 +93,7 @@ class CutOffSenderTest {
      * Returns the largest number of messages of a request-response chain that only the sender has, over several times
      * of the cut.
      */
-    private static int longestChainAhead(ClusterPlan plan, String group, boolean otherClientSends) {
+    private static int longestChainAhead(SimulatedClusterBuilder plan, String group, boolean otherClientSends) {
         return IntStream.range(0, 6)
                 .map(moment -> {
                     Run run = new Run(plan, group);
@@ -109,15 +109,16 @@ class CutOffSenderTest {
                 .orElseThrow();
     }
 
-    private static ClusterPlan lingering() {
-        return ClusterPlan.ofNodes(3).totem("token_linger: 3");
+    private static SimulatedClusterBuilder lingering() {
+        return SimulatedClusterBuilder.ofNodes(3).totem("token_linger: 3");
     }
 
     @Test
     void aClientIsOneMessageAheadAsOnCorosync() {
-        assertThat(longestChainAhead(ClusterPlan.ofNodes(3).totem("fast_recovery: no"), "any", false))
+        assertThat(longestChainAhead(SimulatedClusterBuilder.ofNodes(3).totem("fast_recovery: no"), "any", false))
                 .isOne();
-        assertThat(longestChainAhead(ClusterPlan.ofNodes(3), "any", false)).isOne();
+        assertThat(longestChainAhead(SimulatedClusterBuilder.ofNodes(3), "any", false))
+                .isOne();
     }
 
     @Test
@@ -149,7 +150,7 @@ class CutOffSenderTest {
         byte[] message = new byte[60_000];
         int most = 0;
         for (int moment = 0; moment <= MAX_MESSAGES + 1; moment += 2) {
-            Run run = new Run(ClusterPlan.ofNodes(3), "any");
+            Run run = new Run(SimulatedClusterBuilder.ofNodes(3), "any");
             while (run.send(CLIENT, message)) {
                 // This fills the send queue, which holds enough for three visits.
             }

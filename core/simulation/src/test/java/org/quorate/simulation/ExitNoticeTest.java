@@ -14,7 +14,7 @@ import org.quorate.base.RingId;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.engine.QuorumView;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
-import org.quorate.simulation.invariant.Invariants;
+import org.quorate.simulation.invariant.InvariantChecker;
 import org.quorate.simulation.invariant.Liveness;
 
 /**
@@ -23,16 +23,16 @@ import org.quorate.simulation.invariant.Liveness;
  */
 class ExitNoticeTest {
     private static final long MS = 1_000_000;
-    private static final ClusterPlan THREE = ClusterPlan.ofNodes(3);
+    private static final SimulatedClusterBuilder THREE = SimulatedClusterBuilder.ofNodes(3);
 
     /** A ring that has formed. Each seed leaves it at a different phase of its heartbeats. */
     private static final class Ring {
-        final Invariants invariants = new Invariants();
+        final InvariantChecker invariants = new InvariantChecker();
         final OrderHistory history = new OrderHistory();
         final SimulatedCluster cluster;
 
-        Ring(ClusterPlan plan, int seed) {
-            cluster = plan.build(seed, new Observers(List.of(history, invariants)));
+        Ring(SimulatedClusterBuilder plan, int seed) {
+            cluster = plan.build(seed, new CompositeSimulationObserver(List.of(history, invariants)));
             cluster.startAll();
             awaitAll();
             cluster.nodes().forEach(history::join);
@@ -93,7 +93,7 @@ class ExitNoticeTest {
     @ValueSource(ints = {2, 3})
     void aCrashIsAnnouncedThoughJoinsWereLostWhenTheRingFormed(int id) {
         for (int seed = 0; seed < 20; seed++) {
-            SimulatedCluster cluster = THREE.build(seed, new Invariants());
+            SimulatedCluster cluster = THREE.build(seed, new InvariantChecker());
             cluster.setFaults((from, to, link) -> from == 2 && to == 3, faults -> faults.withLoss(0.6));
             cluster.startAll();
             assertThat(cluster.runUntilEach(
@@ -165,7 +165,7 @@ class ExitNoticeTest {
 
     @Test
     void theNewRingDoesNotWaitForTheLeaseOfAProcessThatHasExited() {
-        Ring ring = new Ring(ClusterPlan.ofNodes(3).totem("silence_timeout: 3000"), 1);
+        Ring ring = new Ring(SimulatedClusterBuilder.ofNodes(3).totem("silence_timeout: 3000"), 1);
         ring.cluster.node(3).crashProcess();
         assertThat(ring.await(
                         () -> ring.view(1).quorate() && ring.view(1).members().size() == 2))
@@ -232,8 +232,8 @@ class ExitNoticeTest {
 
     private static long millisToNewRing(
             int observed, boolean withMajority, int afterMillis, Consumer<SimulatedNode> crash) {
-        Ring ring =
-                new Ring(ClusterPlan.ofNodes(5).totem("token_coefficient: 0").totem("token: 3650"), 1);
+        Ring ring = new Ring(
+                SimulatedClusterBuilder.ofNodes(5).totem("token_coefficient: 0").totem("token: 3650"), 1);
         ring.talk(100);
         ring.cluster.partition(
                 withMajority ? List.of(List.of(1, 2, 3, 5), List.of(4)) : List.of(List.of(1, 2, 3), List.of(4, 5)));

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.RingId;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
-import org.quorate.simulation.invariant.Invariants;
+import org.quorate.simulation.invariant.InvariantChecker;
 import org.quorate.simulation.invariant.Liveness;
 
 /** Tests the guarantees of docs/operating/failures.md, with default timeouts and in virtual time. */
@@ -23,8 +23,8 @@ class FailureTest {
     private static final int TIMES = 20;
 
     /** A ring that has just formed, with a client on each node. */
-    private static final class Ring implements Observer {
-        final Invariants invariants = new Invariants();
+    private static final class Ring implements SimulationObserver {
+        final InvariantChecker invariants = new InvariantChecker();
         final OrderHistory history = new OrderHistory();
         final SimulatedCluster cluster;
         final long formedMillis;
@@ -33,8 +33,8 @@ class FailureTest {
         private long deliveredBytes;
         private final RingId first;
 
-        Ring(ClusterPlan plan, long seed) {
-            cluster = plan.build(seed, new Observers(List.of(history, invariants, this)));
+        Ring(SimulatedClusterBuilder plan, long seed) {
+            cluster = plan.build(seed, new CompositeSimulationObserver(List.of(history, invariants, this)));
             cluster.startAll();
             formedMillis = await(() -> Liveness.stragglers(cluster).isEmpty());
             cluster.nodes().forEach(history::join);
@@ -119,7 +119,7 @@ class FailureTest {
     }
 
     /** Runs the test with several seeds, each at a different phase of the heartbeats. */
-    private static void repeat(ClusterPlan plan, Consumer<Ring> story) {
+    private static void repeat(SimulatedClusterBuilder plan, Consumer<Ring> story) {
         for (int seed = 0; seed < TIMES; seed++) {
             Ring ring = new Ring(plan, seed);
             ring.cluster.runFor(seed * seed * 37L);
@@ -132,7 +132,7 @@ class FailureTest {
     @ParameterizedTest
     @CsvSource({"1, 1, 0", "1, 3, 0", "2, 2, 0", "1, 2, 300", "2, 3, 300"})
     void aProcessThatDiedIsEvictedOnItsExitNotice(int links, int victim, int talkMillis) {
-        repeat(ClusterPlan.ofNodes(3).links(links), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3).links(links), ring -> {
             ring.talk(talkMillis);
             ring.cluster.node(victim).crashProcess();
             assertThat(ring.awaitQuorumWithout(victim)).isLessThanOrEqualTo(50);
@@ -141,7 +141,7 @@ class FailureTest {
 
     @Test
     void withoutFastFailoverTheTimeoutsDecide() {
-        Ring ring = new Ring(ClusterPlan.ofNodes(3).totem("fast_failover: no"), 1);
+        Ring ring = new Ring(SimulatedClusterBuilder.ofNodes(3).totem("fast_failover: no"), 1);
         ring.talk(100);
         ring.cluster.node(3).crashProcess();
         assertThat(ring.awaitQuorumWithout(3)).isBetween(8000L, 8200L);
@@ -150,7 +150,7 @@ class FailureTest {
     @ParameterizedTest
     @CsvSource({"0, 7300, 8200", "1200, 1200, 2100"})
     void aMachineThatVanishesIsWaitedForAsConfigured(int silenceMs, long least, long most) {
-        repeat(ClusterPlan.ofNodes(3).links(2).totem("silence_timeout: " + silenceMs), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3).links(2).totem("silence_timeout: " + silenceMs), ring -> {
             ring.cluster.node(2).crash();
             assertThat(ring.awaitQuorumWithout(2)).isBetween(least, most);
         });
@@ -159,7 +159,7 @@ class FailureTest {
     @ParameterizedTest
     @CsvSource({"1, 0, 1000", "1, 0, 2000", "1, 0, 3000", "2, 0, 3000", "1, 1200, 1000"})
     void aStoppedProcessChangesNothing(int links, int silenceMs, int millis) {
-        repeat(ClusterPlan.ofNodes(3).links(links).totem("silence_timeout: " + silenceMs), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3).links(links).totem("silence_timeout: " + silenceMs), ring -> {
             ring.talk(100);
             ring.pause(2, millis);
             ring.talk(1500);
@@ -170,7 +170,7 @@ class FailureTest {
 
     @Test
     void aRefusalInTheNameOfALivingNodeIsNotBelieved() {
-        repeat(ClusterPlan.ofNodes(3), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3), ring -> {
             ring.cluster
                     .node(1)
                     .onRefused(
@@ -191,7 +191,7 @@ class FailureTest {
     @ParameterizedTest
     @CsvSource({"passive, 0, 0", "passive, 1, 2", "passive, 1, 3", "passive, 3, 1", "passive, 2, 0", "rr, 0, 0"})
     void aDeadLinkCostsNoRingAndLittleTime(String mode, int from, int to) {
-        repeat(ClusterPlan.ofNodes(3).links(2).totem("link_mode: " + mode), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3).links(2).totem("link_mode: " + mode), ring -> {
             ring.talk(100);
             ring.cluster.setFaults(
                     (sender, receiver, link) ->
@@ -207,7 +207,7 @@ class FailureTest {
 
     @Test
     void anIdleRingFindsTheOtherLinkWhenItIsNeeded() {
-        repeat(ClusterPlan.ofNodes(3).links(2), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3).links(2), ring -> {
             ring.cluster.runFor(1000);
             ring.cluster.setFaults((_, _, link) -> link == 0, faults -> faults.withCut(true));
             assertThat(ring.history.send(ring.cluster.node(3), 1, 100)).isTrue();
@@ -224,7 +224,7 @@ class FailureTest {
     void lossLeavesARingItsSpeed(int size, double loss) {
         List<Double> rates = new ArrayList<>();
         for (String fast : List.of("no", "yes")) {
-            Ring ring = new Ring(ClusterPlan.ofNodes(3).totem("fast_recovery: " + fast), 1);
+            Ring ring = new Ring(SimulatedClusterBuilder.ofNodes(3).totem("fast_recovery: " + fast), 1);
             ring.cluster.runFor(2000);
             ring.cluster.setFaults(PathSelection.ALL, faults -> faults.withLoss(loss));
             rates.add(ring.flood(size, 200));
@@ -239,7 +239,8 @@ class FailureTest {
     @Test
     void aWindowThatGrowsCarriesMoreUnderLoss() {
         List<Double> rates = new ArrayList<>();
-        for (ClusterPlan plan : List.of(ClusterPlan.ofNodes(3).totem("window_growth: 1"), ClusterPlan.ofNodes(3))) {
+        for (SimulatedClusterBuilder plan : List.of(
+                SimulatedClusterBuilder.ofNodes(3).totem("window_growth: 1"), SimulatedClusterBuilder.ofNodes(3))) {
             Ring ring = new Ring(plan, 1);
             ring.cluster.runFor(2000);
             ring.cluster.setFaults(PathSelection.ALL, faults -> faults.withLoss(0.05));
@@ -262,7 +263,7 @@ class FailureTest {
     }
 
     private static void lossAndStalls(int links, int hours) {
-        Ring ring = new Ring(ClusterPlan.ofNodes(3).links(links), hours);
+        Ring ring = new Ring(SimulatedClusterBuilder.ofNodes(3).links(links), hours);
         Random random = new Random(hours);
         long linkLosses = ring.linkLosses();
         ring.cluster.setFaults(PathSelection.ALL, faults -> faults.withLoss(0.1));
@@ -279,7 +280,8 @@ class FailureTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 16})
     void aRingFormsInASecond(int nodes) {
-        assertThat(new Ring(ClusterPlan.ofNodes(nodes), 1).formedMillis).isLessThan(1000);
+        assertThat(new Ring(SimulatedClusterBuilder.ofNodes(nodes), 1).formedMillis)
+                .isLessThan(1000);
     }
 
     /**
@@ -289,7 +291,7 @@ class FailureTest {
     @Test
     void noFormationWaitsForACommitTokenThatNobodyTakes() {
         for (int seed = 0; seed < 300; seed++) {
-            SimulatedCluster cluster = ClusterPlan.ofNodes(3).build(seed, Observer.NONE);
+            SimulatedCluster cluster = SimulatedClusterBuilder.ofNodes(3).build(seed, SimulationObserver.NONE);
             cluster.setFaults(PathSelection.ALL, faults -> faults.withDelay(MS, 20 * MS));
             Random random = new Random(seed);
             cluster.nodes().forEach(node -> cluster.schedule(random.nextInt(300) * MS, node::start));

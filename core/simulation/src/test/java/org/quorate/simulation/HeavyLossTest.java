@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.simulation.QuorumReportRecorder.Verdict;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
-import org.quorate.simulation.WatchedRing.Verdict;
 
 /**
  * Tests what docs/operating/failures.md#links says about paths that lose most of their packets, for both safety and
@@ -38,15 +38,17 @@ class HeavyLossTest {
     @ParameterizedTest
     @MethodSource("splits")
     void aMinorityKeepsQuorumTooLongNoMoreOftenThanWithCorosync(int nodes, int votesOfNode3, PathSelection lossy) {
-        ClusterPlan repeating = ClusterPlan.ofNodes(nodes).votes(3, votesOfNode3);
-        ClusterPlan corosync = ClusterPlan.ofNodes(nodes).votes(3, votesOfNode3).totem("fast_recovery: no");
+        SimulatedClusterBuilder repeating =
+                SimulatedClusterBuilder.ofNodes(nodes).votes(3, votesOfNode3);
+        SimulatedClusterBuilder corosync =
+                SimulatedClusterBuilder.ofNodes(nodes).votes(3, votesOfNode3).totem("fast_recovery: no");
         assertThat(longOverlaps(repeating, lossy)).isLessThanOrEqualTo(longOverlaps(corosync, lossy));
     }
 
-    private static long longOverlaps(ClusterPlan plan, PathSelection lossy) {
+    private static long longOverlaps(SimulatedClusterBuilder plan, PathSelection lossy) {
         return IntStream.range(0, SEEDS)
                 .filter(seed -> {
-                    WatchedRing ring = new WatchedRing(plan, seed);
+                    QuorumReportRecorder ring = new QuorumReportRecorder(plan, seed);
                     ring.settle(seed * 30L);
                     ring.lose(lossy, 0.8 + seed % 5 * 0.04);
                     return ring.overlapIfEvictedMs(1) > 1825;
@@ -57,7 +59,7 @@ class HeavyLossTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4})
     void aNodeThatLosesHalfInBothDirectionsStaysAMember(int seed) {
-        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(5), seed);
+        QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(5), seed);
         ring.lose((from, to, _) -> from == 1 || to == 1, 0.5);
         ring.cluster.runFor(4000);
         ring.cluster.node(5).shutDown();
@@ -71,7 +73,7 @@ class HeavyLossTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4})
     void aPowerFailureCostsNoQuorumWhileAllPathsLoseAThird(int seed) {
-        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(3), seed);
+        QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(3), seed);
         ring.lose(PathSelection.ALL, 0.33);
         ring.cluster.runFor(4000);
         ring.cluster.node(3).crash();
@@ -83,7 +85,7 @@ class HeavyLossTest {
     @ParameterizedTest(name = "stalls {0} ms after the power failure")
     @ValueSource(ints = {4000, 4500, 6000})
     void aNodeThatStallsDuringTheGatherIsNotEvictedAtTheFirstTimeout(int stallsAfterMs) {
-        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(3));
+        QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(3));
         ring.cluster.node(3).crash();
         ring.cluster.runFor(stallsAfterMs);
         ring.pause(2, 10_000 - stallsAfterMs);
@@ -98,7 +100,7 @@ class HeavyLossTest {
     @ParameterizedTest(name = "stalls {0} µs after the gather began")
     @ValueSource(ints = {3500, 4500, 6500, 8500})
     void aShortConsensusTimeoutDoesNotEvictANodeThatAgreedAndStalls(long stallsAfterMicros) {
-        WatchedRing ring = new WatchedRing(ClusterPlan.ofNodes(2)
+        QuorumReportRecorder ring = new QuorumReportRecorder(SimulatedClusterBuilder.ofNodes(2)
                 .quorum("two_node: 1")
                 .totem("token: 10000")
                 .totem("consensus: 1000"));

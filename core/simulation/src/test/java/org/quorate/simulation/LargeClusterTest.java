@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.simulation.invariant.Invariants;
+import org.quorate.simulation.invariant.InvariantChecker;
 import org.quorate.simulation.invariant.Liveness;
 
 /** Large clusters with default settings form one ring from a cold start, and keep it. */
@@ -28,11 +28,11 @@ class LargeClusterTest {
     }
 
     private static void formsOneRingAndStaysOne(int size) {
-        Invariants invariants = new Invariants();
+        InvariantChecker invariants = new InvariantChecker();
         OrderHistory history = new OrderHistory();
-        SimulatedCluster cluster = ClusterPlan.ofNodes(size)
+        SimulatedCluster cluster = SimulatedClusterBuilder.ofNodes(size)
                 .crypto("aes256", "sha256")
-                .build(size, new Observers(List.of(history, invariants)));
+                .build(size, new CompositeSimulationObserver(List.of(history, invariants)));
         cluster.startAll();
 
         boolean formed =

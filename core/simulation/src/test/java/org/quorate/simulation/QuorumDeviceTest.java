@@ -21,9 +21,9 @@ class QuorumDeviceTest {
     private static final int SYNC_TIMEOUT_MILLIS = 30_000;
     private static final int POLL_MILLIS = 700;
 
-    private final SimulatedCluster cluster = ClusterPlan.ofNodes(2)
+    private final SimulatedCluster cluster = SimulatedClusterBuilder.ofNodes(2)
             .quorum("device {\n    model: net\n    votes: 1\n    net {\n      host: 10.77.0.9\n    }\n  }")
-            .build(5, Observer.NONE);
+            .build(5, SimulationObserver.NONE);
 
     private boolean isPolling = true;
 

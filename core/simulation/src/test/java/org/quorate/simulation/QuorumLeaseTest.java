@@ -15,7 +15,7 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.engine.NodeEvent;
 import org.quorate.engine.QuorumView;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
-import org.quorate.simulation.invariant.Invariants;
+import org.quorate.simulation.invariant.InvariantChecker;
 import org.quorate.simulation.invariant.Liveness;
 
 /**
@@ -37,15 +37,15 @@ class QuorumLeaseTest {
     private static final long TIMEOUTS_MS = 5500;
 
     /** A ring of all nodes. */
-    private static final class Ring implements Observer {
-        final Invariants invariants = new Invariants();
+    private static final class Ring implements SimulationObserver {
+        final InvariantChecker invariants = new InvariantChecker();
         final SimulatedCluster cluster;
 
         /** The nodes that have reported no quorum since the ring was formed. */
         final List<Integer> losers = new ArrayList<>();
 
-        Ring(ClusterPlan plan, int seed) {
-            cluster = plan.build(seed, new Observers(List.of(invariants, this)));
+        Ring(SimulatedClusterBuilder plan, int seed) {
+            cluster = plan.build(seed, new CompositeSimulationObserver(List.of(invariants, this)));
             cluster.startAll();
             awaitWhole();
             cluster.runFor(3000 + seed * 137L);
@@ -108,7 +108,7 @@ class QuorumLeaseTest {
     }
 
     /** Reduces a cluster of two links to link 0, and then replaces that with link 1 in a single reload. */
-    private static void replaceTheOnlyLink(ClusterPlan plan, Ring ring) {
+    private static void replaceTheOnlyLink(SimulatedClusterBuilder plan, Ring ring) {
         ring.reload(plan.corosyncConf().replace("ring1_addr", "# ring1_addr"));
         ring.run(3000);
         ring.reload(plan.corosyncConf().replace("ring0_addr", "# ring0_addr"));
@@ -116,7 +116,7 @@ class QuorumLeaseTest {
                 .allMatch(node -> node.configuration().knet().links().getFirst().link() == 1));
     }
 
-    private static void repeat(ClusterPlan plan, Consumer<Ring> story) {
+    private static void repeat(SimulatedClusterBuilder plan, Consumer<Ring> story) {
         IntStream.range(0, TIMES).forEach(seed -> story.accept(new Ring(plan, seed)));
     }
 
@@ -131,7 +131,7 @@ class QuorumLeaseTest {
     @ParameterizedTest
     @CsvSource({"mute, 3, 1", "mute, 3, 3", "deaf, 3, 1", "deaf, 3, 3", "cut, 3, 1", "deaf, 4, 3", "mute, 5, 3"})
     void aNodeThatIsCutOffGivesUpQuorumBeforeItIsEvicted(String fault, int nodes, int victim) {
-        repeat(ClusterPlan.ofNodes(nodes).totem(LEASE), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(nodes).totem(LEASE), ring -> {
             ring.cut(paths(fault, victim));
             assertThat(ring.awaitQuorumOf(nodes - 1, 2)).isBetween(1200L, FAILOVER_MS);
             assertThat(ring.view(victim).quorate()).isFalse();
@@ -153,7 +153,7 @@ class QuorumLeaseTest {
         "deaf, 3, no"
     })
     void withoutLeasesTheTimeoutsDecide(String fault, int victim, String fastRecovery) {
-        repeat(ClusterPlan.ofNodes(3).totem("fast_recovery: " + fastRecovery), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3).totem("fast_recovery: " + fastRecovery), ring -> {
             ring.cut(paths(fault, victim));
             assertThat(ring.awaitQuorumOf(2, 2)).isGreaterThan(TIMEOUTS_MS);
             ring.run(12_000);
@@ -163,7 +163,7 @@ class QuorumLeaseTest {
 
     @Test
     void aMinorityOfTwoGivesUpQuorumFirst() {
-        repeat(ClusterPlan.ofNodes(5).totem(LEASE), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(5).totem(LEASE), ring -> {
             ring.cluster.partition(List.of(List.of(1, 2, 3), List.of(4, 5)));
             assertThat(ring.awaitQuorumOf(3, 1)).isLessThanOrEqualTo(FAILOVER_MS);
             assertThat(ring.losers).containsOnly(4, 5);
@@ -173,7 +173,7 @@ class QuorumLeaseTest {
     @ParameterizedTest
     @CsvSource({"3, 1, 2", "3, 2, 1", "4, 1, 3", "4, 3, 4"})
     void oneCutPathEvictsNobodyEarly(int nodes, int sender, int receiver) {
-        repeat(ClusterPlan.ofNodes(nodes).totem(LEASE), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(nodes).totem(LEASE), ring -> {
             ring.cut((from, to, _) -> from == sender && to == receiver);
             ring.run(TIMEOUTS_MS);
             assertThat(ring.losers).isEmpty();
@@ -184,7 +184,7 @@ class QuorumLeaseTest {
 
     @Test
     void aStoppedProcessReportsNoQuorumAsSoonAsItContinues() {
-        repeat(ClusterPlan.ofNodes(3).totem(LEASE), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3).totem(LEASE), ring -> {
             ring.cluster.node(3).pause();
             assertThat(ring.awaitQuorumOf(2, 1)).isLessThanOrEqualTo(FAILOVER_MS);
             ring.cluster.node(3).resume();
@@ -197,7 +197,7 @@ class QuorumLeaseTest {
     @ParameterizedTest
     @ValueSource(strings = {"mute", "deaf", "cut"})
     void aFaultThatIsShorterThanTheTimeoutChangesNothing(String fault) {
-        repeat(ClusterPlan.ofNodes(3).totem(LEASE), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3).totem(LEASE), ring -> {
             QuorumView before = ring.view(3);
             ring.cut(paths(fault, 3));
             ring.run(1050);
@@ -210,7 +210,7 @@ class QuorumLeaseTest {
 
     @Test
     void nodesThatWereAllStoppedComeTogetherAgain() {
-        repeat(ClusterPlan.ofNodes(3).totem(LEASE), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3).totem(LEASE), ring -> {
             ring.cluster.nodes().forEach(SimulatedNode::pause);
             ring.run(2500);
             ring.cluster.nodes().forEach(SimulatedNode::resume);
@@ -221,7 +221,7 @@ class QuorumLeaseTest {
 
     @Test
     void aSlowClockGivesUpInTime() {
-        repeat(ClusterPlan.ofNodes(3).totem("silence_timeout: 6000"), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3).totem("silence_timeout: 6000"), ring -> {
             ring.cluster.nodes().forEach(node -> node.driftClock(node.nodeId() == 3 ? -29_000 : 29_000));
             ring.cut(paths("cut", 3));
             ring.awaitQuorumOf(2, 1);
@@ -232,7 +232,7 @@ class QuorumLeaseTest {
     @ParameterizedTest
     @CsvSource({"1, 500", "1, 4000", "3, 500", "3, 4000", "3, 0"})
     void nodesMayHaveDifferentValues(int changed, int millis) {
-        repeat(ClusterPlan.ofNodes(3).totem(LEASE), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3).totem(LEASE), ring -> {
             ring.setSilence(changed, millis);
             ring.run(300);
             ring.cut(paths("mute", 3));
@@ -243,7 +243,8 @@ class QuorumLeaseTest {
 
     @Test
     void aReloadThatReplacesAllLinksCostsNobodyQuorum() {
-        ClusterPlan plan = ClusterPlan.ofNodes(3).links(2).totem(LEASE);
+        SimulatedClusterBuilder plan =
+                SimulatedClusterBuilder.ofNodes(3).links(2).totem(LEASE);
         repeat(plan, ring -> {
             replaceTheOnlyLink(plan, ring);
             ring.run(10_000);
@@ -253,7 +254,8 @@ class QuorumLeaseTest {
 
     @Test
     void leasesOutlastAReloadThatReplacesAllLinks() {
-        ClusterPlan plan = ClusterPlan.ofNodes(3).links(2).totem(LEASE);
+        SimulatedClusterBuilder plan =
+                SimulatedClusterBuilder.ofNodes(3).links(2).totem(LEASE);
         repeat(plan, ring -> {
             ring.cut((from, _, link) -> from == 3 && link == 1);
             replaceTheOnlyLink(plan, ring);
@@ -268,7 +270,7 @@ class QuorumLeaseTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void oneNodeWithoutLeasesLeavesEvictionToTheTimeouts(int without) {
-        repeat(ClusterPlan.ofNodes(3), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3), ring -> {
             IntStream.of(1, 2, 3).filter(id -> id != without).forEach(id -> ring.setSilence(id, 1200));
             ring.run(2000);
             ring.cut(paths("mute", 3));
@@ -278,7 +280,7 @@ class QuorumLeaseTest {
 
     @Test
     void twoNodesLeaveEvictionToTheTimeouts() {
-        repeat(ClusterPlan.ofNodes(2).quorum("two_node: 1").totem(LEASE), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(2).quorum("two_node: 1").totem(LEASE), ring -> {
             ring.cut(paths("mute", 2));
             assertThat(ring.awaitQuorumOf(1, 1)).isGreaterThan(TIMEOUTS_MS);
             assertThat(ring.losers).isEmpty();
@@ -287,7 +289,7 @@ class QuorumLeaseTest {
 
     @Test
     void nobodyWaitsForTheLeaseOfANodeThatHasLeft() {
-        repeat(ClusterPlan.ofNodes(3).totem("silence_timeout: 5000"), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3).totem("silence_timeout: 5000"), ring -> {
             ring.cluster.runFor(6000);
             ring.cluster.node(3).shutDown();
             assertThat(ring.awaitQuorumOf(2, 1)).isLessThan(500);
@@ -299,7 +301,7 @@ class QuorumLeaseTest {
      */
     @Test
     void aRestartedNodeHonorsTheLeasesOfItsEarlierProcess() {
-        repeat(ClusterPlan.ofNodes(3).totem("silence_timeout: 5000"), ring -> {
+        repeat(SimulatedClusterBuilder.ofNodes(3).totem("silence_timeout: 5000"), ring -> {
             ring.cluster.node(1).shutDown();
             ring.await(() ->
                     !ring.cluster.node(1).isRunning() && ring.view(3).members().size() == 2);

@@ -7,9 +7,9 @@ import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.quorate.simulation.SeedSearch.Length;
-import org.quorate.simulation.scenario.RandomDeviceScenario;
-import org.quorate.simulation.scenario.RandomFaults;
+import org.quorate.simulation.FailingSeedSearch.RunKind;
+import org.quorate.simulation.scenario.RandomFaultRunner;
+import org.quorate.simulation.scenario.RandomQdeviceScenario;
 import org.quorate.simulation.scenario.ScenarioParser;
 import org.quorate.simulation.scenario.ScenarioSyntaxException;
 
@@ -19,9 +19,9 @@ class RandomFaultsTest {
     /** Uses new seeds each time, and prints them. {@code -Dquorate.seed=N} runs just that seed. */
     @Test
     void promisesHoldUnderRandomFaultsAndTheRingIsWholeAgain() throws InterruptedException {
-        long[] seeds = FreshSeeds.of(FRESH_SEEDS).toArray();
+        long[] seeds = RandomTestSeeds.of(FRESH_SEEDS).toArray();
 
-        SeedSearch.Result result = SeedSearch.ofSeeds(seeds[0], seeds.length, Length.SHORT, 1);
+        FailingSeedSearch.Result result = FailingSeedSearch.ofSeeds(seeds[0], seeds.length, RunKind.SHORT, 1);
 
         System.out.println(result.summary());
         assertThat(result.failures()).isEmpty();
@@ -30,7 +30,7 @@ class RandomFaultsTest {
     @Test
     void aSeedGivesTheSameRunAgain() {
         for (long seed = System.nanoTime(), last = seed + 3; seed < last; seed++) {
-            assertThat(RandomFaults.run(seed, 6)).as("seed %d", seed).isEqualTo(RandomFaults.run(seed, 6));
+            assertThat(RandomFaultRunner.run(seed, 6)).as("seed %d", seed).isEqualTo(RandomFaultRunner.run(seed, 6));
         }
     }
 
@@ -41,8 +41,8 @@ class RandomFaultsTest {
         String asked = System.getProperty("quorate.soak", "10m").toUpperCase(Locale.ROOT);
         int lanes = Integer.getInteger("quorate.threads", 1);
 
-        SeedSearch.Result result =
-                SeedSearch.forDuration(System.nanoTime(), Duration.parse("PT" + asked), Length.SHORT, lanes);
+        FailingSeedSearch.Result result =
+                FailingSeedSearch.forDuration(System.nanoTime(), Duration.parse("PT" + asked), RunKind.SHORT, lanes);
 
         System.out.println(result.summary());
         assertThat(result.failures()).isEmpty();
@@ -55,13 +55,13 @@ class RandomFaultsTest {
     @Test
     @EnabledIfSystemProperty(named = "quorate.seeds", matches = "[0-9]+")
     void asManySeedsAsAskedFor() throws InterruptedException {
-        Length length =
-                Length.valueOf(System.getProperty("quorate.length", "short").toUpperCase(Locale.ROOT));
+        RunKind runKind =
+                RunKind.valueOf(System.getProperty("quorate.length", "short").toUpperCase(Locale.ROOT));
 
-        SeedSearch.Result result = SeedSearch.ofSeeds(
+        FailingSeedSearch.Result result = FailingSeedSearch.ofSeeds(
                 Long.getLong("quorate.from", 1),
                 Long.getLong("quorate.seeds", 1),
-                length,
+                runKind,
                 Integer.getInteger("quorate.threads", 1));
 
         System.out.println(result.summary());
@@ -71,21 +71,24 @@ class RandomFaultsTest {
     /** Lost probes made a link's MTU invalid just as the network was repaired, and node 2 stayed out for 30 s more. */
     @Test
     void aLinkIsBackSoonAfterItsProbesWereLost() throws InterruptedException {
-        assertThat(SeedSearch.ofSeeds(1_165_000_000_706L, 1, Length.SHORT, 1).failures())
+        assertThat(FailingSeedSearch.ofSeeds(1_165_000_000_706L, 1, RunKind.SHORT, 1)
+                        .failures())
                 .isEmpty();
     }
 
     /** Node 2 restarted, and its link to node 1 came up before it had sent any ping to node 3, which then dropped its messages as duplicates. */
     @Test
     void aRestartIsNoticedAlthoughAnotherLinkComesUpFirst() throws InterruptedException {
-        assertThat(SeedSearch.ofSeeds(8718, 1, Length.DEVICE, 1).failures()).isEmpty();
+        assertThat(FailingSeedSearch.ofSeeds(8718, 1, RunKind.DEVICE, 1).failures())
+                .isEmpty();
     }
 
     /** In two of these runs a restarted node does not count the QDevice yet; in the other a node waits for a commit token after the hold time. */
     @Test
     void runsAtTheEdgeOfTheSplitBrainBoundsPass() throws InterruptedException {
         for (long seed : new long[] {3665, 5258, 5572}) {
-            assertThat(SeedSearch.ofSeeds(seed, 1, Length.DEVICE, 1).failures()).isEmpty();
+            assertThat(FailingSeedSearch.ofSeeds(seed, 1, RunKind.DEVICE, 1).failures())
+                    .isEmpty();
         }
     }
 
@@ -94,14 +97,15 @@ class RandomFaultsTest {
      */
     @Test
     void theWinnerIsNotBlamedForANodeThatWaitsForItsDevice() throws InterruptedException {
-        assertThat(SeedSearch.ofSeeds(47_627_414_949_683L, 1, Length.DEVICE, 1).failures())
+        assertThat(FailingSeedSearch.ofSeeds(47_627_414_949_683L, 1, RunKind.DEVICE, 1)
+                        .failures())
                 .isEmpty();
     }
 
     @Test
     void aQuorumDeviceNeverMakesTwoPartitionsQuorate() throws InterruptedException {
-        long[] seeds = FreshSeeds.of(FRESH_SEEDS).toArray();
-        SeedSearch.Result result = SeedSearch.ofSeeds(seeds[0], seeds.length, Length.DEVICE, 1);
+        long[] seeds = RandomTestSeeds.of(FRESH_SEEDS).toArray();
+        FailingSeedSearch.Result result = FailingSeedSearch.ofSeeds(seeds[0], seeds.length, RunKind.DEVICE, 1);
         System.out.println(result.summary());
         assertThat(result.failures()).isEmpty();
     }
@@ -109,8 +113,8 @@ class RandomFaultsTest {
     @Test
     void aScriptWithADeviceReadsBack() throws ScenarioSyntaxException {
         for (long seed = 0; seed < 50; seed++) {
-            assertThat(ScenarioParser.parse(RandomDeviceScenario.of(seed).text()))
-                    .isEqualTo(RandomDeviceScenario.of(seed));
+            assertThat(ScenarioParser.parse(RandomQdeviceScenario.of(seed).text()))
+                    .isEqualTo(RandomQdeviceScenario.of(seed));
         }
     }
 }

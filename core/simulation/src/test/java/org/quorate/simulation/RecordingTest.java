@@ -16,7 +16,7 @@ import org.quorate.engine.recording.RecordedInput;
 import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.Replay;
 import org.quorate.engine.recording.ReplayWatcher;
-import org.quorate.simulation.scenario.RandomFaults;
+import org.quorate.simulation.scenario.RandomFaultRunner;
 
 /** Nodes that were recorded under random faults behave identically when their recordings are replayed. */
 final class RecordingTest {
@@ -25,7 +25,7 @@ final class RecordingTest {
     private static final long PLENTY = 1L << 30;
 
     static LongStream seeds() {
-        return FreshSeeds.of(FRESH_SEEDS);
+        return RandomTestSeeds.of(FRESH_SEEDS);
     }
 
     private static byte[] file(Recording recording) throws IOException {
@@ -58,7 +58,7 @@ final class RecordingTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void everyIncarnationReplaysToIdenticalOutputs(long seed) throws IOException, DamagedRecordingException {
-        SimulatedCluster cluster = RandomFaults.run(seed, DISTURBANCES, PLENTY);
+        SimulatedCluster cluster = RandomFaultRunner.run(seed, DISTURBANCES, PLENTY);
         long inputs = 0;
         for (SimulatedNode node : cluster.nodes()) {
             assertThat(node.recordings()).hasSize(node.incarnation());
@@ -80,8 +80,8 @@ final class RecordingTest {
     @Test
     void recordingDoesNotChangeARun() {
         long seed = System.nanoTime();
-        assertThat(RandomFaults.run(seed, 4, PLENTY).fingerprint())
+        assertThat(RandomFaultRunner.run(seed, 4, PLENTY).fingerprint())
                 .as("seed %d", seed)
-                .isEqualTo(RandomFaults.run(seed, 4));
+                .isEqualTo(RandomFaultRunner.run(seed, 4));
     }
 }

@@ -29,7 +29,7 @@ class RingFormationTest {
     @ValueSource(ints = {1, 2, 3, 7, 16})
     void nodesStartedTogetherFormOneQuorateRing(int size) {
         SimulatedCluster cluster =
-                ClusterPlan.ofNodes(size).crypto("aes256", "sha256").build(42, Observer.NONE);
+                SimulatedClusterBuilder.ofNodes(size).crypto("aes256", "sha256").build(42, SimulationObserver.NONE);
         int[] all = cluster.nodes().stream().mapToInt(SimulatedNode::nodeId).toArray();
 
         cluster.startAll();
@@ -47,14 +47,16 @@ class RingFormationTest {
     @Test
     void nobodyIsQuorateBeforeThereIsARing() {
         List<NodeEvent.QuorumChanged> told = new ArrayList<>();
-        SimulatedCluster cluster = ClusterPlan.ofNodes(3).votes(1, 3).build(1, new Observer() {
-            @Override
-            public void onEvent(SimulatedNode node, NodeEvent event) {
-                if (event instanceof NodeEvent.QuorumChanged changed) {
-                    told.add(changed);
-                }
-            }
-        });
+        SimulatedCluster cluster = SimulatedClusterBuilder.ofNodes(3)
+                .votes(1, 3)
+                .build(1, new SimulationObserver() {
+                    @Override
+                    public void onEvent(SimulatedNode node, NodeEvent event) {
+                        if (event instanceof NodeEvent.QuorumChanged changed) {
+                            told.add(changed);
+                        }
+                    }
+                });
         cluster.node(1).start();
 
         cluster.runFor(90);
@@ -68,7 +70,7 @@ class RingFormationTest {
 
     @Test
     void aCrashedNodeIsLeftOutAndComesBack() {
-        SimulatedCluster cluster = ClusterPlan.ofNodes(3).build(7, Observer.NONE);
+        SimulatedCluster cluster = SimulatedClusterBuilder.ofNodes(3).build(7, SimulationObserver.NONE);
         cluster.startAll();
         assertThat(cluster.runUntil(() -> isQuorateRingOf(cluster, 1, 2, 3), 15_000))
                 .isTrue();
@@ -84,7 +86,7 @@ class RingFormationTest {
 
     @Test
     void onlyTheMajorityOfAPartitionIsQuorateAndItMerges() {
-        SimulatedCluster cluster = ClusterPlan.ofNodes(5).build(11, Observer.NONE);
+        SimulatedCluster cluster = SimulatedClusterBuilder.ofNodes(5).build(11, SimulationObserver.NONE);
         cluster.startAll();
         assertThat(cluster.runUntil(() -> isQuorateRingOf(cluster, 1, 2, 3, 4, 5), 15_000))
                 .isTrue();
@@ -127,7 +129,7 @@ class RingFormationTest {
 
     private static long fingerprintOfARun(long seed) {
         SimulatedCluster cluster =
-                ClusterPlan.ofNodes(3).crypto("aes256", "sha256").build(seed, Observer.NONE);
+                SimulatedClusterBuilder.ofNodes(3).crypto("aes256", "sha256").build(seed, SimulationObserver.NONE);
         cluster.setFaults(
                 SimulatedCluster.PathSelection.ALL,
                 faults -> faults.withDelay(100_000, 400_000).withLoss(0.02).withDuplication(0.02));

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class TimeProgressTest {
     @Test
     void aRunWhoseTimeStandsStillFails() {
-        SimulatedCluster cluster = ClusterPlan.ofNodes(1).build(1, Observer.NONE);
+        SimulatedCluster cluster = SimulatedClusterBuilder.ofNodes(1).build(1, SimulationObserver.NONE);
         cluster.schedule(7_000_000, () -> again(cluster));
 
         assertThatThrownBy(() -> cluster.runFor(10))

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.StatusCode;
-import org.quorate.simulation.invariant.Invariants;
+import org.quorate.simulation.invariant.InvariantChecker;
 import org.quorate.simulation.invariant.Liveness;
 
 /** The token waits briefly for the file system, and that weakens no guarantee (docs/operating/speed.md). */
@@ -22,8 +22,8 @@ class TokenDelayTest {
     private static final long REACTION_NANOS = 300_000;
 
     /** Nodes with a stand-in for the file system. Node 1 makes its next change when the others have acknowledged the last. */
-    private static final class Run implements Observer {
-        private final Invariants invariants = new Invariants();
+    private static final class Run implements SimulationObserver {
+        private final InvariantChecker invariants = new InvariantChecker();
         private final SimulatedCluster cluster;
         private final int[] changes = new int[5];
         private final Set<Integer> acknowledged = new HashSet<>();
@@ -36,8 +36,8 @@ class TokenDelayTest {
 
         private int packetsUntilCut = -1;
 
-        Run(ClusterPlan plan) {
-            cluster = plan.build(1, new Observers(List.of(invariants, this)));
+        Run(SimulatedClusterBuilder plan) {
+            cluster = plan.build(1, new CompositeSimulationObserver(List.of(invariants, this)));
             cluster.startAll();
             assertThat(cluster.runUntilEach(
                             5, () -> Liveness.stragglers(cluster).isEmpty(), 60_000))
@@ -116,19 +116,20 @@ class TokenDelayTest {
         }
     }
 
-    private static ClusterPlan undelayed() {
-        return ClusterPlan.ofNodes(3).totem("fast_recovery: no");
+    private static SimulatedClusterBuilder undelayed() {
+        return SimulatedClusterBuilder.ofNodes(3).totem("fast_recovery: no");
     }
 
     @Test
     void aCommitTakesOneRotation() {
-        assertThat(new Run(ClusterPlan.ofNodes(3)).rotationsPerChange()).isCloseTo(1, within(0.05));
+        assertThat(new Run(SimulatedClusterBuilder.ofNodes(3)).rotationsPerChange())
+                .isCloseTo(1, within(0.05));
         assertThat(new Run(undelayed()).rotationsPerChange()).isGreaterThan(1.9);
     }
 
     @Test
     void aShortTokenTimeoutLeavesNoRoomForWaits() {
-        assertThat(new Run(ClusterPlan.ofNodes(4)
+        assertThat(new Run(SimulatedClusterBuilder.ofNodes(4)
                                 .totem("token: 39")
                                 .totem("token_coefficient: 0")
                                 .totem("token_retransmit: 30")
@@ -140,7 +141,7 @@ class TokenDelayTest {
 
     @Test
     void aStoppedFileSystemIsWaitedForOnlyOnce() {
-        Run run = new Run(ClusterPlan.ofNodes(3));
+        Run run = new Run(SimulatedClusterBuilder.ofNodes(3));
         int healthy = run.countChanges();
         run.stopped.add(2);
 
@@ -151,7 +152,7 @@ class TokenDelayTest {
     @ParameterizedTest(name = "cut after {0} packets")
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
     void aWriterThatIsCutOffIsOneChangeAheadAsOnCorosync(int packets) {
-        Run run = new Run(ClusterPlan.ofNodes(3));
+        Run run = new Run(SimulatedClusterBuilder.ofNodes(3));
         run.isMixed = true;
         run.packetsUntilCut = packets;
         run.cluster.runFor(50);

@@ -16,7 +16,7 @@ class TrafficTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void everyClientSeesOneOrderThroughLossReorderingAndDuplication(long seed) {
         OrderHistory history = new OrderHistory();
-        SimulatedCluster cluster = ClusterPlan.ofNodes(3)
+        SimulatedCluster cluster = SimulatedClusterBuilder.ofNodes(3)
                 .crypto("aes256", "sha256")
                 .totem("netmtu: 1400")
                 .totem("token: 1000")
@@ -49,7 +49,7 @@ class TrafficTest {
     void fragmentedMessagesKeepTheirOrderWhileNodesCrashAndPartitionsMerge() {
         OrderHistory history = new OrderHistory();
         SimulatedCluster cluster =
-                ClusterPlan.ofNodes(4).links(2).totem("token: 1000").build(99, history);
+                SimulatedClusterBuilder.ofNodes(4).links(2).totem("token: 1000").build(99, history);
         cluster.startAll();
         cluster.runFor(10_000);
         cluster.nodes().forEach(history::join);

@@ -17,15 +17,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.RandomSource;
 import org.quorate.base.StatusCode;
 import org.quorate.engine.NodeInput;
-import org.quorate.engine.recording.Circumstance;
 import org.quorate.engine.recording.ClientReplay;
 import org.quorate.engine.recording.DamagedRecordingException;
+import org.quorate.engine.recording.RecordedDetail;
 import org.quorate.engine.recording.RecordedInput;
 import org.quorate.engine.recording.Recording;
+import org.quorate.engine.recording.RecordingRedactor;
 import org.quorate.engine.recording.Replay;
 import org.quorate.engine.recording.ReplayWatcher;
-import org.quorate.engine.recording.WithoutPayloads;
-import org.quorate.simulation.scenario.RandomFaults;
+import org.quorate.simulation.scenario.RandomFaultRunner;
 
 /** A recording without payloads contains nothing that clients have sent, and it replays to identical outputs. */
 final class WithoutPayloadsTest {
@@ -43,7 +43,7 @@ final class WithoutPayloadsTest {
     private static final int LONGER_THAN_ONE_PIECE = 1_200_000;
 
     /** The places in which a recording must have contained payloads for the run to prove anything. */
-    private enum Way {
+    private enum PayloadLocation {
         SENT,
         IN_ONE_DATAGRAM,
         IN_A_FRAGMENT,
@@ -53,16 +53,17 @@ final class WithoutPayloadsTest {
     }
 
     static LongStream seeds() {
-        return FreshSeeds.of(FRESH_SEEDS);
+        return RandomTestSeeds.of(FRESH_SEEDS);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"none", "lz4"})
     void aBusyRing(String compression) throws IOException, DamagedRecordingException {
-        Set<Way> wanted = compression.equals("none")
-                ? EnumSet.range(Way.SENT, Way.OF_AN_OLD_RING)
-                : EnumSet.of(Way.SENT, Way.COMPRESSED, Way.COMPRESSED_IN_A_FRAGMENT);
-        Set<Way> ways = EnumSet.noneOf(Way.class);
+        Set<PayloadLocation> wanted = compression.equals("none")
+                ? EnumSet.range(PayloadLocation.SENT, PayloadLocation.OF_AN_OLD_RING)
+                : EnumSet.of(
+                        PayloadLocation.SENT, PayloadLocation.COMPRESSED, PayloadLocation.COMPRESSED_IN_A_FRAGMENT);
+        Set<PayloadLocation> ways = EnumSet.noneOf(PayloadLocation.class);
         // Every run is checked, but not every run has a message in flight when its ring breaks.
         for (long seed = 14; seed < 22 && !ways.containsAll(wanted); seed++) {
             System.out.println("busy ring with compression " + compression + ", seed " + seed);
@@ -74,19 +75,20 @@ final class WithoutPayloadsTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void underRandomFaults(long seed) throws IOException, DamagedRecordingException {
-        SimulatedCluster cluster = RandomFaults.run(seed, 6, PLENTY);
-        Set<Way> _ = check(cluster, "seed " + seed);
+        SimulatedCluster cluster = RandomFaultRunner.run(seed, 6, PLENTY);
+        Set<PayloadLocation> _ = check(cluster, "seed " + seed);
     }
 
     /** Runs two partitions, a crash, loss, duplicates and reordering, while messages of all sizes are sent. */
     private static SimulatedCluster busyRing(String compression, long seed) {
-        ClusterPlan plan = ClusterPlan.ofNodes(3).links(2).totem("token: 1000").recording(PLENTY);
+        SimulatedClusterBuilder plan =
+                SimulatedClusterBuilder.ofNodes(3).links(2).totem("token: 1000").recording(PLENTY);
         if (!compression.equals("none")) {
             plan = plan.totem("knet_compression_model: " + compression).totem("knet_compression_level: 3");
         } else {
             plan = plan.crypto("aes256", "sha256").totem("netmtu: 1400");
         }
-        SimulatedCluster cluster = plan.build(seed, new Observer() {});
+        SimulatedCluster cluster = plan.build(seed, new SimulationObserver() {});
         cluster.startAll();
         cluster.runFor(10_000);
         cluster.nodes().forEach(node -> assertThat(join(node)).isTrue());
@@ -147,8 +149,9 @@ final class WithoutPayloadsTest {
 
     // ---- checks
 
-    private static Set<Way> check(SimulatedCluster cluster, String run) throws IOException, DamagedRecordingException {
-        Set<Way> ways = EnumSet.noneOf(Way.class);
+    private static Set<PayloadLocation> check(SimulatedCluster cluster, String run)
+            throws IOException, DamagedRecordingException {
+        Set<PayloadLocation> ways = EnumSet.noneOf(PayloadLocation.class);
         for (SimulatedNode node : cluster.nodes()) {
             for (Recording recording : node.recordings()) {
                 recording.visit(input -> {
@@ -175,8 +178,8 @@ final class WithoutPayloadsTest {
 
     /** Removes the payloads from a recording, writes it to a file and reads it back. */
     private static Recording copy(Recording recording, String run) throws IOException, DamagedRecordingException {
-        WithoutPayloads.Result result = WithoutPayloads.of(recording, ClientReplay.Factory.NONE);
-        if (!(result instanceof WithoutPayloads.Result.Copy copy)) {
+        RecordingRedactor.Result result = RecordingRedactor.of(recording, ClientReplay.Factory.NONE);
+        if (!(result instanceof RecordingRedactor.Result.Copy copy)) {
             throw new AssertionError(run + ": " + result);
         }
         ByteArrayOutputStream file = new ByteArrayOutputStream();
@@ -184,9 +187,9 @@ final class WithoutPayloadsTest {
         return Recording.read(file.toByteArray());
     }
 
-    private static void addWays(RecordedInput input, Set<Way> ways) {
+    private static void addWays(RecordedInput input, Set<PayloadLocation> ways) {
         if (input.input() instanceof NodeInput.CpgSend send && isSaidIn(send.message())) {
-            ways.add(Way.SENT);
+            ways.add(PayloadLocation.SENT);
         }
         if (!(input.input() instanceof NodeInput.Datagram datagram)) {
             return;
@@ -194,11 +197,11 @@ final class WithoutPayloadsTest {
         byte[] packet = datagram.content();
         boolean data = packet.length > 14 && packet[0] == 1 && packet[1] == 0;
         if (data && packet[8] != 0) {
-            ways.add(packet[11] == 1 ? Way.COMPRESSED : Way.COMPRESSED_IN_A_FRAGMENT);
+            ways.add(packet[11] == 1 ? PayloadLocation.COMPRESSED : PayloadLocation.COMPRESSED_IN_A_FRAGMENT);
         } else if (data && isSaidIn(packet)) {
-            ways.add(packet[11] == 1 ? Way.IN_ONE_DATAGRAM : Way.IN_A_FRAGMENT);
+            ways.add(packet[11] == 1 ? PayloadLocation.IN_ONE_DATAGRAM : PayloadLocation.IN_A_FRAGMENT);
             if (packet[14 + 3] == 1 && packet[14 + 4] == 1) {
-                ways.add(Way.OF_AN_OLD_RING);
+                ways.add(PayloadLocation.OF_AN_OLD_RING);
             }
         }
     }
@@ -210,8 +213,8 @@ final class WithoutPayloadsTest {
             case NodeInput.ClientRequest it -> isSaidIn(it.message());
             default -> false;
         };
-        for (Circumstance circumstance : input.circumstances()) {
-            if (circumstance instanceof Circumstance.Decompressed decompressed) {
+        for (RecordedDetail recordedDetail : input.circumstances()) {
+            if (recordedDetail instanceof RecordedDetail.Decompressed decompressed) {
                 byte[] message = decompressed.message();
                 told |= message != null && isSaidIn(message);
             }

@@ -52,7 +52,7 @@ final class MinorityTimeout {
 
     /** Starts this timeout together with the consensus timeout, unless it is already running. */
     void startIfIdle() {
-        if (!timer.isArmed() && below.tellsDeafness()) {
+        if (!timer.isArmed() && below.detectsDeafness()) {
             startedNanos = timers.nowNanos();
             timer.start(ring.parameters.get(CONSENSUS_MS) * NANOS_PER_MS);
         }

@@ -9,10 +9,10 @@ public interface OrderedSender {
      * @param payload the rest, {@code payloadLength} bytes starting at {@code payloadOffset}
      * @return whether there was room; if not, the caller should retry at the next token
      */
-    boolean send(Group group, byte[] header, byte[] payload, int payloadOffset, int payloadLength);
+    boolean send(TotemGroup group, byte[] header, byte[] payload, int payloadOffset, int payloadLength);
 
     /** Queues a message that is given as a single array. */
-    default boolean send(Group group, byte[] message) {
+    default boolean send(TotemGroup group, byte[] message) {
         return send(group, message, message, 0, 0);
     }
 

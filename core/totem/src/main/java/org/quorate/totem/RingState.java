@@ -1,11 +1,11 @@
 package org.quorate.totem;
 
-import static org.quorate.base.BrokenInvariant.require;
+import static org.quorate.base.BrokenInvariantException.require;
 
 import java.util.Arrays;
 import org.quorate.base.RingId;
 import org.quorate.config.TotemParameters;
-import org.quorate.totem.queue.Sequence;
+import org.quorate.totem.queue.SequenceNumbers;
 
 /**
  * Holds the variables of the ring protocol (spec 20 §3), under the names used in the literature. One instance is shared
@@ -208,7 +208,7 @@ final class RingState {
                 !failed.contains(self) || failedToReceive,
                 "a node is in its own failed set only if it fails to receive",
                 this);
-        require(Sequence.lte(aru, highSeqReceived), "the aru covers only what was received", this);
+        require(SequenceNumbers.lte(aru, highSeqReceived), "the aru covers only what was received", this);
         if (state == TotemState.OPERATIONAL) {
             int[] ids = members.toArray();
             require(
@@ -219,7 +219,7 @@ final class RingState {
                     Arrays.equals(ids, NodeIds.sorted(members.toArray())) && ids[0] == ringId.rep(),
                     "members are in ascending order, starting with the representative",
                     this);
-            require(Sequence.lte(highDelivered, aru), "nothing is delivered beyond a gap", this);
+            require(SequenceNumbers.lte(highDelivered, aru), "nothing is delivered beyond a gap", this);
         } else if (state != TotemState.GATHER) {
             require(newMembers.equalsSet(proc.minus(failed)), "the ring being formed is the one agreed to", this);
         }

@@ -20,7 +20,7 @@ final class RingTimers {
     private static final int STATISTICS_MS = 1500;
 
     /** The callbacks for expired timers. */
-    interface Expiries {
+    interface ExpiryHandler {
         void onTokenLoss();
 
         void onTokenWarning();
@@ -61,20 +61,20 @@ final class RingTimers {
     /** The time at which the token timeout expires. */
     private long tokenDeadlineNanos;
 
-    RingTimers(Timers timers, RingState ring, Expiries expiries) {
+    RingTimers(Timers timers, RingState ring, ExpiryHandler expiryHandler) {
         this.ring = ring;
         this.timers = timers;
-        tokenLoss = timers.create("token loss", expiries::onTokenLoss);
-        tokenWarning = timers.create("token warning", expiries::onTokenWarning);
-        tokenRetransmit = timers.create("token retransmit", expiries::onTokenRetransmit);
-        hold = timers.create("token hold", expiries::onHold);
-        merge = timers.create("merge detect", expiries::onMerge);
-        join = timers.create("join", expiries::onJoin);
-        joinDelay = timers.create("send join delay", expiries::onJoinDelay);
-        consensus = timers.create("consensus", expiries::onConsensus);
-        heartbeat = timers.create("heartbeat", expiries::onHeartbeat);
-        divergence = timers.create("recovery divergence", expiries::onDivergence);
-        statistics = timers.create("ring statistics", expiries::onStatistics);
+        tokenLoss = timers.create("token loss", expiryHandler::onTokenLoss);
+        tokenWarning = timers.create("token warning", expiryHandler::onTokenWarning);
+        tokenRetransmit = timers.create("token retransmit", expiryHandler::onTokenRetransmit);
+        hold = timers.create("token hold", expiryHandler::onHold);
+        merge = timers.create("merge detect", expiryHandler::onMerge);
+        join = timers.create("join", expiryHandler::onJoin);
+        joinDelay = timers.create("send join delay", expiryHandler::onJoinDelay);
+        consensus = timers.create("consensus", expiryHandler::onConsensus);
+        heartbeat = timers.create("heartbeat", expiryHandler::onHeartbeat);
+        divergence = timers.create("recovery divergence", expiryHandler::onDivergence);
+        statistics = timers.create("ring statistics", expiryHandler::onStatistics);
     }
 
     /** Returns the time of the current input. */

@@ -1,7 +1,7 @@
 package org.quorate.totem;
 
 import org.quorate.totem.queue.MessageBuffer;
-import org.quorate.totem.queue.MessagePool;
+import org.quorate.totem.queue.MessageBufferPool;
 import org.quorate.totem.queue.SendQueue;
 import org.quorate.totem.wire.McastMessage;
 
@@ -35,7 +35,7 @@ final class SendQueues {
 
     private Runnable flush = () -> {};
 
-    SendQueues(RingState ring, MessagePool pool, TotemLog log) {
+    SendQueues(RingState ring, MessageBufferPool pool, TotemLog log) {
         this.ring = ring;
         this.log = log;
         regular = new SendQueue(pool);

@@ -12,16 +12,16 @@ import org.quorate.base.log.Log;
 import org.quorate.base.time.Timers;
 import org.quorate.base.wire.Endian;
 import org.quorate.config.TotemParameters;
-import org.quorate.totem.queue.MessagePool;
+import org.quorate.totem.queue.MessageBufferPool;
 import org.quorate.totem.wire.CommitToken;
-import org.quorate.totem.wire.Header;
-import org.quorate.totem.wire.HoldCancel;
+import org.quorate.totem.wire.DecodeResult;
 import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.MembJoin;
 import org.quorate.totem.wire.MergeDetect;
 import org.quorate.totem.wire.MessageType;
 import org.quorate.totem.wire.OrfToken;
-import org.quorate.totem.wire.Verdict;
+import org.quorate.totem.wire.TokenHoldCancel;
+import org.quorate.totem.wire.TotemHeader;
 
 /**
  * Implements one node's side of the Totem single ring protocol with process groups (spec 20). This class decides what
@@ -45,32 +45,32 @@ public final class Totem implements OrderedSender {
     private final Timers timers;
     private final TotemTransport transport;
     private final SrpStats stats = new SrpStats();
-    private final Loopback loopback = new Loopback();
+    private final LoopbackQueue loopback = new LoopbackQueue();
     private final RingTimers ringTimers;
     private final PauseDetector pauses;
-    private final Outbox outbox;
-    private final LossGauge losses;
-    private final Kin kin;
+    private final TotemPacketSender totemPacketSender;
+    private final LossEstimator losses;
+    private final PeerCapabilities peerCapabilities;
     private final ExitNotices exitNotices;
-    private final TokenWatch watch;
-    private final FailedMerges failedMerges;
+    private final FastTokenRetransmitter watch;
+    private final MergeBackoff mergeBackoff;
     private final MinorityTimeout minority;
-    private final Membership membership;
-    private final MembershipMessages membershipMessages;
-    private final Assembly assembly;
-    private final Ordering ordering;
+    private final MembershipProtocol membership;
+    private final MembershipMessageHandler membershipMessages;
+    private final TotemMessageReassembler reassembler;
+    private final TotalOrderBuffer totalOrderBuffer;
     private final SendQueues queues;
-    private final Packing packing;
-    private final Recovery recovery;
-    private final TokenVisit visit;
-    private final Configurations configurations;
-    private final SafePoints safePoints;
-    private final MessagePool pool;
+    private final MessagePacker messagePacker;
+    private final RingRecovery recovery;
+    private final OrfTokenHandler visit;
+    private final ConfigurationChangeNotifier configurations;
+    private final SafeDeliveryQueue safeDeliveryQueue;
+    private final MessageBufferPool pool;
 
     private final OrfToken orfToken = new OrfToken();
     private final McastMessage mcast = new McastMessage();
     private RingObserver observer = RingObserver.NONE;
-    private QueueLevel queueLevel = QueueLevel.GOOD;
+    private SendQueueLevel queueLevel = SendQueueLevel.GOOD;
 
     /**
      * Creates an instance that has not been started yet.
@@ -96,90 +96,90 @@ public final class Totem implements OrderedSender {
         this.log = new TotemLog(log);
         // The sequence starts one above the stored one, so that a restarted node's joins are not stale (spec 20 §6).
         ring = new RingState(localNodeId, parameters, new RingId(localNodeId, storedRingSeq + 1));
-        pool = new MessagePool();
-        ringTimers = new RingTimers(timers, ring, new Expiries());
+        pool = new MessageBufferPool();
+        ringTimers = new RingTimers(timers, ring, new TimerExpiryHandler());
         pauses = new PauseDetector(ring, timers);
-        outbox = new Outbox(ring, below, loopback, stats);
-        losses = new LossGauge(below);
-        kin = new Kin(ring, below);
+        totemPacketSender = new TotemPacketSender(ring, below, loopback, stats);
+        losses = new LossEstimator(below);
+        peerCapabilities = new PeerCapabilities(ring, below);
         exitNotices = new ExitNotices(ring);
-        watch = new TokenWatch(ring, timers, below, outbox, losses);
-        outbox.afterToken(watch::onSent);
-        failedMerges = new FailedMerges(ring, ringTimers, this.log);
+        watch = new FastTokenRetransmitter(ring, timers, below, totemPacketSender, losses);
+        totemPacketSender.afterToken(watch::onSent);
+        mergeBackoff = new MergeBackoff(ring, ringTimers, this.log);
         minority = new MinorityTimeout(ring, timers, below, above, this::evictDeaf);
-        membership = new Membership(
+        membership = new MembershipProtocol(
                 ring,
                 ringTimers,
-                outbox,
+                totemPacketSender,
                 random,
                 store,
                 stats,
                 this.log,
-                failedMerges,
+                mergeBackoff,
                 below,
                 exitNotices,
-                kin,
+                peerCapabilities,
                 minority);
-        assembly = new Assembly(above, this.log, stats);
-        ordering = new Ordering(ring, this.log, pool, assembly);
+        reassembler = new TotemMessageReassembler(above, this.log, stats);
+        totalOrderBuffer = new TotalOrderBuffer(ring, this.log, pool, reassembler);
         queues = new SendQueues(ring, pool, this.log);
-        packing = new Packing(below.packingMtu(parameters.get(NETMTU)), ring, pool, queues, stats, losses);
-        queues.onSwitch(packing::flushBeforeSwitch);
-        configurations = new Configurations(assembly, above);
-        recovery = new Recovery(
+        messagePacker = new MessagePacker(below.packingMtu(parameters.get(NETMTU)), ring, pool, queues, stats, losses);
+        queues.onSwitch(messagePacker::flushBeforeSwitch);
+        configurations = new ConfigurationChangeNotifier(reassembler, above);
+        recovery = new RingRecovery(
                 ring,
                 ringTimers,
-                outbox,
+                totemPacketSender,
                 membership,
-                ordering,
+                totalOrderBuffer,
                 queues,
                 pool,
                 random,
                 stats,
                 this.log,
                 configurations,
-                failedMerges);
-        membershipMessages = new MembershipMessages(
+                mergeBackoff);
+        membershipMessages = new MembershipMessageHandler(
                 ring,
                 timers,
                 below,
                 ringTimers,
                 membership,
                 recovery,
-                failedMerges,
+                mergeBackoff,
                 exitNotices,
-                kin,
+                peerCapabilities,
                 pauses,
                 stats,
                 this.log);
-        safePoints = new SafePoints(ring);
-        visit = new TokenVisit(
+        safeDeliveryQueue = new SafeDeliveryQueue(ring);
+        visit = new OrfTokenHandler(
                 ring,
                 ringTimers,
-                outbox,
+                totemPacketSender,
                 membership,
                 recovery,
-                ordering,
-                safePoints,
+                totalOrderBuffer,
+                safeDeliveryQueue,
                 queues,
-                packing,
+                messagePacker,
                 stats,
                 this.log,
                 above,
                 watch,
                 losses,
-                kin,
+                peerCapabilities,
                 timers,
-                new RetransmitLines(timers, below, this.log));
+                new RetransmitListLogger(timers, below, this.log));
         this.log.debug("waiting_trans_ack changed to %d", 1);
-        this.log.parameters(parameters, Packing.effectiveMtu(parameters.get(NETMTU)), true);
+        this.log.parameters(parameters, MessagePacker.effectiveMtu(parameters.get(NETMTU)), true);
     }
 
     /** Sets the observer that sees everything this node sends and delivers from now on. */
     public void observe(RingObserver observer) {
         this.observer = observer;
-        outbox.observe(observer);
-        ordering.observe(observer);
+        totemPacketSender.observe(observer);
+        totalOrderBuffer.observe(observer);
         configurations.observe(observer);
     }
 
@@ -230,7 +230,7 @@ public final class Totem implements OrderedSender {
         ring.left = true;
         if (ring.started) {
             log.debug("sending join/leave message");
-            outbox.sendLeave();
+            totemPacketSender.sendLeave();
         }
         loopback.clear();
         ringTimers.stopAll();
@@ -241,8 +241,8 @@ public final class Totem implements OrderedSender {
     /** Applies new parameters. A running timer keeps its duration until it is started again. */
     public void reconfigure(TotemParameters parameters) {
         ring.parameters = parameters;
-        packing.setMtu(transport.packingMtu(parameters.get(NETMTU)));
-        log.parameters(parameters, Packing.effectiveMtu(parameters.get(NETMTU)), false);
+        messagePacker.setMtu(transport.packingMtu(parameters.get(NETMTU)));
+        log.parameters(parameters, MessagePacker.effectiveMtu(parameters.get(NETMTU)), false);
     }
 
     /** Acts as if the token had been lost (cmap {@code runtime.force_gather}). */
@@ -260,7 +260,7 @@ public final class Totem implements OrderedSender {
      *
      * @param reason the text that follows, for example, "node 3" in the log
      */
-    public void giveUp(int nodeId, String reason) {
+    public void evict(int nodeId, String reason) {
         if (!isRunning()
                 || nodeId == ring.self
                 || !ring.members.contains(nodeId)
@@ -287,7 +287,7 @@ public final class Totem implements OrderedSender {
         }
         for (int nodeId : nodeIds) {
             ring.failed.add(nodeId);
-            failedMerges.onGivenUp(nodeId);
+            mergeBackoff.onEvicted(nodeId);
         }
         membership.enterGather(GatherReason.MINORITY_TIMEOUT);
     }
@@ -334,12 +334,12 @@ public final class Totem implements OrderedSender {
     // ---------------------------------------------------------------- sending
 
     @Override
-    public boolean send(Group group, byte[] header, byte[] payload, int offset, int length) {
+    public boolean send(TotemGroup group, byte[] header, byte[] payload, int offset, int length) {
         if (ring.left) {
             return false;
         }
         requestToken();
-        boolean taken = packing.send(group, header, payload, offset, length);
+        boolean taken = messagePacker.send(group, header, payload, offset, length);
         if (taken) {
             visit.onMessage();
         } else {
@@ -368,30 +368,30 @@ public final class Totem implements OrderedSender {
 
     @Override
     public boolean hasRoomFor(int bytes) {
-        return !ring.left && packing.hasRoomFor(bytes);
+        return !ring.left && messagePacker.hasRoomFor(bytes);
     }
 
     /** Returns how full the send queue is, in percent. */
     public int queueFillPercent() {
-        return packing.fillPercent();
+        return messagePacker.fillPercent();
     }
 
     /** Returns the fill level of the send queue, on which the rate limit for clients is based (spec 20 §7.5). */
-    public QueueLevel queueLevel() {
-        queueLevel = queueLevel.next(packing.fillPercent());
+    public SendQueueLevel queueLevel() {
+        queueLevel = queueLevel.next(messagePacker.fillPercent());
         return queueLevel;
     }
 
     /** Returns the number of reserved slots, for {@code stats.pg.msg_reserved}. */
     public int reservedSlots() {
-        return packing.reservedSlots();
+        return messagePacker.reservedSlots();
     }
 
     @Override
     public void synchronizationComplete() {
         if (ring.waitingTransAck) {
             queues.endSynchronization();
-            assembly.useTrans(false);
+            reassembler.useTrans(false);
         }
     }
 
@@ -416,7 +416,7 @@ public final class Totem implements OrderedSender {
 
     @Override
     public void whenSafe(Runnable action) {
-        safePoints.await(action);
+        safeDeliveryQueue.await(action);
     }
 
     // ---------------------------------------------------------------- queries
@@ -455,12 +455,12 @@ public final class Totem implements OrderedSender {
     /**
      * Checks the cheap invariants. It is meant for the end of each input.
      *
-     * @throws org.quorate.base.BrokenInvariant if one does not hold
+     * @throws org.quorate.base.BrokenInvariantException if one does not hold
      */
     public void check() {
         if (isRunning()) {
             ring.check();
-            ordering.check();
+            totalOrderBuffer.check();
         }
     }
 
@@ -468,7 +468,7 @@ public final class Totem implements OrderedSender {
     public void audit() {
         if (isRunning()) {
             ring.audit();
-            ordering.audit();
+            totalOrderBuffer.audit();
         }
     }
 
@@ -506,28 +506,28 @@ public final class Totem implements OrderedSender {
         if (!isRunning()) {
             return;
         }
-        if (length < Header.BYTES) {
+        if (length < TotemHeader.BYTES) {
             log.warning("Message received from %s is too short...  Ignoring %d.", UNKNOWN_ADDRESS, length);
             return;
         }
-        Endian order = Header.byteOrder(buffer, offset);
+        Endian order = TotemHeader.byteOrder(buffer, offset);
         if (order == null) {
             log.warning(
                     "Message received from %s has bad magic number (probably sent by %s).. Ignoring",
-                    UNKNOWN_ADDRESS, Rejection.probableSender(buffer, offset));
+                    UNKNOWN_ADDRESS, InvalidMessageTexts.probableSender(buffer, offset));
             return;
         }
-        if (Header.version(buffer, offset) != Header.VERSION) {
+        if (TotemHeader.version(buffer, offset) != TotemHeader.VERSION) {
             log.warning(
                     "Message received from %s has unsupported version %d... Ignoring",
-                    UNKNOWN_ADDRESS, Header.version(buffer, offset));
+                    UNKNOWN_ADDRESS, TotemHeader.version(buffer, offset));
             return;
         }
-        MessageType type = MessageType.of(Header.type(buffer, offset));
+        MessageType type = MessageType.of(TotemHeader.type(buffer, offset));
         if (type == null) {
             log.warning(
                     "Message received from %s has wrong type...  ignoring %d.",
-                    UNKNOWN_ADDRESS, Header.type(buffer, offset));
+                    UNKNOWN_ADDRESS, TotemHeader.type(buffer, offset));
             stats.rxMsgDropped++;
             return;
         }
@@ -567,7 +567,7 @@ public final class Totem implements OrderedSender {
                 }
             }
             case TOKEN_HOLD_CANCEL -> {
-                HoldCancel cancel = new HoldCancel();
+                TokenHoldCancel cancel = new TokenHoldCancel();
                 if (isValid(type, cancel.decode(buffer, offset, length, order))) {
                     onHoldCancel(cancel);
                 }
@@ -575,15 +575,15 @@ public final class Totem implements OrderedSender {
         }
     }
 
-    private boolean isValid(MessageType type, Verdict verdict) {
-        if (verdict == Verdict.VALID) {
+    private boolean isValid(MessageType type, DecodeResult decodeResult) {
+        if (decodeResult == DecodeResult.VALID) {
             return true;
         }
         stats.rxMsgDropped++;
         String word = type.word();
-        switch (verdict) {
+        switch (decodeResult) {
             case TOO_LONG -> log.warning("Received %s message is too long...  ignoring.", word);
-            case CORRUPT -> log.warning(Rejection.corruption(type), word);
+            case CORRUPT -> log.warning(InvalidMessageTexts.corruption(type), word);
             default -> log.warning("Received %s message is too short...  ignoring.", word);
         }
         return false;
@@ -609,24 +609,24 @@ public final class Totem implements OrderedSender {
         switch (ring.state) {
             case OPERATIONAL -> {
                 if (!mcast.isEncapsulated()) {
-                    if (ordering.store(mcast, buffer, offset, length)) {
+                    if (totalOrderBuffer.store(mcast, buffer, offset, length)) {
                         losses.onPacket(length);
                     } else {
                         losses.onLoss();
                     }
-                    ordering.deliver(ring.highSeqReceived);
+                    totalOrderBuffer.deliver(ring.highSeqReceived);
                 }
             }
             case GATHER -> {
                 // While the old ring's state is saved, the regular queue belongs to that ring, whatever the current
                 // ring id is.
                 if (!mcast.isEncapsulated() && !ring.oldRingStateSaved) {
-                    ordering.store(mcast, buffer, offset, length);
+                    totalOrderBuffer.store(mcast, buffer, offset, length);
                 }
             }
             case RECOVERY -> {
                 if (mcast.isEncapsulated()) {
-                    ordering.store(mcast, buffer, offset, length);
+                    totalOrderBuffer.store(mcast, buffer, offset, length);
                 } else {
                     recovery.onDivergence();
                 }
@@ -635,13 +635,13 @@ public final class Totem implements OrderedSender {
         }
     }
 
-    private void onHoldCancel(HoldCancel cancel) {
+    private void onHoldCancel(TokenHoldCancel cancel) {
         if (!cancel.ringId.equals(ring.ringId)) {
             return;
         }
         ring.seqUnchanged = 0;
         if (ring.isRepresentative() && ring.state != TotemState.GATHER) {
-            outbox.sendStoredToken();
+            totemPacketSender.sendStoredToken();
             ringTimers.startTokenRetransmit();
         }
         if (ring.state == TotemState.OPERATIONAL) {
@@ -686,7 +686,7 @@ public final class Totem implements OrderedSender {
     }
 
     /** Handles expired timers according to the current state (spec 20 §4.6). */
-    private final class Expiries implements RingTimers.Expiries {
+    private final class TimerExpiryHandler implements RingTimers.ExpiryHandler {
         @Override
         public void onTokenLoss() {
             Totem.this.onTokenLoss();
@@ -707,7 +707,7 @@ public final class Totem implements OrderedSender {
         @Override
         public void onTokenRetransmit() {
             if (ring.state != TotemState.GATHER) {
-                outbox.sendStoredToken();
+                totemPacketSender.sendStoredToken();
                 ringTimers.startTokenRetransmit();
             }
             if (ring.state == TotemState.OPERATIONAL) {
@@ -718,14 +718,14 @@ public final class Totem implements OrderedSender {
         @Override
         public void onHold() {
             if (ring.state == TotemState.OPERATIONAL || ring.state == TotemState.RECOVERY) {
-                outbox.sendStoredToken();
+                totemPacketSender.sendStoredToken();
             }
         }
 
         @Override
         public void onMerge() {
-            if (ring.state == TotemState.OPERATIONAL && ring.isRepresentative() && !failedMerges.isQuiet()) {
-                outbox.sendMergeDetect();
+            if (ring.state == TotemState.OPERATIONAL && ring.isRepresentative() && !mergeBackoff.isQuiet()) {
+                totemPacketSender.sendMergeDetect();
             }
         }
 

@@ -20,7 +20,7 @@ public interface TotemListener {
      * @param senderNodeId the originator
      * @param order the byte order of the sender
      */
-    void onMessage(Group group, int senderNodeId, Endian order, byte[] buffer, int offset, int length);
+    void onMessage(TotemGroup group, int senderNodeId, Endian order, byte[] buffer, int offset, int length);
 
     /**
      * Reports that the token has been handled and passed on or held. Work that waited for the next token runs now, and

@@ -22,7 +22,7 @@ import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.TotemParameters;
 
 /** Writes the log lines of the TOTEM subsystem (spec 20 §11). */
@@ -34,41 +34,41 @@ final class TotemLog {
     }
 
     boolean isDebug() {
-        return log.isEnabled(Subsystem.TOTEM, Level.DEBUG);
+        return log.isEnabled(LogSubsystem.TOTEM, Level.DEBUG);
     }
 
     boolean isTrace() {
-        return log.isEnabled(Subsystem.TOTEM, Level.TRACE);
+        return log.isEnabled(LogSubsystem.TOTEM, Level.TRACE);
     }
 
     void error(String template, Object... arguments) {
-        log.log(Subsystem.TOTEM, Level.ERROR, template, arguments);
+        log.log(LogSubsystem.TOTEM, Level.ERROR, template, arguments);
     }
 
     void warning(String template, Object... arguments) {
-        log.log(Subsystem.TOTEM, Level.WARNING, template, arguments);
+        log.log(LogSubsystem.TOTEM, Level.WARNING, template, arguments);
     }
 
     void notice(EventData data, String template, Object... arguments) {
-        log.log(data, Subsystem.TOTEM, Level.NOTICE, template, arguments);
+        log.log(data, LogSubsystem.TOTEM, Level.NOTICE, template, arguments);
     }
 
     void debug(String template, Object... arguments) {
         if (isDebug()) {
-            log.log(Subsystem.TOTEM, Level.DEBUG, template, arguments);
+            log.log(LogSubsystem.TOTEM, Level.DEBUG, template, arguments);
         }
     }
 
     void trace(String template, Object... arguments) {
-        log.log(Subsystem.TOTEM, Level.TRACE, template, arguments);
+        log.log(LogSubsystem.TOTEM, Level.TRACE, template, arguments);
     }
 
     void mainWarning(String template, Object... arguments) {
-        log.log(Subsystem.MAIN, Level.WARNING, template, arguments);
+        log.log(LogSubsystem.MAIN, Level.WARNING, template, arguments);
     }
 
     void mainDebug(String template, Object... arguments) {
-        log.log(Subsystem.MAIN, Level.DEBUG, template, arguments);
+        log.log(LogSubsystem.MAIN, Level.DEBUG, template, arguments);
     }
 
     /** Logs the effective parameters, at startup and after a change. */

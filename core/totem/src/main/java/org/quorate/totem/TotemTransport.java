@@ -33,12 +33,12 @@ public interface TotemTransport {
      * Returns the transport's means of recovering from loss faster than the ring's timers would, or null if it has none
      * or they are currently disabled.
      */
-    default @Nullable LossRepair repair() {
+    default @Nullable FastLossRecovery repair() {
         return null;
     }
 
     /** Returns whether {@link #isDeafSince} can ever be true. */
-    default boolean tellsDeafness() {
+    default boolean detectsDeafness() {
         return false;
     }
 

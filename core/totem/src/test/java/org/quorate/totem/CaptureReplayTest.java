@@ -10,13 +10,13 @@ import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.time.TimerQueue;
 import org.quorate.base.wire.Endian;
 import org.quorate.config.TotemParameters;
-import org.quorate.totem.wire.Header;
 import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.MessageType;
+import org.quorate.totem.wire.TotemHeader;
 
 /**
  * Takes the place of a corosync node in a captured scenario: the node under test receives the packets that corosync
@@ -25,14 +25,14 @@ import org.quorate.totem.wire.MessageType;
  */
 class CaptureReplayTest {
     /** The node under test, whose inputs the test supplies directly. */
-    private static final class Actor implements TotemTransport, TotemListener, Log {
+    private static final class NodeUnderTest implements TotemTransport, TotemListener, Log {
         final TimerQueue timers = new TimerQueue();
         final List<byte[]> sent = new ArrayList<>();
         final List<String> log = new ArrayList<>();
         final Totem totem;
         private final boolean target;
 
-        Actor(int id, TotemParameters parameters, long storedSeq, boolean target) {
+        NodeUnderTest(int id, TotemParameters parameters, long storedSeq, boolean target) {
             this.target = target;
             totem = new Totem(
                     id,
@@ -85,24 +85,24 @@ class CaptureReplayTest {
         }
 
         @Override
-        public void onMessage(Group group, int sender, Endian order, byte[] buffer, int offset, int length) {}
+        public void onMessage(TotemGroup group, int sender, Endian order, byte[] buffer, int offset, int length) {}
 
         @Override
         public void onTokenSent() {}
 
         @Override
-        public boolean isEnabled(Subsystem subsystem, Level level) {
+        public boolean isEnabled(LogSubsystem subsystem, Level level) {
             return true;
         }
 
         @Override
-        public void log(Subsystem subsystem, Level level, String template, Object... arguments) {
+        public void log(LogSubsystem subsystem, Level level, String template, Object... arguments) {
             log.add(new LogEvent(0, subsystem, level, template, Arrays.asList(arguments)).text());
         }
     }
 
     private static MessageType typeOf(byte[] message) {
-        MessageType type = MessageType.of(Header.type(message, 0));
+        MessageType type = MessageType.of(TotemHeader.type(message, 0));
         if (type == null) {
             throw new AssertionError("unknown type");
         }
@@ -112,12 +112,14 @@ class CaptureReplayTest {
     /** Queues the parts of a packet that corosync sent. Only complete messages are supported. */
     private static void sendParts(Totem totem, byte[] packet) {
         int payload = McastMessage.HEADER_BYTES;
-        int count = PackedLayout.count(packet, payload, Endian.LITTLE);
-        int at = payload + PackedLayout.FIXED_BYTES + 2 * count;
+        int count = PackedMessageLayout.count(packet, payload, Endian.LITTLE);
+        int at = payload + PackedMessageLayout.FIXED_BYTES + 2 * count;
         for (int i = 0; i < count; i++) {
-            int length = PackedLayout.partLength(packet, payload, i, Endian.LITTLE);
-            Group group = PackedLayout.isName(Group.SERVICES, packet, at + 4, 1) ? Group.SERVICES : Group.SYNC;
-            int header = PackedLayout.groupHeader(group).length;
+            int length = PackedMessageLayout.partLength(packet, payload, i, Endian.LITTLE);
+            TotemGroup group = PackedMessageLayout.isName(TotemGroup.SERVICES, packet, at + 4, 1)
+                    ? TotemGroup.SERVICES
+                    : TotemGroup.SYNC;
+            int header = PackedMessageLayout.groupHeader(group).length;
             assertThat(totem.send(group, new byte[0], packet, at + header, length - header))
                     .isTrue();
             at += length;
@@ -145,7 +147,9 @@ class CaptureReplayTest {
         List<byte[]> a = withoutTimed(ours);
         List<byte[]> b = withoutTimed(theirs);
         for (int i = 0; i < Math.min(a.size(), b.size()); i++) {
-            assertThat(Dump.of(a.get(i))).as("message %d", i).isEqualTo(Dump.of(b.get(i)));
+            assertThat(TotemMessageFormatter.of(a.get(i)))
+                    .as("message %d", i)
+                    .isEqualTo(TotemMessageFormatter.of(b.get(i)));
             assertThat(a.get(i)).as("message %d", i).isEqualTo(b.get(i));
         }
         assertThat(a.size()).isEqualTo(b.size()).isGreaterThan(80);
@@ -161,21 +165,21 @@ class CaptureReplayTest {
      */
     @Test
     void representativeOfAStartingCluster() {
-        List<Capture.Frame> frames = Capture.read("vectors/pcap/k1-start.n1.pcap", true);
-        Actor actor = new Actor(1, VirtualCluster.parameters(3), 0, true);
+        List<TotemPcapReader.Frame> frames = TotemPcapReader.read("vectors/pcap/k1-start.n1.pcap", true);
+        NodeUnderTest nodeUnderTest = new NodeUnderTest(1, VirtualCluster.parameters(3), 0, true);
         long first = frames.getFirst().micros();
-        actor.timers.setNow(1000);
-        actor.totem.start();
-        actor.drain();
+        nodeUnderTest.timers.setNow(1000);
+        nodeUnderTest.totem.start();
+        nodeUnderTest.drain();
         for (int i = 0; i < 6; i++) {
-            actor.totem.send(Group.SERVICES, new byte[0], new byte[10], 0, 10);
-            actor.drain();
+            nodeUnderTest.totem.send(TotemGroup.SERVICES, new byte[0], new byte[10], 0, 10);
+            nodeUnderTest.drain();
         }
-        actor.sent.clear();
+        nodeUnderTest.sent.clear();
 
         List<byte[]> theirs = new ArrayList<>();
         for (int i = 0; i < frames.size(); i++) {
-            Capture.Frame frame = frames.get(i);
+            TotemPcapReader.Frame frame = frames.get(i);
             if (frame.from() == 1) {
                 if (!isRepeatedMulticast(frames, i)) {
                     theirs.add(frame.message());
@@ -187,15 +191,15 @@ class CaptureReplayTest {
             }
             for (int n = i + 1; n < frames.size() && frames.get(n).from() == 1; n++) {
                 if (typeOf(frames.get(n).message()) == MessageType.MCAST && !isRepeatedMulticast(frames, n)) {
-                    sendParts(actor.totem, frames.get(n).message());
+                    sendParts(nodeUnderTest.totem, frames.get(n).message());
                 }
             }
-            actor.at(2_000_000 + frame.micros() - first);
-            actor.totem.onPacket(frame.message(), 0, frame.message().length);
-            actor.drain();
+            nodeUnderTest.at(2_000_000 + frame.micros() - first);
+            nodeUnderTest.totem.onPacket(frame.message(), 0, frame.message().length);
+            nodeUnderTest.drain();
         }
-        assertSame(actor.sent, theirs);
-        assertThat(actor.log)
+        assertSame(nodeUnderTest.sent, theirs);
+        assertThat(nodeUnderTest.log)
                 .contains(
                         "A new membership (1.5) was formed. Members joined: 1",
                         "A new membership (1.9) was formed. Members joined: 2",
@@ -203,14 +207,14 @@ class CaptureReplayTest {
     }
 
     /** Returns whether the frame is the same message, sent to another destination. */
-    private static boolean isRepeatedMulticast(List<Capture.Frame> frames, int index) {
-        Capture.Frame frame = frames.get(index);
+    private static boolean isRepeatedMulticast(List<TotemPcapReader.Frame> frames, int index) {
+        TotemPcapReader.Frame frame = frames.get(index);
         if (typeOf(frame.message()) == MessageType.ORF_TOKEN
                 || typeOf(frame.message()) == MessageType.MEMB_COMMIT_TOKEN) {
             return false;
         }
         for (int i = index - 1; i >= 0 && frame.micros() - frames.get(i).micros() < 20_000; i--) {
-            Capture.Frame earlier = frames.get(i);
+            TotemPcapReader.Frame earlier = frames.get(i);
             if (earlier.from() == frame.from()
                     && earlier.to() != frame.to()
                     && Arrays.equals(earlier.message(), frame.message())) {

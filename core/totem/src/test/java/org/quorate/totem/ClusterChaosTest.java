@@ -104,15 +104,15 @@ class ClusterChaosTest {
                     cluster.schedule(until, node::resume);
                 }
                 case 7 -> {
-                    cluster.weather.lossPpm = random.nextInt(150_000);
-                    cluster.weather.duplicationPpm = random.nextInt(50_000);
-                    cluster.weather.reordering = random.nextInt(2) == 0;
-                    cluster.weather.maxDelayNanos = 100_000 + random.nextInt(3_000_000);
-                    note("weather loss " + cluster.weather.lossPpm);
+                    cluster.networkConditions.lossPpm = random.nextInt(150_000);
+                    cluster.networkConditions.duplicationPpm = random.nextInt(50_000);
+                    cluster.networkConditions.reordering = random.nextInt(2) == 0;
+                    cluster.networkConditions.maxDelayNanos = 100_000 + random.nextInt(3_000_000);
+                    note("weather loss " + cluster.networkConditions.lossPpm);
                 }
                 default -> {
                     note("fair weather");
-                    cluster.weather = VirtualCluster.Weather.fair();
+                    cluster.networkConditions = VirtualCluster.NetworkConditions.fair();
                 }
             }
         }
@@ -146,7 +146,7 @@ class ClusterChaosTest {
         }
 
         void finish() {
-            cluster.weather = VirtualCluster.Weather.fair();
+            cluster.networkConditions = VirtualCluster.NetworkConditions.fair();
             cluster.heal();
             for (VirtualNode node : cluster.nodes()) {
                 restart(node);
@@ -158,7 +158,7 @@ class ClusterChaosTest {
             traffic(20);
             cluster.runFor(3000);
             assertThat(cluster.isRingOfAll()).as("stable, %s", this).isTrue();
-            HistoryChecker.check(cluster.nodes(), sent, toString());
+            VirtualSynchronyChecker.check(cluster.nodes(), sent, toString());
             for (VirtualNode node : cluster.nodes()) {
                 Set<String> delivered = new HashSet<>();
                 for (String message : node.messages()) {

@@ -12,7 +12,7 @@ import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
 import org.quorate.base.wire.Endian;
 import org.quorate.totem.wire.CapturedMessages;
-import org.quorate.totem.wire.Header;
+import org.quorate.totem.wire.TotemHeader;
 
 /**
  * Checks that no input from the network causes an exception, and that a ring flooded with such input still orders
@@ -60,7 +60,7 @@ class HostileInputTest {
         if (packet.length < 50) {
             return;
         }
-        int at = Header.type(packet, 0) == 1 ? 25 : 29;
+        int at = TotemHeader.type(packet, 0) == 1 ? 25 : 29;
         Endian.LITTLE.putInt(packet, at, totem.ringId().rep());
         Endian.LITTLE.putLong(packet, at + 4, totem.ringId().seq());
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
-import org.quorate.base.BrokenInvariant;
+import org.quorate.base.BrokenInvariantException;
 
 /** Corrupts the state directly. The simulation's mutations corrupt it through injected bugs. */
 class InvariantsTest {
@@ -24,7 +24,7 @@ class InvariantsTest {
         Totem totem = inRingOfThree();
         totem.ring().highDelivered--;
         assertThatThrownBy(totem::check)
-                .isInstanceOf(BrokenInvariant.class)
+                .isInstanceOf(BrokenInvariantException.class)
                 .hasMessageContainingAll(
                         "no message is freed before it is delivered",
                         "members [1,2,3]",

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.totem.queue.MessageBuffer;
-import org.quorate.totem.queue.MessagePool;
+import org.quorate.totem.queue.MessageBufferPool;
 
 class MessagePoolTest {
-    private final MessagePool pool = new MessagePool();
+    private final MessageBufferPool pool = new MessageBufferPool();
 
     private List<MessageBuffer> take(int count) {
         return IntStream.range(0, count).mapToObj(i -> pool.acquire(1000)).toList();

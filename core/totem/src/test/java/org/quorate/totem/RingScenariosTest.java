@@ -15,10 +15,10 @@ import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
 import org.quorate.config.TotemParameters;
 import org.quorate.config.key.TotemKeys;
-import org.quorate.totem.wire.Header;
 import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.MembJoin;
 import org.quorate.totem.wire.MessageType;
+import org.quorate.totem.wire.TotemHeader;
 
 /** Runs the scenarios of the specification, and checks each outcome and the log lines that an operator sees. */
 class RingScenariosTest {
@@ -65,8 +65,9 @@ class RingScenariosTest {
     void aLostTokenIsRetransmittedAndNobodyNotices() {
         VirtualCluster cluster = ringOf(3);
         List<Integer> drop = new ArrayList<>(List.of(1));
-        cluster.filter = (from, to, packet) ->
-                Header.type(packet, 0) != MessageType.ORF_TOKEN.number() || drop.isEmpty() || drop.removeLast() == 0;
+        cluster.filter = (from, to, packet) -> TotemHeader.type(packet, 0) != MessageType.ORF_TOKEN.number()
+                || drop.isEmpty()
+                || drop.removeLast() == 0;
         cluster.runFor(3000);
         assertThat(drop).isEmpty();
         assertThat(cluster.isRingOfAll()).isTrue();
@@ -84,7 +85,7 @@ class RingScenariosTest {
         VirtualCluster cluster = ringOf(3);
         List<Integer> lost = new ArrayList<>();
         cluster.filter = (from, to, packet) -> {
-            boolean drop = to == 3 && lost.isEmpty() && Header.type(packet, 0) == MessageType.MCAST.number();
+            boolean drop = to == 3 && lost.isEmpty() && TotemHeader.type(packet, 0) == MessageType.MCAST.number();
             if (drop) {
                 lost.add(from);
             }
@@ -129,7 +130,7 @@ class RingScenariosTest {
     @Test
     void recoveryBringsWhatTheDeadNodesLastMessagesWere() {
         VirtualCluster cluster = ringOf(3);
-        cluster.filter = (from, to, packet) -> to != 3 || Header.type(packet, 0) != MessageType.MCAST.number();
+        cluster.filter = (from, to, packet) -> to != 3 || TotemHeader.type(packet, 0) != MessageType.MCAST.number();
         cluster.node(1).send("a");
         cluster.runFor(20);
         cluster.node(1).send("b");
@@ -139,7 +140,7 @@ class RingScenariosTest {
         assertThat(cluster.node(3).messages()).isEmpty();
         cluster.node(1).crash();
         cluster.filter = (from, to, packet) ->
-                to != 3 || Header.type(packet, 0) != MessageType.MCAST.number() || isEncapsulated(packet);
+                to != 3 || TotemHeader.type(packet, 0) != MessageType.MCAST.number() || isEncapsulated(packet);
         assertThat(cluster.runUntil(() -> cluster.isRingOf(2, 3), 20_000)).isTrue();
         assertThat(cluster.node(3).messages()).isEqualTo(cluster.node(2).messages());
         assertThat(cluster.node(2).log).contains("Originated 3 messages in RECOVERY.");
@@ -147,7 +148,7 @@ class RingScenariosTest {
     }
 
     private static boolean isEncapsulated(byte[] packet) {
-        return Header.encapsulated(packet, 0) == Header.ENCAPSULATED;
+        return TotemHeader.encapsulated(packet, 0) == TotemHeader.ENCAPSULATED;
     }
 
     @Test
@@ -158,8 +159,10 @@ class RingScenariosTest {
                     .start();
         }
         assertThat(cluster.runUntil(cluster::isRingOfAll, 30_000)).isTrue();
-        cluster.filter = (from, to, packet) ->
-                to != 3 || from == 3 || Header.type(packet, 0) != MessageType.MCAST.number() || isEncapsulated(packet);
+        cluster.filter = (from, to, packet) -> to != 3
+                || from == 3
+                || TotemHeader.type(packet, 0) != MessageType.MCAST.number()
+                || isEncapsulated(packet);
         cluster.node(1).send("unheard");
         assertThat(cluster.runUntil(() -> cluster.node(3).log.contains("FAILED TO RECEIVE"), 20_000))
                 .isTrue();
@@ -219,7 +222,7 @@ class RingScenariosTest {
             VirtualNode sender = cluster.node(1 + i % 3);
             assertThat(cluster.runUntil(() -> sender.totem().hasRoomFor(message.length), 5000))
                     .isTrue();
-            assertThat(sender.send(Group.SERVICES, message)).isTrue();
+            assertThat(sender.send(TotemGroup.SERVICES, message)).isTrue();
             sender.send("small " + i);
             sent.add(message);
         }
@@ -256,7 +259,7 @@ class RingScenariosTest {
                 node.start();
             }
             assertThat(cluster.runUntil(cluster::isRingOfAll, 30_000)).isTrue();
-            cluster.weather.lossPpm = 50_000;
+            cluster.networkConditions.lossPpm = 50_000;
             for (int i = 0; i < 300; i++) {
                 String text = (1 + i % 3) + ":" + i + " from " + Integer.toHexString(origin);
                 if (cluster.node(1 + i % 3).send(text)) {
@@ -264,14 +267,14 @@ class RingScenariosTest {
                 }
                 cluster.runFor(3);
             }
-            cluster.weather = VirtualCluster.Weather.fair();
+            cluster.networkConditions = VirtualCluster.NetworkConditions.fair();
             cluster.runFor(5000);
             assertThat(cluster.isRingOfAll()).isTrue();
-            HistoryChecker.check(cluster.nodes(), sent, "origin " + Integer.toHexString(origin));
+            VirtualSynchronyChecker.check(cluster.nodes(), sent, "origin " + Integer.toHexString(origin));
             assertThat(cluster.node(1).messages()).hasSize(sent.size());
             cluster.node(2).crash();
             assertThat(cluster.runUntil(() -> cluster.isRingOf(1, 3), 30_000)).isTrue();
-            HistoryChecker.check(cluster.nodes(), sent, "origin " + Integer.toHexString(origin));
+            VirtualSynchronyChecker.check(cluster.nodes(), sent, "origin " + Integer.toHexString(origin));
         }
     }
 
@@ -308,7 +311,7 @@ class RingScenariosTest {
         cluster.filter = (from, to, packet) -> {
             if (to == 2 && two.totem().state() == TotemState.RECOVERY && forged[0] == null) {
                 McastMessage plain = new McastMessage();
-                plain.header.encapsulated = Header.NOT_ENCAPSULATED;
+                plain.header.encapsulated = TotemHeader.NOT_ENCAPSULATED;
                 plain.header.nodeId = 1;
                 plain.systemFrom = 1;
                 plain.seq = 1;
@@ -322,7 +325,7 @@ class RingScenariosTest {
             // The token never comes back, as happens when the others wait for a message that nobody sends.
             return forged[0] == null
                     || two.totem().state() != TotemState.RECOVERY
-                    || Header.type(packet, 0) != MessageType.ORF_TOKEN.number();
+                    || TotemHeader.type(packet, 0) != MessageType.ORF_TOKEN.number();
         };
         assertThat(cluster.runUntil(() -> two.totem().stats().recoveryTokenLost() == 1, 500))
                 .isTrue();
@@ -339,10 +342,10 @@ class RingScenariosTest {
             VirtualNode node = cluster.add(id, VirtualCluster.parameters(2));
             node.synchronizeByMessages = true;
             node.hook = delivery -> {
-                if (delivery instanceof VirtualNode.Delivery.Message(Group group, int sender, byte[] b, boolean s)
-                        && group == Group.SYNC
+                if (delivery instanceof VirtualNode.Delivery.Message(TotemGroup group, int sender, byte[] b, boolean s)
+                        && group == TotemGroup.SYNC
                         && sender == node.id) {
-                    assertThat(node.totem().send(Group.SERVICES, new byte[0], b, 0, b.length))
+                    assertThat(node.totem().send(TotemGroup.SERVICES, new byte[0], b, 0, b.length))
                             .isTrue();
                 }
             };

@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.quorate.config.TotemParameters;
 import org.quorate.config.key.TotemKeys;
-import org.quorate.totem.wire.Header;
 import org.quorate.totem.wire.MessageType;
+import org.quorate.totem.wire.TotemHeader;
 
 /** Tests the effect of each rarely used option of the totem section (spec 20 §9). */
 class TotemOptionsTest {
@@ -86,7 +86,7 @@ class TotemOptionsTest {
         VirtualCluster cluster = new VirtualCluster(NODES);
         Map<Integer, Long> firstJoinMs = new TreeMap<>();
         cluster.filter = (from, to, packet) -> {
-            if (Header.type(packet, 0) == MessageType.MEMB_JOIN.number()) {
+            if (TotemHeader.type(packet, 0) == MessageType.MEMB_JOIN.number()) {
                 firstJoinMs.putIfAbsent(from, cluster.nowNanos() / VirtualCluster.MS);
             }
             return true;
@@ -125,7 +125,7 @@ class TotemOptionsTest {
                         cancelHold ? 1 : 0)));
         Set<Integer> lost = new TreeSet<>();
         cluster.filter = (from, to, packet) ->
-                from != 2 || Header.type(packet, 0) != MessageType.MCAST.number() || !lost.add(to);
+                from != 2 || TotemHeader.type(packet, 0) != MessageType.MCAST.number() || !lost.add(to);
         long sent = cluster.nowNanos();
         cluster.node(2).send("precious");
         assertThat(cluster.runUntil(() -> cluster.node(3).messages().contains("2:precious"), 30_000))

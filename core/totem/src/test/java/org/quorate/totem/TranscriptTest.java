@@ -15,8 +15,8 @@ import org.quorate.totem.wire.CapturedMessages;
 class TranscriptTest {
     private static VirtualCluster recording(int count) {
         VirtualCluster cluster = new VirtualCluster(42);
-        cluster.weather.minDelayNanos = 200_000;
-        cluster.weather.maxDelayNanos = 200_000;
+        cluster.networkConditions.minDelayNanos = 200_000;
+        cluster.networkConditions.maxDelayNanos = 200_000;
         cluster.recordTranscript = true;
         for (int id = 1; id <= count; id++) {
             cluster.add(id, VirtualCluster.parameters(count)).logLevel = Level.DEBUG;

@@ -21,7 +21,7 @@ final class VirtualCluster {
     static final long MS = 1_000_000;
 
     /** The network conditions between two nodes. Times are in ns and rates in parts per million. */
-    static final class Weather {
+    static final class NetworkConditions {
         long minDelayNanos = 50_000;
         long maxDelayNanos = 300_000;
         int lossPpm;
@@ -30,8 +30,8 @@ final class VirtualCluster {
         /** Without reordering, packets between two nodes keep their order. */
         boolean reordering;
 
-        static Weather fair() {
-            return new Weather();
+        static NetworkConditions fair() {
+            return new NetworkConditions();
         }
     }
 
@@ -45,7 +45,7 @@ final class VirtualCluster {
     final RandomSource random;
     final long seed;
     private final List<String> transcript = new ArrayList<>();
-    Weather weather = Weather.fair();
+    NetworkConditions networkConditions = NetworkConditions.fair();
     PacketFilter filter = (from, to, packet) -> true;
     private long nowNanos;
     private long eventCount;
@@ -141,18 +141,18 @@ final class VirtualCluster {
         if (!side.getOrDefault(from, 0).equals(side.getOrDefault(to.id, 0)) || !filter.passes(from, to.id, packet)) {
             return;
         }
-        if (random.nextInt(1_000_000) >= weather.lossPpm) {
+        if (random.nextInt(1_000_000) >= networkConditions.lossPpm) {
             arrive(from, to, packet);
         }
-        if (random.nextInt(1_000_000) < weather.duplicationPpm) {
+        if (random.nextInt(1_000_000) < networkConditions.duplicationPpm) {
             arrive(from, to, packet);
         }
     }
 
     private void arrive(int from, VirtualNode to, byte[] packet) {
-        long spread = weather.maxDelayNanos - weather.minDelayNanos;
-        long at = nowNanos + weather.minDelayNanos + (spread == 0 ? 0 : random.nextInt((int) spread));
-        if (!weather.reordering) {
+        long spread = networkConditions.maxDelayNanos - networkConditions.minDelayNanos;
+        long at = nowNanos + networkConditions.minDelayNanos + (spread == 0 ? 0 : random.nextInt((int) spread));
+        if (!networkConditions.reordering) {
             long path = ((long) from << 32) | (to.id & 0xFFFFFFFFL);
             at = Math.max(at, lastArrival.getOrDefault(path, 0L) + 1);
             lastArrival.put(path, at);

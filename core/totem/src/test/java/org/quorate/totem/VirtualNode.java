@@ -9,7 +9,7 @@ import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.time.TimerQueue;
 import org.quorate.base.wire.Endian;
 import org.quorate.config.TotemParameters;
@@ -40,7 +40,7 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
     final List<Delivery> deliveries = new ArrayList<>();
     /** Without loss recovery, the node behaves like corosync. */
     @Nullable
-    LossRepair repair;
+    FastLossRecovery repair;
 
     Level logLevel = Level.DEBUG;
     DeliveryHook hook = delivery -> {};
@@ -53,7 +53,7 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
 
     /** A delivered message or configuration change. */
     sealed interface Delivery {
-        record Message(Group group, int sender, byte[] bytes, boolean synchronizing) implements Delivery {
+        record Message(TotemGroup group, int sender, byte[] bytes, boolean synchronizing) implements Delivery {
             String text() {
                 return new String(bytes, StandardCharsets.ISO_8859_1);
             }
@@ -156,7 +156,7 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
         drainLocal();
     }
 
-    boolean send(Group group, byte[] message) {
+    boolean send(TotemGroup group, byte[] message) {
         if (!up || paused) {
             return false;
         }
@@ -167,7 +167,7 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
     }
 
     boolean send(String text) {
-        return send(Group.SERVICES, text.getBytes(StandardCharsets.ISO_8859_1));
+        return send(TotemGroup.SERVICES, text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     void reconfigure(TotemParameters changed) {
@@ -212,7 +212,7 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
         return deliveries.stream()
                 .filter(Delivery.Message.class::isInstance)
                 .map(Delivery.Message.class::cast)
-                .filter(message -> message.group() == Group.SERVICES)
+                .filter(message -> message.group() == TotemGroup.SERVICES)
                 .map(message -> Integer.toUnsignedString(message.sender()) + ":" + message.text())
                 .toList();
     }
@@ -222,19 +222,19 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
     @Override
     public void unicast(int targetNodeId, byte[] buffer, int offset, int length) {
         byte[] packet = Arrays.copyOfRange(buffer, offset, offset + length);
-        cluster.record(id, "> " + Integer.toUnsignedString(targetNodeId) + " " + Dump.of(packet));
+        cluster.record(id, "> " + Integer.toUnsignedString(targetNodeId) + " " + TotemMessageFormatter.of(packet));
         cluster.unicast(id, targetNodeId, packet);
     }
 
     @Override
     public void multicast(byte[] buffer, int offset, int length) {
         byte[] packet = Arrays.copyOfRange(buffer, offset, offset + length);
-        cluster.record(id, "> * " + Dump.of(packet));
+        cluster.record(id, "> * " + TotemMessageFormatter.of(packet));
         cluster.multicast(id, packet);
     }
 
     @Override
-    public @Nullable LossRepair repair() {
+    public @Nullable FastLossRecovery repair() {
         return repair;
     }
 
@@ -253,7 +253,7 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
                 totem.synchronizationComplete();
             } else {
                 byte[] barrier = ("barrier " + change.ringId()).getBytes(StandardCharsets.ISO_8859_1);
-                if (!totem.send(Group.SYNC, barrier, barrier, 0, 0)) {
+                if (!totem.send(TotemGroup.SYNC, barrier, barrier, 0, 0)) {
                     throw new AssertionError("no room for a barrier, seed " + cluster.seed);
                 }
             }
@@ -261,14 +261,14 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
     }
 
     @Override
-    public void onMessage(Group group, int senderNodeId, Endian order, byte[] buffer, int offset, int length) {
+    public void onMessage(TotemGroup group, int senderNodeId, Endian order, byte[] buffer, int offset, int length) {
         byte[] bytes = Arrays.copyOfRange(buffer, offset, offset + length);
         Delivery.Message message =
                 new Delivery.Message(group, senderNodeId, bytes, totem.isWaitingForSynchronization());
         cluster.record(
                 id, "deliver " + group + " from " + Integer.toUnsignedString(senderNodeId) + " " + length + " bytes");
         deliver(message);
-        if (group == Group.SYNC
+        if (group == TotemGroup.SYNC
                 && synchronizeByMessages
                 && message.text().equals("barrier " + totem.ringId())
                 && --syncPending == 0) {
@@ -295,12 +295,12 @@ final class VirtualNode implements TotemTransport, TotemListener, RingSequenceSt
     }
 
     @Override
-    public boolean isEnabled(Subsystem subsystem, Level level) {
+    public boolean isEnabled(LogSubsystem subsystem, Level level) {
         return level.isShownAt(logLevel);
     }
 
     @Override
-    public void log(Subsystem subsystem, Level level, String template, Object... arguments) {
+    public void log(LogSubsystem subsystem, Level level, String template, Object... arguments) {
         if (!isEnabled(subsystem, level)) {
             return;
         }

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.daemon.Companion;
+import org.quorate.daemon.CohostedService;
 import org.quorate.daemon.Daemon;
 import org.quorate.daemon.DaemonOptions;
-import org.quorate.pmxcfs.HostedFileSystem;
+import org.quorate.pmxcfs.DaemonHostedPmxcfs;
 
 /**
  * Implements {@code quorate daemon --clusterfs}, which runs the ring and the cluster file system in one process.
@@ -19,22 +19,22 @@ public final class NodeWithFiles {
     private static final String OPTION = "--clusterfs";
     private static final String OPTION_OF_FILES = OPTION + "-";
     /** The command line, split into the arguments for the daemon and those for the file system. */
-    record Words(List<String> daemon, List<String> files) {
-        static Words of(List<String> arguments) {
-            Words words = new Words(new ArrayList<>(), new ArrayList<>());
+    record SplitArguments(List<String> daemon, List<String> files) {
+        static SplitArguments of(List<String> arguments) {
+            SplitArguments splitArguments = new SplitArguments(new ArrayList<>(), new ArrayList<>());
             for (int i = 0; i < arguments.size(); i++) {
                 String word = arguments.get(i);
                 if (word.startsWith(OPTION_OF_FILES)) {
                     String option = "--" + word.substring(OPTION_OF_FILES.length());
-                    words.files.add(option);
-                    if (!HostedFileSystem.isSwitch(option) && option.indexOf('=') < 0 && i + 1 < arguments.size()) {
-                        words.files.add(arguments.get(++i));
+                    splitArguments.files.add(option);
+                    if (!DaemonHostedPmxcfs.isSwitch(option) && option.indexOf('=') < 0 && i + 1 < arguments.size()) {
+                        splitArguments.files.add(arguments.get(++i));
                     }
                 } else if (!word.equals(OPTION)) {
-                    words.daemon.add(word);
+                    splitArguments.daemon.add(word);
                 }
             }
-            return words;
+            return splitArguments;
         }
 
         /** Returns the file system's arguments, with defaults taken from the daemon's options. */
@@ -63,16 +63,17 @@ public final class NodeWithFiles {
     }
 
     private static int run(List<String> arguments, PrintStream errors) {
-        Words words = Words.of(arguments);
-        Companion files = Companion.NONE;
+        SplitArguments splitArguments = SplitArguments.of(arguments);
+        CohostedService files = CohostedService.NONE;
         try {
-            files = HostedFileSystem.of(words.filesBeside(DaemonOptions.parse(words.daemon())), errors)::run;
+            files = DaemonHostedPmxcfs.of(
+                    splitArguments.filesBeside(DaemonOptions.parse(splitArguments.daemon())), errors)::run;
         } catch (DaemonOptions.UsageException daemonSaysSo) {
             // The daemon reports the usage error itself.
         } catch (IllegalArgumentException wrong) {
             errors.println("quorate: " + OPTION + ": " + wrong.getMessage());
             return EXIT_ERROR;
         }
-        return Daemon.run(words.daemon(), files);
+        return Daemon.run(splitArguments.daemon(), files);
     }
 }

@@ -9,7 +9,7 @@ import org.quorate.daemon.DaemonOptions;
 final class NodeWithFilesTest {
     @Test
     void eachGetsItsOptions() throws Exception {
-        NodeWithFiles.Words words = NodeWithFiles.Words.of(List.of(
+        NodeWithFiles.SplitArguments splitArguments = NodeWithFiles.SplitArguments.of(List.of(
                 "--clusterfs",
                 "-f",
                 "--clusterfs-mount",
@@ -23,8 +23,9 @@ final class NodeWithFilesTest {
                 "--local-name",
                 "n1"));
 
-        assertThat(words.daemon()).containsExactly("-f", "--state-dir=/d", "-c", "/c.conf", "--local-name", "n1");
-        assertThat(words.filesBeside(DaemonOptions.parse(words.daemon())))
+        assertThat(splitArguments.daemon())
+                .containsExactly("-f", "--state-dir=/d", "-c", "/c.conf", "--local-name", "n1");
+        assertThat(splitArguments.filesBeside(DaemonOptions.parse(splitArguments.daemon())))
                 .containsExactly(
                         "--corosync-conf",
                         "/c.conf",
@@ -39,10 +40,10 @@ final class NodeWithFilesTest {
 
     @Test
     void whatIsSaidOfTheFilesWinsOverWhatTheDaemonWasTold() throws Exception {
-        NodeWithFiles.Words words = NodeWithFiles.Words.of(
+        NodeWithFiles.SplitArguments splitArguments = NodeWithFiles.SplitArguments.of(
                 List.of("--client-sockets", "/one", "--clusterfs-client-sockets", "/two", "--clusterfs-node-name"));
 
-        assertThat(words.filesBeside(DaemonOptions.parse(words.daemon())))
+        assertThat(splitArguments.filesBeside(DaemonOptions.parse(splitArguments.daemon())))
                 .containsExactly(
                         "--corosync-conf",
                         DaemonOptions.DEFAULT_CONFIGURATION,

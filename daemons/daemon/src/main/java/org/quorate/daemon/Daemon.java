@@ -13,27 +13,27 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.Transport;
 import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.reading.ConfigurationNotice;
 import org.quorate.config.reading.ConfigurationReader;
-import org.quorate.config.reading.ConfigurationRemarks;
 import org.quorate.config.reading.ConfigurationResult;
-import org.quorate.config.reading.ConfigurationTest;
+import org.quorate.config.reading.ConfigurationTestMode;
+import org.quorate.config.reading.IneffectiveSettingWarnings;
 import org.quorate.config.reading.RunningConfiguration;
 import org.quorate.daemon.log.LogSinks;
-import org.quorate.daemon.log.Timestamps;
+import org.quorate.daemon.log.LogTimestamps;
 import org.quorate.engine.Node;
 import org.quorate.engine.recording.HostRecorder;
-import org.quorate.host.LocalMachine;
+import org.quorate.host.LocalHostEnvironment;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.event.ProcessSignal;
-import org.quorate.posix.event.Signals;
-import org.quorate.posix.file.LockFile;
+import org.quorate.posix.event.SignalReceiver;
+import org.quorate.posix.file.PidLockFile;
 import org.quorate.posix.local.Syslog;
-import org.quorate.posix.process.Session;
+import org.quorate.posix.process.Daemonizer;
 import org.quorate.runtime.host.StateDirectory;
 
 /**
@@ -46,14 +46,14 @@ public final class Daemon {
     static final String STANDARD_OUTPUT = "org.quorate.stdout";
 
     private final DaemonOptions options;
-    private final LocalMachine machine;
+    private final LocalHostEnvironment machine;
     private final LogSinks log;
-    private final Companion companion;
+    private final CohostedService cohostedService;
 
-    private Daemon(DaemonOptions options, Companion companion) {
+    private Daemon(DaemonOptions options, CohostedService cohostedService) {
         this.options = options;
-        this.companion = companion;
-        this.machine = new LocalMachine(options.stateDirectory(), options.localName());
+        this.cohostedService = cohostedService;
+        this.machine = new LocalHostEnvironment(options.stateDirectory(), options.localName());
         this.log = new LogSinks(
                 ZoneId.systemDefault(),
                 ProcessHandle.current().pid(),
@@ -73,7 +73,7 @@ public final class Daemon {
 
     public static void main(String[] arguments) {
         takeStandardOutput();
-        System.exit(run(List.of(arguments), Companion.NONE));
+        System.exit(run(List.of(arguments), CohostedService.NONE));
     }
 
     /**
@@ -86,7 +86,7 @@ public final class Daemon {
             return;
         }
         try {
-            Session.standardOutput(Integer.parseInt(descriptor));
+            Daemonizer.standardOutput(Integer.parseInt(descriptor));
         } catch (PosixException | NumberFormatException e) {
             System.err.println(
                     "cannot restore standard output: " + STANDARD_OUTPUT + "=" + descriptor + ": " + e.getMessage());
@@ -97,10 +97,10 @@ public final class Daemon {
      * Runs the daemon until it exits.
      *
      * @param arguments the command line, without the command's name
-     * @param companion runs in the process for as long as the ring does
+     * @param cohostedService runs in the process for as long as the ring does
      * @return the exit status of the process
      */
-    public static int run(List<String> arguments, Companion companion) {
+    public static int run(List<String> arguments, CohostedService cohostedService) {
         if (arguments.contains("-h") || arguments.contains("--help")) {
             System.out.print(DaemonOptions.USAGE);
             return ExitStatus.NORMAL;
@@ -114,10 +114,10 @@ public final class Daemon {
             return ExitStatus.USAGE;
         }
         if (options.showVersion()) {
-            System.out.print(Version.TEXT);
+            System.out.print(DaemonVersion.TEXT);
             return ExitStatus.NORMAL;
         }
-        Daemon daemon = new Daemon(options, companion);
+        Daemon daemon = new Daemon(options, cohostedService);
         try {
             return options.testOnly() ? daemon.test() : daemon.start();
         } finally {
@@ -129,9 +129,9 @@ public final class Daemon {
     private int test() {
         LocalDateTime now = LocalDateTime.now(ZoneId.systemDefault());
         ConfigurationResult result = ConfigurationReader.read(options.configurationFile(), machine);
-        StartProspect prospect = StartProspect.of(result);
-        ConfigurationTest.Outcome outcome = ConfigurationTest.of(
-                result, prospect.notices(), prospect.failure(), timestamp -> Timestamps.of(timestamp, now));
+        StartupPrediction prospect = StartupPrediction.of(result);
+        ConfigurationTestMode.Outcome outcome = ConfigurationTestMode.of(
+                result, prospect.notices(), prospect.failure(), timestamp -> LogTimestamps.of(timestamp, now));
         System.err.print(outcome.stderr());
         // to_stderr only applies to the daemon's log. A user who tests a file always sees the warnings and errors here.
         outcome.logged().stream()
@@ -193,9 +193,9 @@ public final class Daemon {
             return failPriority(accepted.configuration());
         }
         try {
-            List<String> command = Background.commandOfThisProcess();
+            List<String> command = BackgroundRelaunch.commandOfThisProcess();
             new ProcessBuilder(command)
-                    .redirectInput(ProcessBuilder.Redirect.from(Background.NULL_DEVICE))
+                    .redirectInput(ProcessBuilder.Redirect.from(BackgroundRelaunch.NULL_DEVICE))
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
@@ -211,7 +211,7 @@ public final class Daemon {
         RunningConfiguration configuration = accepted.configuration();
         if (options.detached()) {
             try {
-                Session.start();
+                Daemonizer.start();
             } catch (PosixException e) {
                 // The process already leads a session, which is just as good.
             }
@@ -221,29 +221,29 @@ public final class Daemon {
         if (!ProcessPrivileges.isPriorityValid(configuration.system())) {
             return failPriority(configuration);
         }
-        try (CompanionThread beside = new CompanionThread(companion, log)) {
+        try (CohostedServiceThread beside = new CohostedServiceThread(cohostedService, log)) {
             new ProcessPrivileges(log).acquire(configuration.system());
             logNotices(accepted.notices());
-            logNotices(ConfigurationRemarks.of(accepted.map(), configuration.cluster()));
+            logNotices(IneffectiveSettingWarnings.of(accepted.map(), configuration.cluster()));
             return runAlone(accepted, recorded, beside);
         }
     }
 
-    private int runAlone(ConfigurationResult.Accepted accepted, HostRecorder recorded, CompanionThread beside) {
-        return switch (LockFile.acquire(Path.of(options.pidFile()))) {
-            case LockFile.Outcome.Acquired acquired -> runLocked(accepted, recorded, acquired.lock(), beside);
-            case LockFile.Outcome.AlreadyRunning _ -> {
+    private int runAlone(ConfigurationResult.Accepted accepted, HostRecorder recorded, CohostedServiceThread beside) {
+        return switch (PidLockFile.acquire(Path.of(options.pidFile()))) {
+            case PidLockFile.Outcome.Acquired acquired -> runLocked(accepted, recorded, acquired.lock(), beside);
+            case PidLockFile.Outcome.AlreadyRunning _ -> {
                 main(Level.ERROR, "Another Corosync instance is already running.");
                 yield fail(ExitStatus.ALREADY_RUNNING, "Daemon.runAlone");
             }
-            case LockFile.Outcome.Failed failed -> {
+            case PidLockFile.Outcome.Failed failed -> {
                 main(Level.ERROR, "%s", lockFailure(failed));
                 yield fail(ExitStatus.LOCK_FILE, "Daemon.runAlone");
             }
         };
     }
 
-    private static String lockFailure(LockFile.Outcome.Failed failed) {
+    private static String lockFailure(PidLockFile.Outcome.Failed failed) {
         String error = Errno.text(failed.errno());
         return switch (failed.step()) {
             case CREATE -> "Corosync Executive couldn't create lock file.";
@@ -254,20 +254,24 @@ public final class Daemon {
     }
 
     private int runLocked(
-            ConfigurationResult.Accepted accepted, HostRecorder recorded, LockFile lock, CompanionThread beside) {
+            ConfigurationResult.Accepted accepted,
+            HostRecorder recorded,
+            PidLockFile lock,
+            CohostedServiceThread beside) {
         RunningConfiguration configuration = accepted.configuration();
         String directory =
                 options.stateDirectory() == null ? configuration.system().stateDirectory() : options.stateDirectory();
         StateDirectory state =
                 new StateDirectory(Path.of(directory), configuration.cluster().localNodeId());
         log.keepHistory(state.path());
-        log.remember(EventData.of(EventCode.STARTED), "Corosync Cluster Engine " + Version.COROSYNC + " starting up");
+        log.remember(
+                EventData.of(EventCode.STARTED), "Corosync Cluster Engine " + DaemonVersion.COROSYNC + " starting up");
         // Also with fast_failover: no, because a reload can turn it on. The transport cannot change.
         ExitWatcher exitWatcher = configuration.cluster().transport() == Transport.KNET
                 ? ExitWatcher.start(Path.of(options.pidFile()), log)
                 : null;
         int status;
-        try (Signals signals = new Signals(EnumSet.of(
+        try (SignalReceiver signals = new SignalReceiver(EnumSet.of(
                         ProcessSignal.TERMINATE, ProcessSignal.INTERRUPT, ProcessSignal.HANGUP, ProcessSignal.USER_2));
                 RunningNode node = RunningNode.create(options, accepted, recorded, state, log, signals, exitWatcher)) {
             beside.begin();
@@ -276,7 +280,7 @@ public final class Daemon {
                 // The pid file is left behind, as it is by a killed node. It is harmless without its lock.
                 return fail(status == 255 ? -1 : status, node.exitPlace(), status);
             }
-        } catch (RingIdUnreadable e) {
+        } catch (RingIdFileException e) {
             main(
                     Level.ERROR,
                     "Couldn't create ringid file '%s': %s",
@@ -305,7 +309,7 @@ public final class Daemon {
         main(
                 Level.ERROR,
                 "%s",
-                StartProspect.invalidPriority(configuration.system().priority()));
+                StartupPrediction.invalidPriority(configuration.system().priority()));
         return fail(ExitStatus.CONFIGURATION, "Daemon.failPriority");
     }
 
@@ -324,8 +328,8 @@ public final class Daemon {
     }
 
     private void logStart() {
-        main(EventCode.STARTED, Level.NOTICE, "Corosync Cluster Engine %s starting up", Version.COROSYNC);
-        main(Level.INFO, "Corosync built-in features: %s", Version.FEATURES);
+        main(EventCode.STARTED, Level.NOTICE, "Corosync Cluster Engine %s starting up", DaemonVersion.COROSYNC);
+        main(Level.INFO, "Corosync built-in features: %s", DaemonVersion.FEATURES);
     }
 
     private void logNotices(List<ConfigurationNotice> notices) {
@@ -335,10 +339,10 @@ public final class Daemon {
     }
 
     private void main(EventCode code, Level level, String template, Object... arguments) {
-        log.log(EventData.of(code), Subsystem.MAIN, level, template, arguments);
+        log.log(EventData.of(code), LogSubsystem.MAIN, level, template, arguments);
     }
 
     private void main(Level level, String template, Object... arguments) {
-        log.log(Subsystem.MAIN, level, template, arguments);
+        log.log(LogSubsystem.MAIN, level, template, arguments);
     }
 }

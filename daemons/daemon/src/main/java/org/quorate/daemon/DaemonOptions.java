@@ -3,7 +3,7 @@ package org.quorate.daemon;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.quorate.base.Spelling;
+import org.quorate.base.SpellingSuggestions;
 import org.quorate.config.host.DefaultPaths;
 
 /**
@@ -158,7 +158,7 @@ public record DaemonOptions(
                 case "--control-socket" -> controlSocket = value(argument, equals, missing);
                 default ->
                     throw new UsageException(
-                            "corosync: unrecognized option '" + argument + "'" + Spelling.hint(name, USAGE));
+                            "corosync: unrecognized option '" + argument + "'" + SpellingSuggestions.hint(name, USAGE));
             }
         }
 

@@ -15,11 +15,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.knet.PreparedDatagram;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.file.ExclusiveLock;
-import org.quorate.runtime.net.LinkSockets;
+import org.quorate.posix.file.ExclusiveFileLock;
+import org.quorate.runtime.net.LinkSocketManager;
 
 /**
  * Keeps the exit notice in a file, and starts the process that sends it when this one has exited
@@ -35,14 +35,14 @@ final class ExitWatcher {
     private static final String SUFFIX = ".exit";
 
     private final Path path;
-    private final ExclusiveLock lock;
+    private final ExclusiveFileLock lock;
     private final RandomAccessFile file;
     private final Process process;
     private final Log log;
     private boolean isEmpty = true;
     private volatile boolean isClosed;
 
-    private ExitWatcher(Path path, ExclusiveLock lock, RandomAccessFile file, Process process, Log log) {
+    private ExitWatcher(Path path, ExclusiveFileLock lock, RandomAccessFile file, Process process, Log log) {
         this.path = path;
         this.lock = lock;
         this.file = file;
@@ -61,7 +61,7 @@ final class ExitWatcher {
             // The watcher of an earlier process may still wait for the old file, and must never find this process's
             // notice in it.
             Files.deleteIfExists(path);
-            ExclusiveLock lock = ExclusiveLock.open(path);
+            ExclusiveFileLock lock = ExclusiveFileLock.open(path);
             try {
                 int errno = lock.tryLock();
                 if (errno != 0) {
@@ -108,11 +108,11 @@ final class ExitWatcher {
      * Replaces the notice. If the process dies during the update, the file is empty or has some complete lines of the
      * new notice.
      */
-    void update(List<PreparedDatagram> datagrams, LinkSockets sockets) {
+    void update(List<PreparedDatagram> datagrams, LinkSocketManager sockets) {
         HexFormat hex = HexFormat.of();
         StringBuilder lines = new StringBuilder();
         for (PreparedDatagram datagram : datagrams) {
-            LinkSockets.Route route = sockets.route(datagram.link(), datagram.hostId());
+            LinkSocketManager.Route route = sockets.route(datagram.link(), datagram.hostId());
             if (route != null) {
                 hex.formatHex(lines, route.local().toSockaddr()).append(' ');
                 hex.formatHex(lines, route.peer().toSockaddr()).append(' ');
@@ -140,7 +140,7 @@ final class ExitWatcher {
         try (file) {
             Files.deleteIfExists(path);
         } catch (IOException e) {
-            log.log(Subsystem.MAIN, Level.WARNING, "%s cannot be removed: %s", path, String.valueOf(e.getMessage()));
+            log.log(LogSubsystem.MAIN, Level.WARNING, "%s cannot be removed: %s", path, String.valueOf(e.getMessage()));
         }
         lock.close();
     }
@@ -153,7 +153,7 @@ final class ExitWatcher {
 
     private static void warn(Log log, String problem) {
         log.log(
-                Subsystem.MAIN,
+                LogSubsystem.MAIN,
                 Level.WARNING,
                 "%s. If this daemon crashes, the other nodes may only notice it when their timeouts expire",
                 problem);

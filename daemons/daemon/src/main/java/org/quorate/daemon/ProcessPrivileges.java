@@ -4,11 +4,11 @@ import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.SystemConfiguration;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.process.CpuScheduling;
 import org.quorate.posix.process.MemoryLock;
-import org.quorate.posix.process.Scheduling;
 
 /**
  * Requests the privileges that keep the token moving on a busy machine: real-time scheduling for the calling thread,
@@ -61,9 +61,9 @@ final class ProcessPrivileges {
     }
 
     private boolean becomeRealTime(boolean loud) {
-        int priority = Scheduling.maxRoundRobinPriority();
+        int priority = CpuScheduling.maxRoundRobinPriority();
         try {
-            Scheduling.roundRobin(priority);
+            CpuScheduling.roundRobin(priority);
             return true;
         } catch (PosixException e) {
             if (loud) {
@@ -76,14 +76,14 @@ final class ProcessPrivileges {
 
     private void setNice(int nice) {
         try {
-            Scheduling.nice(nice);
+            CpuScheduling.nice(nice);
         } catch (PosixException e) {
             warnOfMissingPrivilege("Could not set priority %d: %s (%d)", nice, e.errnoText(), e.errno());
         }
     }
 
     private void moveToRootCgroup() {
-        switch (Scheduling.moveToRootCgroup()) {
+        switch (CpuScheduling.moveToRootCgroup()) {
             case DONE -> {}
             case CANNOT_OPEN -> warn("Can't open cgroups tasks file for writing");
             case CANNOT_WRITE -> warn("Can't write corosync pid into cgroups tasks file");
@@ -108,10 +108,10 @@ final class ProcessPrivileges {
     }
 
     private void warnOfMissingPrivilege(String template, Object... arguments) {
-        log.log(EventData.of(EventCode.PRIVILEGE_MISSING), Subsystem.MAIN, Level.WARNING, template, arguments);
+        log.log(EventData.of(EventCode.PRIVILEGE_MISSING), LogSubsystem.MAIN, Level.WARNING, template, arguments);
     }
 
     private void warn(String template, Object... arguments) {
-        log.log(Subsystem.MAIN, Level.WARNING, template, arguments);
+        log.log(LogSubsystem.MAIN, Level.WARNING, template, arguments);
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.config.reading.RunningConfiguration;
@@ -16,25 +16,25 @@ import org.quorate.daemon.control.ControlServer;
 import org.quorate.daemon.control.DaemonInfo;
 import org.quorate.daemon.log.LogSinks;
 import org.quorate.engine.Node;
-import org.quorate.engine.NodeSurroundings;
-import org.quorate.engine.StoredState;
+import org.quorate.engine.NodeDependencies;
+import org.quorate.engine.PersistentNodeState;
 import org.quorate.engine.recording.FlightRecorder;
 import org.quorate.engine.recording.HostRecorder;
-import org.quorate.ipc.libqb.EpollReadiness;
+import org.quorate.ipc.libqb.EpollDescriptorPoller;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
 import org.quorate.posix.event.ProcessSignal;
-import org.quorate.posix.event.Signals;
+import org.quorate.posix.event.SignalReceiver;
 import org.quorate.posix.local.SystemdNotify;
-import org.quorate.runtime.LateLinkEvents;
+import org.quorate.runtime.ForwardingLinkSocketListener;
 import org.quorate.runtime.MonotonicClock;
-import org.quorate.runtime.NodeLoop;
-import org.quorate.runtime.ReadingPace;
-import org.quorate.runtime.RequestQueue;
+import org.quorate.runtime.NodeEventLoop;
+import org.quorate.runtime.NodeTaskQueue;
+import org.quorate.runtime.SlowClientBackpressure;
 import org.quorate.runtime.host.SecureRandomSource;
 import org.quorate.runtime.host.StateDirectory;
-import org.quorate.runtime.ipc.ClientServers;
-import org.quorate.runtime.net.LinkSockets;
+import org.quorate.runtime.ipc.ServiceIpcServers;
+import org.quorate.runtime.net.LinkSocketManager;
 
 /**
  * Assembles and runs a node with everything that connects it to this machine, from the link sockets to the control
@@ -48,26 +48,26 @@ final class RunningNode implements AutoCloseable {
 
     private final LogSinks log;
     private final Epoll epoll;
-    private final RequestQueue requests;
-    private final LinkSockets sockets;
-    private final LoopOutputs outputs;
-    private final NodeLoop loop;
+    private final NodeTaskQueue requests;
+    private final LinkSocketManager sockets;
+    private final DaemonNodeOutputs outputs;
+    private final NodeEventLoop loop;
     private final SystemdNotify systemd;
-    private final ClientServers clients;
+    private final ServiceIpcServers clients;
     private final @Nullable ControlServer control;
-    private final Recordings recordings;
+    private final FlightRecordingWriter recordings;
 
     private RunningNode(
             LogSinks log,
             Epoll epoll,
-            RequestQueue requests,
-            LinkSockets sockets,
-            LoopOutputs outputs,
-            NodeLoop loop,
+            NodeTaskQueue requests,
+            LinkSocketManager sockets,
+            DaemonNodeOutputs outputs,
+            NodeEventLoop loop,
             SystemdNotify systemd,
-            ClientServers clients,
+            ServiceIpcServers clients,
             @Nullable ControlServer control,
-            Recordings recordings) {
+            FlightRecordingWriter recordings) {
         this.log = log;
         this.epoll = epoll;
         this.requests = requests;
@@ -86,18 +86,18 @@ final class RunningNode implements AutoCloseable {
             HostRecorder machine,
             StateDirectory state,
             LogSinks log,
-            Signals signals,
+            SignalReceiver signals,
             @Nullable ExitWatcher exitWatcher)
             throws IOException {
         RunningConfiguration running = accepted.configuration();
-        StoredState stored = load(state);
+        PersistentNodeState stored = load(state);
         Epoll epoll = new Epoll(MAX_EPOLL_EVENTS);
-        EpollReadiness readiness = new EpollReadiness(epoll);
-        RequestQueue requests = new RequestQueue(readiness);
-        LateLinkEvents linkEvents = new LateLinkEvents();
-        LinkSockets sockets = new LinkSockets(epoll, log, linkEvents);
+        EpollDescriptorPoller readiness = new EpollDescriptorPoller(epoll);
+        NodeTaskQueue requests = new NodeTaskQueue(readiness);
+        ForwardingLinkSocketListener linkEvents = new ForwardingLinkSocketListener();
+        LinkSocketManager sockets = new LinkSocketManager(epoll, log, linkEvents);
         SystemdNotify systemd = SystemdNotify.fromEnvironment();
-        LoopOutputs outputs = new LoopOutputs(
+        DaemonNodeOutputs outputs = new DaemonNodeOutputs(
                 log,
                 state,
                 sockets,
@@ -109,36 +109,41 @@ final class RunningNode implements AutoCloseable {
                 running);
         MonotonicClock clock = new MonotonicClock();
         FlightRecorder recorder = recorder(options, accepted, stored, machine, clock, log);
-        NodeSurroundings surroundings = NodeSurroundings.of(new SecureRandomSource(), outputs);
+        NodeDependencies surroundings = NodeDependencies.of(new SecureRandomSource(), outputs);
         Node node = new Node(
                 running.cluster(),
                 accepted.map(),
                 stored,
                 recorder == null ? surroundings : recorder.around(surroundings));
-        Recordings recordings = new Recordings(
+        FlightRecordingWriter recordings = new FlightRecordingWriter(
                 recorder, new RecordingFiles(state.path(), running.cluster().localNodeId()), log);
         accepted.map().track(BLACK_BOX, false, (event, key, now, old) -> {
             if (event == Cmap.Event.MODIFIED) {
                 recordings.requestBetweenInputs(BLACK_BOX);
             }
         });
-        LoopOperations operations =
-                new LoopOperations(node, outputs, sockets, log, clock, options.simulatedFaults(), recordings);
-        ClientServers clients = new ClientServers(
+        DaemonNodeOperations operations =
+                new DaemonNodeOperations(node, outputs, sockets, log, clock, options.simulatedFaults(), recordings);
+        ServiceIpcServers clients = new ServiceIpcServers(
                 readiness, node, clock::nanos, log, running.system().ipcType(), options.clientSockets());
         outputs.connect(clients);
         readiness.add(signals.fd(), Epoll.IN, conditions -> onSignals(signals.drain(), node, clock, log, recordings));
-        ReadingPace pace = new ReadingPace(node, List.of(clients));
-        NodeLoop loop = new NodeLoop(
+        SlowClientBackpressure pace = new SlowClientBackpressure(node, List.of(clients));
+        NodeEventLoop loop = new NodeEventLoop(
                 epoll,
                 readiness,
                 node,
                 sockets,
                 clock,
-                List.of(operations, clients, pace, new HeapRelease(), new TokenTimes(node::stats, log::remember)));
+                List.of(
+                        operations,
+                        clients,
+                        pace,
+                        new IdleHeapShrinker(),
+                        new TokenRotationSampler(node::stats, log::remember)));
         linkEvents.connect(loop);
         DaemonInfo info = new DaemonInfo(
-                Version.PRODUCT,
+                DaemonVersion.PRODUCT,
                 ProcessHandle.current().pid(),
                 running.cluster().localNodeId(),
                 options.configurationFile(),
@@ -152,7 +157,7 @@ final class RunningNode implements AutoCloseable {
     }
 
     private static void onSignals(
-            Set<ProcessSignal> came, Node node, MonotonicClock clock, LogSinks log, Recordings recordings) {
+            Set<ProcessSignal> came, Node node, MonotonicClock clock, LogSinks log, FlightRecordingWriter recordings) {
         if (came.contains(ProcessSignal.TERMINATE) || came.contains(ProcessSignal.INTERRUPT)) {
             node.shutDown(clock.nanos());
         }
@@ -167,18 +172,18 @@ final class RunningNode implements AutoCloseable {
     private static @Nullable FlightRecorder recorder(
             DaemonOptions options,
             ConfigurationResult.Accepted accepted,
-            StoredState stored,
+            PersistentNodeState stored,
             HostRecorder machine,
             MonotonicClock clock,
             LogSinks log) {
         RecordingSize size = RecordingSize.of(accepted.map());
         if (size.remark() != null) {
-            log.log(Subsystem.MAIN, Level.WARNING, "%s", size.remark());
+            log.log(LogSubsystem.MAIN, Level.WARNING, "%s", size.remark());
         }
         return size.bytes() == 0
                 ? null
                 : new FlightRecorder(
-                        Version.PRODUCT,
+                        DaemonVersion.PRODUCT,
                         accepted.configuration().cluster().localNodeId(),
                         options.configurationFile(),
                         stored,
@@ -188,11 +193,11 @@ final class RunningNode implements AutoCloseable {
                         clock.nanos());
     }
 
-    private static StoredState load(StateDirectory state) throws RingIdUnreadable {
+    private static PersistentNodeState load(StateDirectory state) throws RingIdFileException {
         try {
             return state.load();
         } catch (IOException e) {
-            throw new RingIdUnreadable(e);
+            throw new RingIdFileException(e);
         }
     }
 
@@ -205,7 +210,7 @@ final class RunningNode implements AutoCloseable {
             return ControlServer.start(socket, backend);
         } catch (IOException e) {
             log.log(
-                    Subsystem.MAIN,
+                    LogSubsystem.MAIN,
                     Level.ERROR,
                     "Tools cannot reach this node, because its control socket %s cannot be created: %s",
                     socket.toString(),
@@ -219,7 +224,7 @@ final class RunningNode implements AutoCloseable {
         systemd.feedWatchdog(
                 requests::submit,
                 e -> log.log(
-                        Subsystem.MAIN,
+                        LogSubsystem.MAIN,
                         Level.WARNING,
                         "Could not send the watchdog keep-alive to systemd: %s",
                         e.errnoText()));
@@ -235,7 +240,7 @@ final class RunningNode implements AutoCloseable {
         try {
             systemd.stopping();
         } catch (PosixException e) {
-            log.log(Subsystem.MAIN, Level.DEBUG, "Could not notify systemd of the shutdown: %s", e.errnoText());
+            log.log(LogSubsystem.MAIN, Level.DEBUG, "Could not notify systemd of the shutdown: %s", e.errnoText());
         }
         return outputs.exitStatus();
     }
@@ -256,7 +261,7 @@ final class RunningNode implements AutoCloseable {
         epoll.close();
     }
 
-    private record Backend(DaemonInfo info, RequestQueue requests, LoopOperations operations)
+    private record Backend(DaemonInfo info, NodeTaskQueue requests, DaemonNodeOperations operations)
             implements ControlBackend {
         @Override
         public boolean submit(Task task) {

@@ -199,6 +199,6 @@ final class DaemonTest {
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         assertThat(process.waitFor()).isZero();
-        assertThat(output).hasContent(Version.TEXT);
+        assertThat(output).hasContent(DaemonVersion.TEXT);
     }
 }

@@ -13,13 +13,13 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ControlClient;
-import org.quorate.engine.StoredState;
+import org.quorate.engine.PersistentNodeState;
 import org.quorate.engine.recording.FlightRecorder;
 import org.quorate.engine.recording.HostRecorder;
 import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.Replay;
 import org.quorate.engine.recording.ReplayWatcher;
-import org.quorate.host.LocalMachine;
+import org.quorate.host.LocalHostEnvironment;
 
 final class RecordingFilesTest {
 
@@ -27,9 +27,9 @@ final class RecordingFilesTest {
     Path directory = Path.of("");
 
     private static Recording empty() {
-        HostEnvironment host = new LocalMachine(null, null);
+        HostEnvironment host = new LocalHostEnvironment(null, null);
         HostRecorder machine = new HostRecorder(host, "/none");
-        return new FlightRecorder("test", 7, "/none", StoredState.NEW, machine, 0, 0, 0).snapshot("a test");
+        return new FlightRecorder("test", 7, "/none", PersistentNodeState.NEW, machine, 0, 0, 0).snapshot("a test");
     }
 
     private List<String> names() throws Exception {

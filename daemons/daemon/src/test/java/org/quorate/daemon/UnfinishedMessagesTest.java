@@ -21,9 +21,9 @@ import org.quorate.daemon.control.CpgListener;
 import org.quorate.daemon.control.CpgMember;
 import org.quorate.ipc.libqb.IpcClient;
 import org.quorate.ipc.libqb.IpcSettings;
-import org.quorate.ipc.message.CpgData.PartialMulticast;
+import org.quorate.ipc.message.CpgDataMessages.PartialMulticast;
 import org.quorate.ipc.message.CpgMessages;
-import org.quorate.ipc.message.MessageHeader;
+import org.quorate.ipc.message.IpcMessageHeader;
 import org.quorate.posix.PosixException;
 
 /**
@@ -133,7 +133,7 @@ final class UnfinishedMessagesTest {
                 // A sender that does not read would be throttled.
             }
             return client.call(request, request.length, buffer) > 0
-                    && MessageHeader.error(buffer, 0) == StatusCode.OK.number();
+                    && IpcMessageHeader.error(buffer, 0) == StatusCode.OK.number();
         });
     }
 }

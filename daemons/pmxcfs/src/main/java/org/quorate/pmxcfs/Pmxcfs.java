@@ -10,9 +10,9 @@ import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
 import org.quorate.posix.event.Poll;
 import org.quorate.posix.event.ProcessSignal;
-import org.quorate.posix.event.Signals;
+import org.quorate.posix.event.SignalReceiver;
 import org.quorate.posix.process.BackgroundStart;
-import org.quorate.posix.process.Session;
+import org.quorate.posix.process.Daemonizer;
 
 /**
  * The cluster file system's daemon: from the command line to its exit status (spec 60 §1).
@@ -55,10 +55,10 @@ public final class Pmxcfs {
     static final String READY = "ready";
 
     private final PmxcfsOptions options;
-    private final LogOutput log;
+    private final PmxcfsLogger log;
     private boolean ready;
 
-    private Pmxcfs(PmxcfsOptions options, LogOutput log) {
+    private Pmxcfs(PmxcfsOptions options, PmxcfsLogger log) {
         this.options = options;
         this.log = log;
     }
@@ -80,7 +80,7 @@ public final class Pmxcfs {
         try {
             options = PmxcfsOptions.parse(arguments);
         } catch (PmxcfsOptions.UsageException e) {
-            new LogOutput(false, errors).log(Domain.MAIN, Level.CRIT, String.valueOf(e.getMessage()));
+            new PmxcfsLogger(false, errors).log(Domain.MAIN, Level.CRIT, String.valueOf(e.getMessage()));
             if (arguments.contains(PmxcfsOptions.DETACHED)) {
                 out.print(e.exitStatus());
             }
@@ -93,7 +93,7 @@ public final class Pmxcfs {
         if (!options.foreground() && !options.detached()) {
             return startInBackground(errors);
         }
-        Pmxcfs process = new Pmxcfs(options, new LogOutput(options.debug(), errors));
+        Pmxcfs process = new Pmxcfs(options, new PmxcfsLogger(options.debug(), errors));
         int status = process.runHere(out);
         if (options.detached() && !process.ready) {
             out.print(status);
@@ -125,7 +125,7 @@ public final class Pmxcfs {
             int status = runLocked(out);
             log.log(Domain.MAIN, Level.NOTICE, "exit proxmox configuration filesystem (%d)".formatted(status));
             return status;
-        } catch (StartFailure failure) {
+        } catch (PmxcfsStartException failure) {
             log.log(Domain.MAIN, Level.CRIT, String.valueOf(failure.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -134,9 +134,9 @@ public final class Pmxcfs {
         return FAILED;
     }
 
-    private int runLocked(PrintStream out) throws StartFailure, InterruptedException {
-        try (Signals signals = signals();
-                StartedFileSystem started = StartedFileSystem.start(options, log)) {
+    private int runLocked(PrintStream out) throws PmxcfsStartException, InterruptedException {
+        try (SignalReceiver signals = signals();
+                PmxcfsLifecycle started = PmxcfsLifecycle.start(options, log)) {
             if (!options.foreground()) {
                 goToBackground(out);
             } else {
@@ -147,7 +147,7 @@ public final class Pmxcfs {
     }
 
     /** Waits for a signal, an external unmount or a failure, and returns the exit status. */
-    private static int awaitEnd(StartedFileSystem started, Signals signals) throws StartFailure {
+    private static int awaitEnd(PmxcfsLifecycle started, SignalReceiver signals) throws PmxcfsStartException {
         try {
             while (true) {
                 int _ = Poll.await(signals.fd(), Epoll.IN, LOOK_EVERY_MILLIS);
@@ -165,33 +165,34 @@ public final class Pmxcfs {
                 }
             }
         } catch (PosixException e) {
-            throw new StartFailure("cannot wait for signals: " + e.getMessage(), e);
+            throw new PmxcfsStartException("cannot wait for signals: " + e.getMessage(), e);
         }
     }
 
     /** Takes over the termination signals, so that from now on they shut the file system down cleanly. */
-    private static Signals signals() throws StartFailure {
+    private static SignalReceiver signals() throws PmxcfsStartException {
         try {
-            return new Signals(EnumSet.of(ProcessSignal.TERMINATE, ProcessSignal.INTERRUPT, ProcessSignal.HANGUP));
+            return new SignalReceiver(
+                    EnumSet.of(ProcessSignal.TERMINATE, ProcessSignal.INTERRUPT, ProcessSignal.HANGUP));
         } catch (PosixException e) {
-            throw new StartFailure("cannot watch signals: " + e.getMessage(), e);
+            throw new PmxcfsStartException("cannot watch signals: " + e.getMessage(), e);
         }
     }
 
-    private void goToBackground(PrintStream out) throws StartFailure {
+    private void goToBackground(PrintStream out) throws PmxcfsStartException {
         out.print(READY);
         out.flush();
         ready = true;
         log.endStandardError();
         try {
-            Session.start();
+            Daemonizer.start();
         } catch (PosixException e) {
             // The process already leads a session, which is just as good.
         }
         try {
-            Session.redirectStandardStreams();
+            Daemonizer.redirectStandardStreams();
         } catch (PosixException e) {
-            throw new StartFailure("failed to daemonize program - " + e.getMessage(), e);
+            throw new PmxcfsStartException("failed to daemonize program - " + e.getMessage(), e);
         }
     }
 }

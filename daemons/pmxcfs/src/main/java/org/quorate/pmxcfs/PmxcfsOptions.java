@@ -5,10 +5,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.quorate.base.Spelling;
+import org.quorate.base.SpellingSuggestions;
 import org.quorate.host.StandardPaths;
-import org.quorate.pmxcfs.rrd.RrdFiles;
-import org.quorate.pmxcfs.store.JournaledDatabase;
+import org.quorate.pmxcfs.rrd.RrdFileWriter;
+import org.quorate.pmxcfs.store.WalBackedDatabase;
 
 /**
  * The command line (spec 60 §1.1), plus options that override pmxcfs's fixed paths so that several nodes can run on one
@@ -56,7 +56,7 @@ record PmxcfsOptions(
         @Nullable String group,
         @Nullable Path clientSockets,
         String ipcName,
-        RrdFiles.@Nullable Settings rrd) {
+        RrdFileWriter.@Nullable Settings rrd) {
     static final String HELP = """
             Usage:
               pmxcfs [OPTION…]
@@ -111,7 +111,7 @@ record PmxcfsOptions(
         private boolean positional;
         private @Nullable Path mount = StandardPaths.ETC_PVE;
         private Path stateDirectory = StandardPaths.PMXCFS_STATE;
-        private long databaseLag = JournaledDatabase.Settings.DEFAULT.flushAfter();
+        private long databaseLag = WalBackedDatabase.Settings.DEFAULT.flushAfter();
         private Path runDirectory = StandardPaths.PMXCFS_RUN;
         private Path pidFile = Path.of("/var/run/pve-cluster.pid");
         private Path corosyncConf = StandardPaths.COROSYNC_CONF;
@@ -121,7 +121,7 @@ record PmxcfsOptions(
         private @Nullable Path clientSockets;
         private String ipcName = "pve2";
         private boolean noRrd;
-        private RrdFiles.Settings rrd = RrdFiles.Settings.MACHINES;
+        private RrdFileWriter.Settings rrd = RrdFileWriter.Settings.MACHINES;
 
         Parser(Iterator<String> words) {
             this.words = words;
@@ -176,7 +176,7 @@ record PmxcfsOptions(
 
         private static UsageException unknown(String option) {
             return new UsageException(
-                    "option parsing failed: Unknown option " + option + Spelling.hint(option, Pmxcfs.HELP),
+                    "option parsing failed: Unknown option " + option + SpellingSuggestions.hint(option, Pmxcfs.HELP),
                     UNKNOWN_OPTION);
         }
 

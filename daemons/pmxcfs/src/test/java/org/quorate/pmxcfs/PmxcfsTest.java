@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.pmxcfs.fuse.Mount;
+import org.quorate.pmxcfs.fuse.FuseMount;
 
 /** Tests the process in local mode: its command line, log lines, files and exit codes (spec 60 §1). */
 class PmxcfsTest {
@@ -111,7 +111,7 @@ class PmxcfsTest {
 
     @Test
     void inTheBackgroundKilledAndStartedAgain() throws Exception {
-        assumeTrue(Mount.obstacle().isEmpty(), Mount.obstacle());
+        assumeTrue(FuseMount.obstacle().isEmpty(), FuseMount.obstacle());
         assumeTrue(System.getProperty("user.name").equals("root"), "mounting for all users needs root");
         assertThat(answerOf(start("--detached"))).as(log()).isEqualTo(Pmxcfs.READY);
         Path file = directory.resolve("mnt/storage.cfg");

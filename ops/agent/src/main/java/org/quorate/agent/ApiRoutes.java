@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.quorate.agent.acts.Acts;
-import org.quorate.agent.http.Responses;
+import org.quorate.agent.acts.DashboardActionHandler;
+import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
-import org.quorate.diagnosis.gather.FactsAnswer;
+import org.quorate.diagnosis.gather.FactsResponse;
 import org.quorate.host.ApiClient;
-import org.quorate.management.Operator;
-import org.quorate.management.Refusal;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
 import org.quorate.management.api.ClusterApi;
 import org.quorate.management.api.PathTemplate;
-import org.quorate.management.host.Machine;
-import org.quorate.management.keys.Tickets;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.peer.ApiJson;
 
 /** The routes below {@code /api2/json}, with the checks that precede each and the JSON envelope of their responses (spec 70 §5). */
@@ -30,40 +30,46 @@ final class ApiRoutes {
         JsonNode answer(HttpExchange exchange, Map<String, String> parameters) throws IOException;
     }
 
-    private final Machine machine;
-    private final Operator log;
-    private final TicketKey key;
-    private final Access access;
+    private final ManagedHost managedHost;
+    private final OperatorConsole log;
+    private final TicketSigningKey key;
+    private final RequestAuthenticator requestAuthenticator;
     private final Supplier<JsonNode> facts;
-    private final Acts acts;
+    private final DashboardActionHandler acts;
     private final ClusterApi api;
-    private final Logins logins;
+    private final LoginHandler logins;
 
-    ApiRoutes(Machine machine, Operator log, TicketKey key, Access access, Supplier<JsonNode> facts, Acts acts) {
-        this.machine = machine;
+    ApiRoutes(
+            ManagedHost managedHost,
+            OperatorConsole log,
+            TicketSigningKey key,
+            RequestAuthenticator authenticator,
+            Supplier<JsonNode> facts,
+            DashboardActionHandler acts) {
+        this.managedHost = managedHost;
         this.log = log;
         this.key = key;
-        this.access = access;
+        this.requestAuthenticator = authenticator;
         this.facts = facts;
         this.acts = acts;
-        this.api = new ClusterApi(machine, log);
-        this.logins = new Logins(log, key);
+        this.api = new ClusterApi(managedHost, log);
+        this.logins = new LoginHandler(log, key);
     }
 
     /** The last route matches every request below the prefix. */
     List<Route> routes() {
         List<Route> routes = new ArrayList<>();
-        routes.add(route("GET " + FactsAnswer.PATH, PathTemplate::exactly, (exchange, _) -> facts(exchange)));
+        routes.add(route("GET " + FactsResponse.PATH, PathTemplate::exactly, (exchange, _) -> facts(exchange)));
         routes.add(route(
                 "POST /access/ticket",
                 PathTemplate::exactly,
                 (exchange, parameters) -> logins.login(from(exchange), parameters)));
         for (String name : acts.names()) {
             routes.add(route(
-                    "POST " + Acts.PATH + name,
+                    "POST " + DashboardActionHandler.PATH + name,
                     PathTemplate::exactly,
-                    (exchange, parameters) ->
-                            acts.answer(actor(exchange, !name.equals(Acts.MAINTENANCE)), name, parameters)));
+                    (exchange, parameters) -> acts.answer(
+                            actor(exchange, !name.equals(DashboardActionHandler.MAINTENANCE)), name, parameters)));
         }
         for (String request : api.requests().keySet()) {
             routes.add(route(
@@ -72,7 +78,7 @@ final class ApiRoutes {
                     (exchange, parameters) -> api.invoke(clusterUser(exchange), request, parameters)));
         }
         // An unknown request passes the same checks first, so that a caller without a login does not learn what exists.
-        routes.add(fallback(List.of("POST"), Acts.PATH + '*', (exchange, _) -> {
+        routes.add(fallback(List.of("POST"), DashboardActionHandler.PATH + '*', (exchange, _) -> {
             String _ = actor(exchange, true);
             throw acts.unknown();
         }));
@@ -101,25 +107,26 @@ final class ApiRoutes {
         int status = HttpURLConnection.HTTP_OK;
         JsonNode answer;
         try {
-            Map<String, String> parameters = Parameters.of(exchange);
+            Map<String, String> parameters = HttpRequestParameters.of(exchange);
             parameters.putAll(segments);
             answer = ApiJson.success(endpoint.answer(exchange, parameters));
         } catch (IOException | RuntimeException e) {
-            Refusal refusal = Refusal.of(e);
+            OperationException exception = OperationException.of(e);
             if (e instanceof RuntimeException) {
-                log.warn(refusal.text());
+                log.warn(exception.text());
             }
-            status = refusal.kind().httpStatus();
-            answer = ApiJson.failure(refusal);
+            status = exception.kind().httpStatus();
+            answer = ApiJson.failure(exception);
         }
-        Responses.forbidCachingAndSniffing(exchange);
-        Responses.send(exchange, status, "application/json;charset=UTF-8", ApiJson.MAPPER.writeValueAsBytes(answer));
+        HttpResponses.forbidCachingAndSniffing(exchange);
+        HttpResponses.send(
+                exchange, status, "application/json;charset=UTF-8", ApiJson.MAPPER.writeValueAsBytes(answer));
     }
 
-    private JsonNode facts(HttpExchange exchange) throws Refusal {
-        if (!access.mayHaveFacts(exchange)) {
-            throw new Refusal(
-                    Refusal.Kind.NOT_LOGGED_IN,
+    private JsonNode facts(HttpExchange exchange) throws OperationException {
+        if (!requestAuthenticator.mayHaveFacts(exchange)) {
+            throw new OperationException(
+                    OperationException.Kind.NOT_LOGGED_IN,
                     "No ticket, and " + from(exchange) + " is not the address of a cluster node");
         }
         return facts.get();
@@ -127,24 +134,25 @@ final class ApiRoutes {
 
     /** Returns the user of a request to the {@link ClusterApi}, which checks that user's permission itself. */
     private String clusterUser(HttpExchange exchange) throws IOException {
-        String user = access.user(exchange);
+        String user = requestAuthenticator.user(exchange);
         key.requireAnsweringTree();
         if (!user.equals(ClusterApi.NOBODY)) {
             // A login outlives the mount, and the bare mount point would look like an empty /etc/pve.
-            machine.etcPve().requireMount();
+            managedHost.etcPve().requireMount();
         }
         return user;
     }
 
     /** Admits only root to an action, and returns the user and the address for the log. */
     private String actor(HttpExchange exchange, boolean needsEtcPve) throws IOException {
-        String user = access.user(exchange);
-        if (!user.equals(Tickets.ROOT)) {
-            throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "this action requires a login as " + Tickets.ROOT);
+        String user = requestAuthenticator.user(exchange);
+        if (!user.equals(LoginTickets.ROOT)) {
+            throw new OperationException(
+                    OperationException.Kind.NOT_LOGGED_IN, "this action requires a login as " + LoginTickets.ROOT);
         }
         if (needsEtcPve) {
             key.requireAnsweringTree();
-            machine.etcPve().requireMount();
+            managedHost.etcPve().requireMount();
         }
         return user + " from " + from(exchange);
     }

@@ -8,24 +8,24 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
-import org.quorate.agent.acts.Acts;
-import org.quorate.agent.dashboard.Dashboard;
+import org.quorate.agent.acts.DashboardActionHandler;
+import org.quorate.agent.dashboard.DashboardHandler;
 import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.diagnosis.gather.FactsAnswer;
-import org.quorate.diagnosis.gather.Gatherer;
-import org.quorate.diagnosis.gather.MachineSurvey;
-import org.quorate.diagnosis.gather.Site;
+import org.quorate.diagnosis.gather.DirectClusterCollector;
+import org.quorate.diagnosis.gather.FactsResponse;
+import org.quorate.diagnosis.gather.NodeFactsCollector;
+import org.quorate.diagnosis.gather.NodePaths;
 import org.quorate.host.ApiClient;
 import org.quorate.host.StandardPaths;
-import org.quorate.management.Operator;
-import org.quorate.management.api.Upkeep;
-import org.quorate.management.keys.Certificates;
-import org.quorate.management.linux.LinuxMachine;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.api.NodeReconciler;
+import org.quorate.management.keys.ClusterCertificates;
+import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.posix.local.SystemdNotify;
-import org.quorate.posix.process.Accounts;
+import org.quorate.posix.process.UnixAccounts;
 
 /**
- * The process of {@code quorate-api.service}. It serves port 8006 and runs the node's {@link Upkeep}. Its standard
+ * The process of {@code quorate-api.service}. It serves port 8006 and runs the node's {@link NodeReconciler}. Its standard
  * output goes to the systemd journal.
  */
 public final class ApiService {
@@ -42,13 +42,13 @@ public final class ApiService {
                     + ". It has no options.");
             System.exit(List.of("-h", "--help").contains(arguments[0]) ? 0 : 64);
         }
-        if (Accounts.effectiveUser() != 0) {
+        if (UnixAccounts.effectiveUser() != 0) {
             System.err.println("please run as root");
             System.exit(1);
         }
-        Operator log = new Operator() {
+        OperatorConsole log = new OperatorConsole() {
             @Override
-            public void tell(String text) {
+            public void print(String text) {
                 text.lines().forEach(line -> System.out.println("<6>" + line));
             }
 
@@ -57,40 +57,46 @@ public final class ApiService {
                 text.lines().forEach(line -> System.out.println("<4>" + line));
             }
         };
-        if (LinuxMachine.INSTANCE.hasPveproxy()) {
-            log.tell("not listening on port " + ApiClient.PORT + ", which is left to pveproxy");
+        if (LinuxManagedHost.INSTANCE.hasPveproxy()) {
+            log.print("not listening on port " + ApiClient.PORT + ", which is left to pveproxy");
         }
-        Listeners listeners = listeners(log);
-        Upkeep upkeep = new Upkeep(LinuxMachine.INSTANCE, log);
+        HttpsListeners listeners = listeners(log);
+        NodeReconciler nodeReconciler = new NodeReconciler(LinuxManagedHost.INSTANCE, log);
         // Report readiness now: finishing a join starts and stops other units, which must not wait for this one.
         SystemdNotify.fromEnvironment().ready();
         // This runs in its own thread, because it hangs when /etc/pve hangs, and the listeners must keep working.
-        Thread chores = Thread.ofPlatform().daemon().name("upkeep").start(() -> keepUp(upkeep, log));
+        Thread chores = Thread.ofPlatform().daemon().name("upkeep").start(() -> keepUp(nodeReconciler, log));
         while (chores.isAlive()) {
             listeners.update();
-            LinuxMachine.INSTANCE.time().pause(PAUSE);
+            LinuxManagedHost.INSTANCE.time().pause(PAUSE);
         }
         System.exit(1);
     }
 
-    private static Listeners listeners(Operator log) throws GeneralSecurityException {
-        Gatherer gatherer = new Gatherer(Site.machine());
-        Supplier<NodeFacts> own = () -> gatherer.gather(Gatherer.USUAL_BUDGET);
-        DoctorService.start(gatherer, !Files.exists(LOGIN_DEMAND), log);
-        TicketKey key = new TicketKey(Certificates.TICKET_KEY);
+    private static HttpsListeners listeners(OperatorConsole log) throws GeneralSecurityException {
+        NodeFactsCollector collector = new NodeFactsCollector(NodePaths.machine());
+        Supplier<NodeFacts> own = () -> collector.gather(NodeFactsCollector.USUAL_BUDGET);
+        DoctorService.start(collector, !Files.exists(LOGIN_DEMAND), log);
+        TicketSigningKey key = new TicketSigningKey(ClusterCertificates.TICKET_KEY);
         NodeAddresses nodes = new NodeAddresses(StandardPaths.COROSYNC_CONF);
-        Access access = new Access(key, nodes, LOGIN_DEMAND);
+        RequestAuthenticator authenticator = new RequestAuthenticator(key, nodes, LOGIN_DEMAND);
         ApiRoutes api = new ApiRoutes(
-                LinuxMachine.INSTANCE, log, key, access, () -> FactsAnswer.of(gatherer), new Acts(own, log));
-        Dashboard dashboard = new Dashboard(new MachineSurvey(gatherer, true), access::mayLook, true);
-        return new Listeners(log, nodes, Routes.withApi(api, dashboard, own));
+                LinuxManagedHost.INSTANCE,
+                log,
+                key,
+                authenticator,
+                () -> FactsResponse.of(collector),
+                new DashboardActionHandler(own, log));
+        DashboardHandler dashboard =
+                new DashboardHandler(new DirectClusterCollector(collector, true), authenticator::mayLook, true);
+        return new HttpsListeners(log, nodes, RouteTables.withApi(api, dashboard, own));
     }
 
-    private static void keepUp(Upkeep upkeep, Operator log) {
+    private static void keepUp(NodeReconciler nodeReconciler, OperatorConsole log) {
         try {
             while (true) {
-                upkeep.run();
-                LinuxMachine.INSTANCE.time().pause(PAUSE);
+                nodeReconciler.run();
+                LinuxManagedHost.INSTANCE.time().pause(PAUSE);
             }
         } catch (InterruptedIOException e) {
             log.warn("the background maintenance was interrupted; the service exits");

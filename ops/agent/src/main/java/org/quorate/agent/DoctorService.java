@@ -3,14 +3,14 @@ package org.quorate.agent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import org.quorate.diagnosis.gather.Gatherer;
-import org.quorate.diagnosis.gather.MachineSurvey;
-import org.quorate.diagnosis.gather.Site;
-import org.quorate.diagnosis.gather.SurveyServer;
+import org.quorate.diagnosis.gather.DirectClusterCollector;
+import org.quorate.diagnosis.gather.DoctorSocketServer;
+import org.quorate.diagnosis.gather.NodeFactsCollector;
+import org.quorate.diagnosis.gather.NodePaths;
 import org.quorate.host.StandardPaths;
-import org.quorate.management.Operator;
-import org.quorate.management.linux.LinuxMachine;
-import org.quorate.posix.process.Scheduling;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.linux.LinuxManagedHost;
+import org.quorate.posix.process.CpuScheduling;
 
 /** Collects facts on behalf of {@code quorate doctor} on this machine. */
 final class DoctorService {
@@ -21,26 +21,26 @@ final class DoctorService {
 
     private DoctorService() {}
 
-    static void start(Gatherer gatherer, boolean isForAllUsers, Operator log) {
+    static void start(NodeFactsCollector collector, boolean isForAllUsers, OperatorConsole log) {
         try {
-            var _ = new SurveyServer(asksOthers -> new MachineSurvey(gatherer, asksOthers), log::warn)
-                    .listen(SurveyServer.SOCKET, isForAllUsers);
+            var _ = new DoctorSocketServer(asksOthers -> new DirectClusterCollector(collector, asksOthers), log::warn)
+                    .listen(DoctorSocketServer.SOCKET, isForAllUsers);
         } catch (IOException e) {
-            log.warn("'quorate doctor' will be slower and see less without root, because " + SurveyServer.SOCKET
+            log.warn("'quorate doctor' will be slower and see less without root, because " + DoctorSocketServer.SOCKET
                     + " cannot be created: " + e.getMessage());
         }
-        Thread.ofPlatform().daemon().name("rehearsal").start(() -> rehearse(log));
+        Thread.ofPlatform().daemon().name("rehearsal").start(() -> warmUp(log));
     }
 
     /** Warms up the code that collects facts. The first query matters most, and would otherwise run cold. */
-    private static void rehearse(Operator log) {
+    private static void warmUp(OperatorConsole log) {
         try {
             do {
-                LinuxMachine.INSTANCE.time().pause(BEFORE_REHEARSAL);
+                LinuxManagedHost.INSTANCE.time().pause(BEFORE_REHEARSAL);
             } while (!Files.exists(StandardPaths.COROSYNC_CONF));
             // The nice value applies to this thread and to the threads that it starts.
-            Scheduling.nice(NICEST);
-            MachineSurvey.rehearse(new Gatherer(Site.machine()).gather(BEFORE_REHEARSAL));
+            CpuScheduling.nice(NICEST);
+            DirectClusterCollector.warmUp(new NodeFactsCollector(NodePaths.machine()).gather(BEFORE_REHEARSAL));
         } catch (IOException e) {
             log.warn("the warm-up failed, so the first 'quorate doctor' will be slow: " + e.getMessage());
         }

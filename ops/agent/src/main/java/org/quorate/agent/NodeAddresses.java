@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.base.IpAddress;
-import org.quorate.management.Refusal;
-import org.quorate.management.conf.ClusterConf;
-import org.quorate.management.linux.LinuxMachine;
+import org.quorate.management.OperationException;
+import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.linux.LinuxManagedHost;
 
 /**
  * Tracks the addresses of all nodes in corosync.conf. They are extracted line by line, and none is dropped while the
@@ -44,7 +44,7 @@ final class NodeAddresses {
     }
 
     void update() throws IOException {
-        String text = LinuxMachine.INSTANCE.files().text(file);
+        String text = LinuxManagedHost.INSTANCE.files().text(file);
         boolean hasUnresolved = known.containsValue(Set.of());
         if (text.equals(lastText) && !hasUnresolved && System.nanoTime() - resolvedNanos < RESOLVE_EVERY.toNanos()) {
             return;
@@ -56,7 +56,7 @@ final class NodeAddresses {
         }
         for (String host : hosts) {
             Set<IpAddress> addresses = known.computeIfAbsent(host, _ -> new HashSet<>());
-            LinuxMachine.INSTANCE.resolve(host).ifPresent(addresses::add);
+            LinuxManagedHost.INSTANCE.resolve(host).ifPresent(addresses::add);
         }
         all = known.values().stream().flatMap(Set::stream).collect(Collectors.toUnmodifiableSet());
         lastText = text;
@@ -65,9 +65,9 @@ final class NodeAddresses {
 
     private boolean isWhole(String text) {
         try {
-            ClusterConf _ = ClusterConf.parse(file.toString(), text.getBytes(UTF_8));
+            EditableCorosyncConf _ = EditableCorosyncConf.parse(file.toString(), text.getBytes(UTF_8));
             return true;
-        } catch (Refusal broken) {
+        } catch (OperationException broken) {
             return false;
         }
     }

@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Objects;
-import org.quorate.agent.http.Responses;
+import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
 
 /** Serves the OpenAPI description of this service. */
@@ -19,14 +19,14 @@ final class OpenApiHandler {
         return List.of(
                 Route.page(PATH, exchange -> send(exchange, HttpURLConnection.HTTP_OK, description())),
                 Route.fallback(Route.ANY_METHOD, PATH, exchange -> {
-                    Responses.allowOnlyReading(exchange);
+                    HttpResponses.allowOnlyReading(exchange);
                     send(exchange, HttpURLConnection.HTTP_BAD_METHOD, new byte[0]);
                 }));
     }
 
     private static void send(HttpExchange exchange, int status, byte[] body) throws IOException {
-        Responses.forbidSniffing(exchange);
-        Responses.send(exchange, status, "application/json", body);
+        HttpResponses.forbidSniffing(exchange);
+        HttpResponses.send(exchange, status, "application/json", body);
     }
 
     private static byte[] description() throws IOException {

@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.IpAddress;
-import org.quorate.management.keys.Certificates;
-import org.quorate.management.keys.Tickets;
-import org.quorate.management.linux.LinuxMachine;
+import org.quorate.management.keys.ClusterCertificates;
+import org.quorate.management.keys.LoginTickets;
+import org.quorate.management.linux.LinuxManagedHost;
 
 /** Tests that the service can still answer on a node whose files are broken. */
 class BrokenNodeTest {
@@ -28,7 +28,7 @@ class BrokenNodeTest {
         this.directory = directory;
     }
 
-    private static String shown(NodeIdentity identity) {
+    private static String shown(NodeCertificateKeyManager identity) {
         String alias = Objects.requireNonNull(identity.chooseEngineServerAlias("EC", null, null));
         return identity.getCertificateChain(alias)[0].getSubjectX500Principal().getName();
     }
@@ -37,16 +37,16 @@ class BrokenNodeTest {
     void theCertificateFollowsTheTreeAndOutlastsItsSilence() throws Exception {
         Path served = directory.resolve("pve-ssl.pem");
         AtomicReference<CompletableFuture<Path>> tree = new AtomicReference<>(new CompletableFuture<>());
-        NodeIdentity identity =
-                new NodeIdentity(() -> Objects.requireNonNull(tree.get()).join(), log::add);
+        NodeCertificateKeyManager identity = new NodeCertificateKeyManager(
+                () -> Objects.requireNonNull(tree.get()).join(), log::add);
         identity.prepare(directory.resolve("own.pem"), "lonely");
         assertThat(shown(identity)).contains("CN=lonely");
 
-        LinuxMachine.INSTANCE
+        LinuxManagedHost.INSTANCE
                 .programs()
                 .must(
                         ("openssl req -x509 -batch -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=member -out "
-                                        + served + " -keyout " + Certificates.keyOf(served))
+                                        + served + " -keyout " + ClusterCertificates.keyOf(served))
                                 .split(" "));
         Objects.requireNonNull(tree.get()).complete(served);
         long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
@@ -63,25 +63,26 @@ class BrokenNodeTest {
     @Test
     void theOwnCertificateIsKeptIfItCanBe() throws Exception {
         Path file = directory.resolve("state/own.pem");
-        String first = SelfSigned.of(file, "a", log::add).fingerprint();
-        assertThat(SelfSigned.of(file, "a", log::add).fingerprint()).isEqualTo(first);
+        String first = SelfSignedCertificate.of(file, "a", log::add).fingerprint();
+        assertThat(SelfSignedCertificate.of(file, "a", log::add).fingerprint()).isEqualTo(first);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         Files.writeString(file, "damaged");
-        assertThat(SelfSigned.of(file, "a", log::add).fingerprint()).isNotEqualTo(first);
+        assertThat(SelfSignedCertificate.of(file, "a", log::add).fingerprint()).isNotEqualTo(first);
         assertThat(log).isEmpty();
 
-        assertThat(SelfSigned.of(file.resolve("below-a-file"), "a", log::add).chain())
+        assertThat(SelfSignedCertificate.of(file.resolve("below-a-file"), "a", log::add)
+                        .chain())
                 .hasSize(1);
         assertThat(log).singleElement().asString().contains("cannot be written");
     }
 
     @Test
     void aLoginNeedsNoTree() throws IOException {
-        TicketKey key = new TicketKey(directory.resolve("none"));
-        String ticket = key.tickets().issue(Tickets.ROOT);
-        assertThat(key.tickets().user(ticket)).contains(Tickets.ROOT);
-        assertThat(new TicketKey(directory.resolve("none")).tickets().user(ticket))
+        TicketSigningKey key = new TicketSigningKey(directory.resolve("none"));
+        String ticket = key.tickets().issue(LoginTickets.ROOT);
+        assertThat(key.tickets().user(ticket)).contains(LoginTickets.ROOT);
+        assertThat(new TicketSigningKey(directory.resolve("none")).tickets().user(ticket))
                 .isEmpty();
     }
 

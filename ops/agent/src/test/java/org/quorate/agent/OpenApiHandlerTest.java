@@ -19,25 +19,25 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.quorate.agent.acts.Acts;
+import org.quorate.agent.acts.DashboardActionHandler;
 import org.quorate.agent.http.Router;
 import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.diagnosis.gather.FactsAnswer;
 import org.quorate.diagnosis.gather.FactsJson;
+import org.quorate.diagnosis.gather.FactsResponse;
 import org.quorate.host.ApiClient;
-import org.quorate.management.Signature;
+import org.quorate.management.ParameterSchema;
 import org.quorate.management.api.ClusterApi;
-import org.quorate.management.linux.LinuxMachine;
+import org.quorate.management.linux.LinuxManagedHost;
 
 class OpenApiHandlerTest {
     private final JsonNode description = served();
-    private final Map<String, Signature> requests = new HashMap<>();
+    private final Map<String, ParameterSchema> requests = new HashMap<>();
     private final NodeFacts facts = NodeFacts.unknown("pve1", 0, "not asked");
 
     OpenApiHandlerTest() {
-        requests.putAll(new ClusterApi(LinuxMachine.INSTANCE, System.out::println).requests());
-        requests.putAll(new Acts(() -> facts, System.out::println).requests());
-        requests.put("GET " + FactsAnswer.PATH, Signature.NONE);
+        requests.putAll(new ClusterApi(LinuxManagedHost.INSTANCE, System.out::println).requests());
+        requests.putAll(new DashboardActionHandler(() -> facts, System.out::println).requests());
+        requests.put("GET " + FactsResponse.PATH, ParameterSchema.NONE);
     }
 
     private static JsonNode served() {
@@ -80,7 +80,7 @@ class OpenApiHandlerTest {
     @Test
     void eachHasTheParametersThatItTakes() {
         Map<String, JsonNode> operations = operations();
-        requests.forEach((request, signature) -> {
+        requests.forEach((request, parameterSchema) -> {
             JsonNode operation = operations.getOrDefault(request, description.path(request));
             JsonNode form = operation.at("/requestBody/content/application~1x-www-form-urlencoded/schema");
             List<String> names = new ArrayList<>();
@@ -95,8 +95,9 @@ class OpenApiHandlerTest {
             }
             assertThat(names)
                     .as(request)
-                    .containsExactlyInAnyOrderElementsOf(signature.formats().keySet());
-            assertThat(required).as(request).containsExactlyInAnyOrderElementsOf(signature.required());
+                    .containsExactlyInAnyOrderElementsOf(
+                            parameterSchema.formats().keySet());
+            assertThat(required).as(request).containsExactlyInAnyOrderElementsOf(parameterSchema.required());
         });
     }
 

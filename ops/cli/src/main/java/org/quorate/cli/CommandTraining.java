@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.cli.command.CommandFailure;
-import org.quorate.cli.playground.LocalNode;
+import org.quorate.cli.playground.LocalClusterDaemon;
 import org.quorate.cli.pvecm.Pvecm;
-import org.quorate.cli.report.DoctorText;
-import org.quorate.cli.target.Target;
+import org.quorate.cli.report.DoctorReportFormatter;
+import org.quorate.cli.selection.DaemonTargetOptions;
 import org.quorate.diagnosis.DiagnosisJson;
 import org.quorate.diagnosis.Doctor;
-import org.quorate.diagnosis.Report;
+import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.diagnosis.gather.Gatherer;
-import org.quorate.diagnosis.gather.MachineSurvey;
-import org.quorate.diagnosis.gather.PracticeSurvey;
-import org.quorate.diagnosis.gather.ServedSurvey;
-import org.quorate.diagnosis.gather.Site;
-import org.quorate.diagnosis.history.Story;
+import org.quorate.diagnosis.gather.DirectClusterCollector;
+import org.quorate.diagnosis.gather.DoctorSocketClient;
+import org.quorate.diagnosis.gather.LocalClusterCollector;
+import org.quorate.diagnosis.gather.NodeFactsCollector;
+import org.quorate.diagnosis.gather.NodePaths;
+import org.quorate.diagnosis.history.ClusterTimeline;
 import org.quorate.tools.corosync.CfgTool;
 import org.quorate.tools.corosync.CmapCtl;
 import org.quorate.tools.corosync.QuorumTool;
@@ -56,7 +56,7 @@ public final class CommandTraining {
      */
     public static void main(String[] arguments) throws CommandFailure {
         Main.prepareProcess();
-        List<String> options = new ArrayList<>(List.of(OriginalWords.of(arguments)));
+        List<String> options = new ArrayList<>(List.of(RawArguments.of(arguments)));
         List<String> commands = new ArrayList<>(TOOLS);
         if (!options.remove("--tools")) {
             commands.addAll(OTHERS);
@@ -69,9 +69,9 @@ public final class CommandTraining {
             Main.execute(words.toArray(String[]::new));
         }
         // Also exercise the libqb connection that the tools use with corosync, whichever daemon is running here.
-        Target target = new Target();
+        DaemonTargetOptions target = new DaemonTargetOptions();
         target.takeOptions(options);
-        ToolEnvironment libqb = Target.environmentOf(target::connectLibqb);
+        ToolEnvironment libqb = DaemonTargetOptions.environmentOf(target::connectLibqb);
         new QuorumTool(libqb).run(List.of("-s"));
         new CfgTool(libqb).run(List.of("-s"));
         new CmapCtl(libqb, target::connectLibqb).run(List.of());
@@ -86,22 +86,23 @@ public final class CommandTraining {
         Path node = Path.of(options.isEmpty() ? "/" : options.getLast())
                 .toAbsolutePath()
                 .resolveSibling("node");
-        Gatherer gatherer = new Gatherer(new Site(
+        NodeFactsCollector collector = new NodeFactsCollector(new NodePaths(
                 node.resolveSibling("corosync.conf"),
                 node,
                 node,
-                new Site.Practice(
+                new NodePaths.LocalClusterNode(
                         "node2",
-                        node.resolveSibling(LocalNode.CLIENT_SOCKETS),
+                        node.resolveSibling(LocalClusterDaemon.CLIENT_SOCKETS),
                         node.resolveSibling("state"),
                         Map::of)));
         ClusterFacts cluster =
-                new PracticeSurvey(new TreeMap<>(Map.of(2L, gatherer)), 2, "").take(Duration.ofSeconds(20));
-        Report report = Doctor.examine(cluster, true);
-        System.out.println(
-                DiagnosisJson.report(report) + new DoctorText(true).of(cluster, report, true) + Story.of(cluster));
-        ClusterFacts _ = new ServedSurvey(node, false, _ -> cluster).take(Duration.ZERO);
-        MachineSurvey.rehearse(cluster.own().facts());
+                new LocalClusterCollector(new TreeMap<>(Map.of(2L, collector)), 2, "").take(Duration.ofSeconds(20));
+        DoctorReport report = Doctor.examine(cluster, true);
+        System.out.println(DiagnosisJson.report(report)
+                + new DoctorReportFormatter(true).of(cluster, report, true)
+                + ClusterTimeline.of(cluster));
+        ClusterFacts _ = new DoctorSocketClient(node, false, _ -> cluster).take(Duration.ZERO);
+        DirectClusterCollector.warmUp(cluster.own().facts());
         Main.execute("doctor", "--help");
     }
 }

@@ -13,7 +13,7 @@ import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.command.HelpCommand;
 import org.quorate.cli.command.ToolCatalog;
-import org.quorate.cli.command.WrongUse;
+import org.quorate.cli.command.UsageErrorReporter;
 import org.quorate.cli.config.ConfigCommand;
 import org.quorate.cli.doctor.DashboardCommand;
 import org.quorate.cli.doctor.DoctorCommand;
@@ -22,26 +22,26 @@ import org.quorate.cli.doctor.HistoryCommand;
 import org.quorate.cli.firewall.FirewallCommand;
 import org.quorate.cli.fs.FsCommand;
 import org.quorate.cli.local.ExecCommand;
-import org.quorate.cli.local.NodeCommands;
+import org.quorate.cli.local.LocalNodeCommands;
 import org.quorate.cli.local.PartitionCommands;
 import org.quorate.cli.local.UpCommand;
 import org.quorate.cli.pvecm.PvecmHelp;
 import org.quorate.cli.recording.RecordCommand;
 import org.quorate.cli.recording.ReplayCommand;
+import org.quorate.cli.selection.DaemonTargetOptions;
 import org.quorate.cli.simulate.SimulateCommand;
 import org.quorate.cli.status.LinksCommand;
 import org.quorate.cli.status.StatusCommand;
-import org.quorate.cli.target.Target;
 import org.quorate.daemon.DaemonOptions;
 import org.quorate.daemon.control.ControlClient;
-import org.quorate.host.ByteNames;
 import org.quorate.host.ProductVersion;
+import org.quorate.host.RawFileNames;
 import org.quorate.pmxcfs.Pmxcfs;
-import org.quorate.tools.corosync.Blackbox;
+import org.quorate.tools.corosync.BlackboxTool;
 import org.quorate.tools.corosync.CfgTool;
 import org.quorate.tools.corosync.CmapCtl;
 import org.quorate.tools.corosync.CpgTool;
-import org.quorate.tools.corosync.Keygen;
+import org.quorate.tools.corosync.KeygenTool;
 import org.quorate.tools.corosync.Notifyd;
 import org.quorate.tools.corosync.QuorumTool;
 import org.quorate.tools.corosync.ToolEnvironment;
@@ -99,14 +99,14 @@ public final class Main implements Runnable, ToolCatalog {
             HistoryCommand.class,
             ExplainCommand.class,
             DashboardCommand.class,
-            NodeCommands.Start.class,
-            NodeCommands.Stop.class,
-            NodeCommands.Kill.class,
+            LocalNodeCommands.Start.class,
+            LocalNodeCommands.Stop.class,
+            LocalNodeCommands.Kill.class,
             PartitionCommands.Partition.class,
             PartitionCommands.Heal.class,
-            NodeCommands.Logs.class,
+            LocalNodeCommands.Logs.class,
             ExecCommand.class,
-            NodeCommands.Down.class,
+            LocalNodeCommands.Down.class,
             ConfigCommand.class,
             FirewallCommand.class,
             FsCommand.class,
@@ -119,7 +119,7 @@ public final class Main implements Runnable, ToolCatalog {
 
     public static void main(String[] arguments) {
         prepareProcess();
-        int status = execute(OriginalWords.of(arguments));
+        int status = execute(RawArguments.of(arguments));
         System.out.flush();
         if (arguments.length > 0 && isTool(arguments[0])) {
             // The tools have no shutdown hooks, and a normal exit would first search all jars for a logger.
@@ -152,7 +152,8 @@ public final class Main implements Runnable, ToolCatalog {
             return switch (first) {
                 case "quorumtool", "cfgtool", "cmapctl", "cmap", "cpgtool", "notifyd", "blackbox" ->
                     tool(first, words.subList(1, words.size()));
-                case "keygen" -> new Keygen(new Target().toolEnvironment()).run(words.subList(1, words.size()));
+                case "keygen" ->
+                    new KeygenTool(new DaemonTargetOptions().toolEnvironment()).run(words.subList(1, words.size()));
                 case "version", "--version" -> {
                     System.out.println(ProductVersion.withName());
                     yield ExitCode.OK;
@@ -209,7 +210,7 @@ public final class Main implements Runnable, ToolCatalog {
     private static int tool(String name, List<String> arguments) throws CommandFailure {
         // Load the client's classes on another CPU while this thread connects.
         Thread.ofPlatform().daemon().start(ControlClient::prepare);
-        Target target = new Target();
+        DaemonTargetOptions target = new DaemonTargetOptions();
         List<String> rest = target.takeOptions(arguments);
         ToolEnvironment environment = target.toolEnvironment();
         return switch (name) {
@@ -217,7 +218,8 @@ public final class Main implements Runnable, ToolCatalog {
             case "cfgtool" -> new CfgTool(environment).run(rest);
             case "cpgtool" -> CpgTool.of(environment, target::connectLibqb).run(rest);
             case "notifyd" -> new Notifyd(environment, target::connectLibqb).run(rest);
-            case "blackbox" -> new Blackbox(environment, target.isNamed() ? null : Blackbox.USUAL_DIRECTORY).run(rest);
+            case "blackbox" ->
+                new BlackboxTool(environment, target.isNamed() ? null : BlackboxTool.USUAL_DIRECTORY).run(rest);
             default -> new CmapCtl(environment, target::connectLibqb).run(rest);
         };
     }
@@ -249,13 +251,13 @@ public final class Main implements Runnable, ToolCatalog {
             }
         });
         HelpCommand.addOption(line);
-        line.setParameterExceptionHandler((unusable, words) -> WrongUse.report(unusable));
+        line.setParameterExceptionHandler((unusable, words) -> UsageErrorReporter.report(unusable));
         line.setUsageHelpAutoWidth(true);
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> CommandGroups.text());
         // Options after the node id belong to the program that exec runs.
         Optional.ofNullable(line.getSubcommands().get("exec")).ifPresent(exec -> exec.setStopAtPositional(true));
-        line.registerConverter(Path.class, ByteNames::path);
+        line.registerConverter(Path.class, RawFileNames::path);
         return line;
     }
 

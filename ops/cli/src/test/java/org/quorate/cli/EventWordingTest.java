@@ -19,27 +19,27 @@ import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
-import org.quorate.daemon.log.HistoryFile;
-import org.quorate.diagnosis.fact.Answer;
+import org.quorate.base.log.LogSubsystem;
+import org.quorate.daemon.log.EventHistoryFile;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.diagnosis.fact.Event;
-import org.quorate.diagnosis.fact.Event.Kind;
-import org.quorate.diagnosis.fact.LogLine;
-import org.quorate.diagnosis.fact.Node;
+import org.quorate.diagnosis.fact.CollectedLogLine;
+import org.quorate.diagnosis.fact.LoggedEvent;
+import org.quorate.diagnosis.fact.LoggedEvent.Kind;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.NodeQueryResult;
+import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.gather.FactsJson;
-import org.quorate.diagnosis.history.CodedLine;
-import org.quorate.diagnosis.history.LogFormats;
-import org.quorate.diagnosis.history.LogReading;
-import org.quorate.diagnosis.history.Story;
+import org.quorate.diagnosis.history.ClusterTimeline;
+import org.quorate.diagnosis.history.CodedLogLine;
+import org.quorate.diagnosis.history.LogEventExtractor;
+import org.quorate.diagnosis.history.LogFileParser;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.ScenarioParser;
 import org.quorate.simulation.scenario.ScenarioRun;
+import org.quorate.simulation.scenario.ScenarioStep;
 import org.quorate.simulation.scenario.ScenarioSyntaxException;
-import org.quorate.simulation.scenario.Step;
 
 /**
  * Follows the log lines of a simulated cluster through the event log to the timeline, which must not depend on their
@@ -100,8 +100,8 @@ final class EventWordingTest {
     private static ScenarioRun.StepListener recorder(long offsetMs) {
         return new ScenarioRun.StepListener() {
             @Override
-            public boolean isLogEnabled(Subsystem subsystem, Level level) {
-                return HistoryFile.mayWant(subsystem, level);
+            public boolean isLogEnabled(LogSubsystem subsystem, Level level) {
+                return EventHistoryFile.mayWant(subsystem, level);
             }
 
             @Override
@@ -114,7 +114,7 @@ final class EventWordingTest {
             public void onCluster(SimulatedCluster started) {}
 
             @Override
-            public void onStep(Step step) {}
+            public void onStep(ScenarioStep step) {}
 
             @Override
             public void onNote(int nodeId, String text) {}
@@ -129,10 +129,10 @@ final class EventWordingTest {
     }
 
     private static ClusterFacts throughHistory(Path directory, UnaryOperator<String> wording) throws IOException {
-        List<Answer> answers = new ArrayList<>();
+        List<NodeQueryResult> answers = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
             Path state = Files.createTempDirectory(directory, "state");
-            HistoryFile history = new HistoryFile(state);
+            EventHistoryFile history = new EventHistoryFile(state);
             for (Logged each : LOG) {
                 if (each.nodeId() == id) {
                     history.offer(
@@ -140,24 +140,26 @@ final class EventWordingTest {
                             each.event().withText(wording.apply(each.event().text())));
                 }
             }
-            List<Event> events = LogReading.ofCoded(LogFormats.history(Files.readString(state.resolve("history"))));
+            List<LoggedEvent> events =
+                    LogEventExtractor.ofCoded(LogFileParser.history(Files.readString(state.resolve("history"))));
             ObjectNode json = (ObjectNode) FactsJson.write(NodeFacts.unknown("node" + id, BEGIN_MS, "simulated"));
             json.set("events", FactsJson.MAPPER.valueToTree(events));
-            answers.add(new Answer(id, "node" + id, FactsJson.read(json), "", "", 0));
+            answers.add(new NodeQueryResult(id, "node" + id, FactsJson.read(json), "", "", 0));
         }
-        return new ClusterFacts(new Node(1, "node1", NodeFacts.unknown("node1", BEGIN_MS, "simulated")), answers, null);
+        return new ClusterFacts(
+                new RespondingNode(1, "node1", NodeFacts.unknown("node1", BEGIN_MS, "simulated")), answers, null);
     }
 
-    private static List<Event> events(ClusterFacts facts) {
+    private static List<LoggedEvent> events(ClusterFacts facts) {
         return facts.nodes().stream()
                 .flatMap(node -> node.facts().events().stream())
                 .toList();
     }
 
     /** The text of these kinds is a ring id or an address; that of the others quotes the line. */
-    private static Event withQuotationReworded(Event event) {
+    private static LoggedEvent withQuotationReworded(LoggedEvent event) {
         String text = Set.of(Kind.RING, Kind.REJECTED).contains(event.kind()) ? event.text() : nonsense(event.text());
-        return new Event(
+        return new LoggedEvent(
                 event.atMs(),
                 event.kind(),
                 event.node(),
@@ -174,12 +176,12 @@ final class EventWordingTest {
         ClusterFacts original = throughHistory(directory, text -> text);
         ClusterFacts reworded = throughHistory(directory, EventWordingTest::nonsense);
 
-        // The daemon logs the three missing kinds itself; DaemonTest and TokenTimesTest check their codes.
+        // The daemon logs the three missing kinds itself; DaemonTest and TokenRotationSamplerTest check their codes.
         assertThat(events(reworded))
-                .extracting(Event::kind)
+                .extracting(LoggedEvent::kind)
                 .containsAll(EnumSet.complementOf(EnumSet.of(Kind.STARTED, Kind.STOPPED, Kind.TOKEN_TIMES)));
         assertThat(events(reworded))
-                .extracting(Event::cause)
+                .extracting(LoggedEvent::cause)
                 .contains("join", "leave", "gone", "silent", "token-timeout", "failure");
         assertThat(events(reworded))
                 .isEqualTo(events(original).stream()
@@ -188,10 +190,10 @@ final class EventWordingTest {
 
         List<String> quotations = events(original).stream()
                 .filter(event -> event.kind() == Kind.PROBLEM)
-                .map(Event::text)
+                .map(LoggedEvent::text)
                 .toList();
-        List<Story.Entry> expected = Story.of(original).stream()
-                .map(entry -> new Story.Entry(
+        List<ClusterTimeline.Entry> expected = ClusterTimeline.of(original).stream()
+                .map(entry -> new ClusterTimeline.Entry(
                         entry.atMs(),
                         entry.severity(),
                         entry.nodes(),
@@ -201,7 +203,7 @@ final class EventWordingTest {
                                 .map(quoted -> entry.text().replace(quoted, nonsense(quoted)))
                                 .orElse(entry.text())))
                 .toList();
-        assertThat(Story.of(reworded)).isNotEmpty().isEqualTo(expected);
+        assertThat(ClusterTimeline.of(reworded)).isNotEmpty().isEqualTo(expected);
     }
 
     /** A mixed cluster of corosync and Quorate has a consistent timeline only if both ways of reading a line agree. */
@@ -209,14 +211,14 @@ final class EventWordingTest {
     void theDataOfALineIsWhatParsingItsTextGives() {
         Set<EventCode> compared = EnumSet.noneOf(EventCode.class);
         for (Logged each : LOG) {
-            LogLine line = new LogLine(
+            CollectedLogLine line = new CollectedLogLine(
                     each.atMs(), each.event().level().word(), each.event().text());
-            CodedLine parsed = CodedLine.parse(line);
+            CodedLogLine parsed = CodedLogLine.parse(line);
             EventData data = each.event().data();
             if (parsed.data().code() == data.code()) {
                 compared.add(data.code());
-                assertThat(LogReading.ofCoded(List.of(new CodedLine(line, data))))
-                        .isEqualTo(LogReading.ofCoded(List.of(parsed)));
+                assertThat(LogEventExtractor.ofCoded(List.of(new CodedLogLine(line, data))))
+                        .isEqualTo(LogEventExtractor.ofCoded(List.of(parsed)));
             }
         }
         assertThat(compared)

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.pmxcfs.backup.Restoration;
+import org.quorate.pmxcfs.backup.BackupRestorer;
 
 /** {@code quorate fs backup} and {@code restore}. */
 final class FsBackupTest {
@@ -43,15 +43,15 @@ final class FsBackupTest {
     private int fs(String command, String... arguments) {
         console.clear();
         List<String> words = new ArrayList<>(
-                List.of("fs", command, "--socket", ServedTree.socket(state).toString()));
+                List.of("fs", command, "--socket", InProcessPmxcfs.socket(state).toString()));
         words.addAll(List.of(arguments));
         return Main.execute(words.toArray(String[]::new));
     }
 
     private int offline(String command, String... arguments) {
         console.clear();
-        List<String> words = new ArrayList<>(
-                List.of("fs", command, "--database", ServedTree.database(state).toString()));
+        List<String> words = new ArrayList<>(List.of(
+                "fs", command, "--database", InProcessPmxcfs.database(state).toString()));
         words.addAll(List.of(arguments));
         return Main.execute(words.toArray(String[]::new));
     }
@@ -78,7 +78,7 @@ final class FsBackupTest {
     /** Creates a tree with two files, backs it up, and then changes it. */
     private Path backedUp() throws Exception {
         Path backup = backups.resolve("b.db");
-        try (ServedTree _ = ServedTree.in(state)) {
+        try (InProcessPmxcfs _ = InProcessPmxcfs.in(state)) {
             assertThat(fs("mkdir", "priv")).isZero();
             put("priv/key", "secret");
             put("a", "as it was");
@@ -93,7 +93,7 @@ final class FsBackupTest {
     @Test
     void aBackupIsTheRunningTreeAsAFile() throws Exception {
         Path backup = backups.resolve("b.db");
-        try (ServedTree _ = ServedTree.in(state)) {
+        try (InProcessPmxcfs _ = InProcessPmxcfs.in(state)) {
             assertThat(fs("mkdir", "priv")).isZero();
             put("priv/key", "secret");
             put("a", "x".repeat(1 << 20));
@@ -121,12 +121,12 @@ final class FsBackupTest {
 
     @Test
     void aBackupThatCannotBeMadeLeavesWhatIsThere() throws Exception {
-        try (ServedTree _ = ServedTree.in(state)) {
+        try (InProcessPmxcfs _ = InProcessPmxcfs.in(state)) {
             put("a", "1");
-            byte[] before = Files.readAllBytes(ServedTree.database(state));
-            assertThat(fs("backup", ServedTree.database(state).toString())).isEqualTo(ExitCode.ERROR);
+            byte[] before = Files.readAllBytes(InProcessPmxcfs.database(state));
+            assertThat(fs("backup", InProcessPmxcfs.database(state).toString())).isEqualTo(ExitCode.ERROR);
             assertThat(console.err()).contains("is the data base of a pmxcfs: choose another name");
-            assertThat(Files.readAllBytes(ServedTree.database(state))).isEqualTo(before);
+            assertThat(Files.readAllBytes(InProcessPmxcfs.database(state))).isEqualTo(before);
             assertThat(fs("backup", backups.resolve("none/b.db").toString())).isEqualTo(ExitCode.ERROR);
             assertThat(console.err()).contains("none is no directory");
             assertThat(fs("backup", backups.toString())).isEqualTo(ExitCode.ERROR);
@@ -151,16 +151,21 @@ final class FsBackupTest {
                 """;
         assertThat(offline("restore", "--dry-run", backup.toString())).isZero();
         assertThat(console.out()).isEqualTo(lines);
-        try (ServedTree _ = ServedTree.in(state)) {
-            assertThat(fs("restore", "--database", ServedTree.database(state).toString(), "--dry-run", "" + backup))
+        try (InProcessPmxcfs _ = InProcessPmxcfs.in(state)) {
+            assertThat(fs(
+                            "restore",
+                            "--database",
+                            InProcessPmxcfs.database(state).toString(),
+                            "--dry-run",
+                            "" + backup))
                     .isZero();
             assertThat(console.out())
-                    .isEqualTo(lines + "A pmxcfs runs on " + ServedTree.database(state)
+                    .isEqualTo(lines + "A pmxcfs runs on " + InProcessPmxcfs.database(state)
                             + ": stop it before the restore.\n");
             assertThat(offline("restore", backup.toString())).isEqualTo(ExitCode.ERROR);
             assertThat(console.err()).contains("a pmxcfs runs on ").contains("stop it first");
         }
-        JsonNode before = verified(ServedTree.database(state));
+        JsonNode before = verified(InProcessPmxcfs.database(state));
         // The files that a killed process leaves next to its database would be mistaken for those of the restored one.
         Files.writeString(state.resolve("config.db-wal"), "");
         Files.writeString(state.resolve("changes").resolve("1"), "later changes");
@@ -179,10 +184,10 @@ final class FsBackupTest {
                         "config.db",
                         "config.db" + mark,
                         "config.db" + mark + "-wal");
-        assertThat(verified(ServedTree.database(state)).get("checksum"))
+        assertThat(verified(InProcessPmxcfs.database(state)).get("checksum"))
                 .isEqualTo(verified(backup).get("checksum"));
         assertThat(verified(kept).get("checksum")).isEqualTo(before.get("checksum"));
-        try (ServedTree _ = ServedTree.in(state)) {
+        try (InProcessPmxcfs _ = InProcessPmxcfs.in(state)) {
             assertThat(fs("cat", "priv/key", "a")).isZero();
             assertThat(console.out()).isEqualTo("secretas it was");
         }
@@ -192,7 +197,7 @@ final class FsBackupTest {
     void aDamagedBackupIsRefusedAndADamagedDataBaseReplaced() throws Exception {
         Path backup = backedUp();
         byte[] whole = Files.readAllBytes(backup);
-        byte[] present = Files.readAllBytes(ServedTree.database(state));
+        byte[] present = Files.readAllBytes(InProcessPmxcfs.database(state));
         Path damaged = backups.resolve("damaged.db");
         Files.write(damaged, Arrays.copyOf(whole, whole.length / 2));
         for (Path bad : List.of(damaged, Files.createFile(backups.resolve("empty.db")), backups.resolve("none.db"))) {
@@ -207,28 +212,28 @@ final class FsBackupTest {
         }
         assertThat(offline("restore", damaged.toString())).isEqualTo(ExitCode.ERROR);
         assertThat(console.err()).endsWith("\nThe way out: take another backup. Nothing was changed.\n");
-        assertThat(Files.readAllBytes(ServedTree.database(state))).isEqualTo(present);
+        assertThat(Files.readAllBytes(InProcessPmxcfs.database(state))).isEqualTo(present);
         assertThat(names(state)).containsExactly(".pmxcfs.lockfile", "changes", "config.db");
 
-        Files.write(ServedTree.database(state), Arrays.copyOf(whole, whole.length / 2));
+        Files.write(InProcessPmxcfs.database(state), Arrays.copyOf(whole, whole.length / 2));
         assertThat(offline("restore", "--dry-run", backup.toString())).isZero();
         assertThat(console.out()).startsWith("The present one cannot be compared: ");
         assertThat(offline("restore", backup.toString())).as(console.err()).isZero();
-        assertThat(verified(ServedTree.database(state)).get("checksum"))
+        assertThat(verified(InProcessPmxcfs.database(state)).get("checksum"))
                 .isEqualTo(verified(backup).get("checksum"));
     }
 
     @Test
     void aBackupBesideTheDataBaseIsReadByItself() throws Exception {
         Path backup = state.resolve("backup.db");
-        try (ServedTree _ = ServedTree.in(state)) {
+        try (InProcessPmxcfs _ = InProcessPmxcfs.in(state)) {
             put("a", "as it was");
             assertThat(fs("backup", backup.toString())).as(console.err()).isZero();
             put("a", "changed since");
         }
         JsonNode before = verified(backup);
         assertThat(offline("restore", backup.toString())).as(console.err()).isZero();
-        assertThat(verified(ServedTree.database(state)).get("checksum")).isEqualTo(before.get("checksum"));
+        assertThat(verified(InProcessPmxcfs.database(state)).get("checksum")).isEqualTo(before.get("checksum"));
         assertThat(offline("cat", "a")).isZero();
         assertThat(console.out()).isEqualTo("as it was");
     }
@@ -238,7 +243,7 @@ final class FsBackupTest {
         Path killed = Files.createDirectory(directory.resolve("killed"));
         Path backup = backups.resolve("b.db");
         JsonNode running;
-        try (ServedTree _ = ServedTree.in(state)) {
+        try (InProcessPmxcfs _ = InProcessPmxcfs.in(state)) {
             put("a", "as it was");
             assertThat(fs("backup", backup.toString())).as(console.err()).isZero();
             put("a", "changed since");
@@ -251,24 +256,25 @@ final class FsBackupTest {
                     .start();
             assertThat(copy.waitFor()).isZero();
         }
-        Restoration restoration = new Restoration(ServedTree.database(killed), null);
-        String said =
-                restoration.run(backup, LocalDateTime.of(2026, 1, 2, 3, 4, 5)).getLast();
+        BackupRestorer backupRestorer = new BackupRestorer(InProcessPmxcfs.database(killed), null);
+        String said = backupRestorer
+                .run(backup, LocalDateTime.of(2026, 1, 2, 3, 4, 5))
+                .getLast();
         assertThat(verified(Path.of(said.substring("what was there is kept: ".length())))
                         .get("checksum"))
                 .isEqualTo(running.get("checksum"));
-        assertThat(verified(ServedTree.database(killed)).get("checksum"))
+        assertThat(verified(InProcessPmxcfs.database(killed)).get("checksum"))
                 .isEqualTo(verified(backup).get("checksum"));
     }
 
     @Test
     void restoresInOneSecondKeepAllThatWasThere() throws Exception {
         Path backup = backedUp();
-        JsonNode first = verified(ServedTree.database(state));
+        JsonNode first = verified(InProcessPmxcfs.database(state));
         LocalDateTime now = LocalDateTime.of(2026, 1, 2, 3, 4, 5);
-        Restoration restoration = new Restoration(ServedTree.database(state), null);
-        assertThat(restoration.run(backup, now).getLast()).endsWith("config.db.before-restore-20260102-030405");
-        assertThat(restoration.run(backup, now).getLast()).endsWith("config.db.before-restore-20260102-030405-2");
+        BackupRestorer backupRestorer = new BackupRestorer(InProcessPmxcfs.database(state), null);
+        assertThat(backupRestorer.run(backup, now).getLast()).endsWith("config.db.before-restore-20260102-030405");
+        assertThat(backupRestorer.run(backup, now).getLast()).endsWith("config.db.before-restore-20260102-030405-2");
         assertThat(verified(state.resolve("config.db.before-restore-20260102-030405"))
                         .get("checksum"))
                 .isEqualTo(first.get("checksum"));
@@ -277,7 +283,7 @@ final class FsBackupTest {
     @Test
     void inAClusterItIsSaidWhichTreeWins() throws Exception {
         Path backup = backups.resolve("b.db");
-        try (ServedTree _ = ServedTree.in(state)) {
+        try (InProcessPmxcfs _ = InProcessPmxcfs.in(state)) {
             put("corosync.conf", "totem {\n}\n");
             assertThat(fs("backup", backup.toString())).as(console.err()).isZero();
         }
@@ -290,12 +296,12 @@ final class FsBackupTest {
         assertThat(console.out())
                 .startsWith("restored version 1001, ")
                 .contains("Nodes whose trees have versions below 1001 take this tree when it joins");
-        assertThat(verified(ServedTree.database(state)).get("tree_version").asInt())
+        assertThat(verified(InProcessPmxcfs.database(state)).get("tree_version").asInt())
                 .isEqualTo(1001);
         assertThat(offline("restore", "--newer-than", "2", backup.toString())).isZero();
         assertThat(console.out()).startsWith("restored version 5, ");
         assertThat(offline("restore", "--newer-than", "-1", backup.toString())).isEqualTo(ExitCode.USAGE);
-        try (ServedTree _ = ServedTree.in(state)) {
+        try (InProcessPmxcfs _ = InProcessPmxcfs.in(state)) {
             put("after", "1");
             assertThat(fs("verify", "--json")).isZero();
             assertThat(new ObjectMapper()

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.pmxcfs.backup.TreeCopy;
+import org.quorate.pmxcfs.backup.TreeImportExport;
 import org.quorate.pmxcfs.backup.TreeView;
 import org.quorate.pmxcfs.control.FileSystemClient;
 
@@ -35,11 +35,11 @@ final class FsCommandTest {
     private final InputStream realIn = System.in;
 
     @SuppressWarnings("NullAway.Init")
-    private ServedTree served;
+    private InProcessPmxcfs served;
 
     @BeforeEach
     void serve() throws Exception {
-        served = ServedTree.in(directory);
+        served = InProcessPmxcfs.in(directory);
     }
 
     @AfterEach
@@ -210,7 +210,7 @@ final class FsCommandTest {
                         put("later", "1");
                         return answer;
                     });
-            assertThat(TreeCopy.export(changing, copy)).isEqualTo(3);
+            assertThat(TreeImportExport.export(changing, copy)).isEqualTo(3);
         }
         assertThat(fs("ls", "-R")).isZero();
         assertThat(console.out()).contains("later").doesNotContain("nodes");

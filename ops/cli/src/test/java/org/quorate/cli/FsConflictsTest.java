@@ -19,13 +19,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.cli.LostMerge.Editor;
+import org.quorate.cli.LostMergeFixture.Editor;
 import org.quorate.cli.command.ExitCode;
 import org.quorate.pmxcfs.conflict.ConflictReview;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.store.ConflictFile;
-import org.quorate.pmxcfs.store.JournaledDatabase;
+import org.quorate.pmxcfs.store.WalBackedDatabase;
 
 /** {@code quorate fs conflicts}. */
 final class FsConflictsTest {
@@ -39,7 +39,7 @@ final class FsConflictsTest {
     @RegisterExtension
     private final CapturedConsole console = new CapturedConsole();
 
-    private @Nullable ServedTree served;
+    private @Nullable InProcessPmxcfs served;
 
     @AfterEach
     void stop() throws Exception {
@@ -54,8 +54,8 @@ final class FsConflictsTest {
     }
 
     private Path merge(Consumer<Editor> common, Consumer<Editor> loser, Consumer<Editor> winner) throws Exception {
-        Path kept = LostMerge.in(state, common, loser, winner, 0);
-        served = ServedTree.in(state);
+        Path kept = LostMergeFixture.in(state, common, loser, winner, 0);
+        served = InProcessPmxcfs.in(state);
         return kept;
     }
 
@@ -65,7 +65,7 @@ final class FsConflictsTest {
     }
 
     private int conflicts(String... arguments) {
-        return run("--socket", ServedTree.socket(state), arguments);
+        return run("--socket", InProcessPmxcfs.socket(state), arguments);
     }
 
     private int run(String option, Path target, String... arguments) {
@@ -96,7 +96,7 @@ final class FsConflictsTest {
     }
 
     private FileSystemClient connect() throws Exception {
-        return FileSystemClient.connect(ServedTree.socket(state));
+        return FileSystemClient.connect(InProcessPmxcfs.socket(state));
     }
 
     /** Returns the content of every file of the running tree. */
@@ -113,7 +113,7 @@ final class FsConflictsTest {
     }
 
     private void mergeEveryCombination(int excess) throws Exception {
-        LostMerge.in(
+        LostMergeFixture.in(
                 state,
                 tree -> List.of("cc", "cd", "cu", "dc", "dd", "du", "rd", "uc", "ud", "uu", "ru")
                         .forEach(name -> tree.write(name, "common")),
@@ -151,7 +151,7 @@ final class FsConflictsTest {
     @Test
     void listsWhatEachSideDidAndRestoresWhatOnlyTheLoserChanged() throws Exception {
         mergeEveryCombination(0);
-        served = ServedTree.in(state);
+        served = InProcessPmxcfs.in(state);
         assertThat(listed())
                 .containsExactly(
                         "both created created",
@@ -186,7 +186,7 @@ final class FsConflictsTest {
     @ValueSource(ints = {1, 2, 3, 5, 8, 12, 19, 100})
     void aCommonVersionThatIsTooHighRevertsNothingOfTheWinner(int excess) throws Exception {
         mergeEveryCombination(excess);
-        served = ServedTree.in(state);
+        served = InProcessPmxcfs.in(state);
 
         restore();
 
@@ -196,8 +196,8 @@ final class FsConflictsTest {
     @Test
     void withoutTheLogANewFileIsOnlyRestoredIfItOrADirectoryAboveIsNamed() throws Exception {
         mergeEveryCombination(0);
-        Files.move(JournaledDatabase.journalOf(ServedTree.database(state)), state.resolve("dropped"));
-        served = ServedTree.in(state);
+        Files.move(WalBackedDatabase.walDirectoryOf(InProcessPmxcfs.database(state)), state.resolve("dropped"));
+        served = InProcessPmxcfs.in(state);
         assertThat(listed()).contains("rd changed unknown", "new/loser changed unknown", "cu changed unchanged");
 
         restore();
@@ -211,7 +211,7 @@ final class FsConflictsTest {
     @Test
     void namedPathsAreRestoredWhicheverSideChangedThem() throws Exception {
         mergeEveryCombination(0);
-        served = ServedTree.in(state);
+        served = InProcessPmxcfs.in(state);
 
         restore("/cc", "rd", "ud", "winner");
 
@@ -223,7 +223,7 @@ final class FsConflictsTest {
     @Test
     void namingADirectoryLeavesTheWinnersChangesInIt() throws Exception {
         mergeEveryCombination(0);
-        served = ServedTree.in(state);
+        served = InProcessPmxcfs.in(state);
 
         restore("/");
 
@@ -250,7 +250,7 @@ final class FsConflictsTest {
                 tree -> tree.write("changed", "common").write("deleted", "common"),
                 tree -> tree.write("changed", "loser").delete("deleted").write("created", "loser"),
                 tree -> tree.mkdir("other"));
-        Path database = ServedTree.database(state);
+        Path database = InProcessPmxcfs.database(state);
         try (FileSystemClient client = connect()) {
             ConflictReview review =
                     ConflictReview.of(ConflictFile.list(database).getFirst(), client.snapshot(), database);
@@ -386,14 +386,14 @@ final class FsConflictsTest {
 
         assertThat(listed()).isEmpty();
         assertThat(conflicts("--restore")).isEqualTo(ExitCode.ERROR);
-        assertThat(console.err()).contains("no tree is kept next to " + ServedTree.database(state));
+        assertThat(console.err()).contains("no tree is kept next to " + InProcessPmxcfs.database(state));
     }
 
     @Test
     void withoutQuorumTheListWorksAndTheRestoreIsRefused() throws Exception {
         mergeOneFileEach();
         stop();
-        served = ServedTree.withoutQuorum(state);
+        served = InProcessPmxcfs.withoutQuorum(state);
 
         assertThat(listed()).contains("mine created unchanged");
         assertThat(conflicts("--restore")).isEqualTo(ExitCode.NOT_QUORATE);
@@ -405,9 +405,10 @@ final class FsConflictsTest {
         mergeOneFileEach();
         stop();
 
-        assertThat(run("--database", ServedTree.database(state))).isZero();
+        assertThat(run("--database", InProcessPmxcfs.database(state))).isZero();
         assertThat(console.out()).contains("created    unchanged  yes       mine\n");
-        assertThat(run("--database", ServedTree.database(state), "--restore")).isEqualTo(ExitCode.ERROR);
+        assertThat(run("--database", InProcessPmxcfs.database(state), "--restore"))
+                .isEqualTo(ExitCode.ERROR);
         assertThat(console.err()).contains("--database is read-only");
         assertThat(run("--database", state.resolve("missing/config.db"))).isEqualTo(ExitCode.ERROR);
         assertThat(console.err()).contains("does not exist or is not readable");

@@ -15,11 +15,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.cli.fs.TreeWatcher;
-import org.quorate.clusterfs.replication.Now;
+import org.quorate.cli.fs.FsChangePoller;
+import org.quorate.clusterfs.replication.ClockReading;
+import org.quorate.pmxcfs.control.ClusterLockHolder;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.Listing;
-import org.quorate.pmxcfs.control.LockHolder;
 
 /** Tests the renewal and expiry of locks, and the output of {@code quorate fs watch}. */
 final class FsLockAndWatchTest {
@@ -41,7 +41,7 @@ final class FsLockAndWatchTest {
     private final List<String> warnings = Collections.synchronizedList(new ArrayList<>());
 
     @SuppressWarnings("NullAway.Init")
-    private ServedTree served;
+    private InProcessPmxcfs served;
 
     @SuppressWarnings("NullAway.Init")
     private FileSystemClient client;
@@ -51,9 +51,9 @@ final class FsLockAndWatchTest {
 
     @BeforeEach
     void serve() throws Exception {
-        served = ServedTree.in(directory, () -> new Now(LONG_AGO, elapsed));
-        client = FileSystemClient.connect(ServedTree.socket(directory));
-        other = FileSystemClient.connect(ServedTree.socket(directory));
+        served = InProcessPmxcfs.in(directory, () -> new ClockReading(LONG_AGO, elapsed));
+        client = FileSystemClient.connect(InProcessPmxcfs.socket(directory));
+        other = FileSystemClient.connect(InProcessPmxcfs.socket(directory));
     }
 
     @AfterEach
@@ -63,12 +63,12 @@ final class FsLockAndWatchTest {
         served.close();
     }
 
-    private LockHolder holder(FileSystemClient of, Duration renewal) {
-        return new LockHolder(of, "x", renewal, warnings::add);
+    private ClusterLockHolder holder(FileSystemClient of, Duration renewal) {
+        return new ClusterLockHolder(of, "x", renewal, warnings::add);
     }
 
-    private LockHolder neverRenewing(FileSystemClient of) {
-        return holder(of, LockHolder.RENEWAL);
+    private ClusterLockHolder neverRenewing(FileSystemClient of) {
+        return holder(of, ClusterLockHolder.RENEWAL);
     }
 
     private long mtime() throws Exception {
@@ -84,7 +84,7 @@ final class FsLockAndWatchTest {
     }
 
     /** Holds the lock until the file {@code until} exists. */
-    private CompletableFuture<Integer> hold(LockHolder holder, Path until) {
+    private CompletableFuture<Integer> hold(ClusterLockHolder holder, Path until) {
         return CompletableFuture.supplyAsync(() -> {
             try {
                 // The script also exits when the test's directory is removed. Otherwise it would keep Maven waiting.
@@ -108,7 +108,7 @@ final class FsLockAndWatchTest {
 
     @Test
     void aLockIsRenewedWhileItsCommandRuns() throws Exception {
-        LockHolder holder = holder(client, Duration.ofMillis(100));
+        ClusterLockHolder holder = holder(client, Duration.ofMillis(100));
         assertThat(holder.take(0)).isTrue();
         assertThat(mtime()).isEqualTo(LONG_AGO);
         elapsed = 100;
@@ -126,7 +126,7 @@ final class FsLockAndWatchTest {
 
     @Test
     void aLockThatAnotherHasTakenIsLeftToHim() throws Exception {
-        LockHolder holder = holder(client, Duration.ofMillis(100));
+        ClusterLockHolder holder = holder(client, Duration.ofMillis(100));
         assertThat(holder.take(0)).isTrue();
         elapsed = 100;
         Path end = directory.resolve("end");
@@ -154,7 +154,7 @@ final class FsLockAndWatchTest {
         other.put("outside", new byte[1]);
         List<String> lines = new ArrayList<>();
         int[] round = new int[1];
-        new TreeWatcher(client, "dir")
+        new FsChangePoller(client, "dir")
                 .run(
                         () -> {
                             switch (round[0]++) {

@@ -22,24 +22,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.RingId;
-import org.quorate.cli.report.AdviceText;
-import org.quorate.cli.report.FirewallText;
+import org.quorate.cli.report.FirewallOutputFormatter;
+import org.quorate.cli.report.TimeoutAdviceFormatter;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.QuorumStatus;
 import org.quorate.diagnosis.DiagnosisJson;
-import org.quorate.diagnosis.Report;
-import org.quorate.diagnosis.advice.Measurements;
+import org.quorate.diagnosis.DoctorReport;
+import org.quorate.diagnosis.advice.LatencyMeasurements;
 import org.quorate.diagnosis.advice.TimeoutAdvice;
-import org.quorate.diagnosis.fact.Settings;
+import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.finding.CheckStage;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
-import org.quorate.diagnosis.finding.Stage;
-import org.quorate.diagnosis.history.Story;
-import org.quorate.management.firewall.Dialect;
+import org.quorate.diagnosis.history.ClusterTimeline;
+import org.quorate.management.firewall.FirewallDialect;
 import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
-import org.quorate.tools.output.JsonDocument;
+import org.quorate.tools.output.JsonOutput;
 
 /** Tests that the commands' output, docs/reference/schema and docs/reference/json.md have the same members. */
 final class PublishedJsonTest {
@@ -71,7 +71,7 @@ final class PublishedJsonTest {
 
     private static void compare(String name, List<JsonNode> documents) throws IOException {
         JsonNode schema = JSON.readTree(Files.readString(Path.of("../../docs/reference/schema", name + ".json")));
-        Set<String> members = JsonMembers.close(schema, "");
+        Set<String> members = JsonMemberPaths.close(schema, "");
         var validator = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
                 .getSchema(schema);
         Set<String> seen = new TreeSet<>();
@@ -79,7 +79,7 @@ final class PublishedJsonTest {
             assertThat(validator.validate(document))
                     .as("%s against docs/reference/schema", name)
                     .isEmpty();
-            seen.addAll(JsonMembers.of(document).keySet());
+            seen.addAll(JsonMemberPaths.of(document).keySet());
         }
         assertThat(seen).as("members of %s that this test gets printed", name).containsAll(members);
 
@@ -96,7 +96,7 @@ final class PublishedJsonTest {
 
     private void askADaemon(Path directory) throws Exception {
         Path recording = directory.resolve("a.rec");
-        try (RecordedDaemon daemon = RecordedDaemon.start(directory.resolve("n"), "127.0.0.45", "1M")) {
+        try (RecordingDaemonFixture daemon = RecordingDaemonFixture.start(directory.resolve("n"), "127.0.0.45", "1M")) {
             String socket = daemon.controlSocket().toString();
             run("status", "--json", "--timeout", "30", "--socket", socket);
             run("links", "--json", "--timeout", "30", "--socket", socket);
@@ -107,14 +107,14 @@ final class PublishedJsonTest {
                     .isZero();
         }
         run("replay", "--json", "--step", recording.toString());
-        Files.write(recording, RecordingFile.withAnotherSum(Files.readAllBytes(recording)));
+        Files.write(recording, RecordingFileDissector.withAnotherSum(Files.readAllBytes(recording)));
         run("replay", "--json", recording.toString());
     }
 
     private void askAFileSystem(Path directory) throws Exception {
-        String socket = ServedTree.socket(directory).toString();
-        LostMerge.in(directory, _ -> {}, loser -> loser.write("b", "lost"), winner -> winner.mkdir("c"), 0);
-        try (ServedTree _ = ServedTree.in(directory)) {
+        String socket = InProcessPmxcfs.socket(directory).toString();
+        LostMergeFixture.in(directory, _ -> {}, loser -> loser.write("b", "lost"), winner -> winner.mkdir("c"), 0);
+        try (InProcessPmxcfs _ = InProcessPmxcfs.in(directory)) {
             run("fs", "conflicts", "--json", "--socket", socket);
             assertThat(Main.execute("fs", "mkdir", "--socket", socket, "a")).isZero();
             run("fs", "ls", "--json", "--socket", socket);
@@ -126,7 +126,7 @@ final class PublishedJsonTest {
                 "verify",
                 "--json",
                 "--database",
-                ServedTree.database(directory).toString());
+                InProcessPmxcfs.database(directory).toString());
     }
 
     /** The advice and the firewall state are built directly, because the commands would need a cluster and root. */
@@ -140,11 +140,14 @@ final class PublishedJsonTest {
                 old,
                 ConfigCheckAndDiffTest.file(directory.resolve("new.conf"), "totem {~token: 5000~}"));
         run("firewall", "--json", "--config", old);
-        add(new FirewallText.State(Dialect.ALL.getFirst(), true, List.of("a difference"), 30L, List.of("a link"))
+        add(new FirewallOutputFormatter.CheckResult(
+                        FirewallDialect.ALL.getFirst(), true, List.of("a difference"), 30L, List.of("a link"))
                 .json());
-        add(new FirewallText.State(Dialect.ALL.getLast(), false, List.of(), null, null).json());
-        add(AdviceText.json(TimeoutAdvice.of(
-                Settings.NONE, new Measurements(new Measurements.Peak(300, "a link"), null, List.of("a node"), true))));
+        add(new FirewallOutputFormatter.CheckResult(FirewallDialect.ALL.getLast(), false, List.of(), null, null)
+                .json());
+        add(TimeoutAdviceFormatter.json(TimeoutAdvice.of(
+                CorosyncSettings.NONE,
+                new LatencyMeasurements(new LatencyMeasurements.Peak(300, "a link"), null, List.of("a node"), true))));
     }
 
     /** Adds documents with a QDevice, all flags at once, the highest node id, and a binary value. */
@@ -153,19 +156,22 @@ final class PublishedJsonTest {
                 new QuorumStatus.Member(-1, 1, null, List.of("::1"), EnumSet.allOf(QuorumStatus.QdeviceFlag.class));
         var votes = new VoteSummary(
                 3, 3, 2, 2, EnumSet.allOf(QuorumFlag.class), new VoteSummary.Device("Qdevice", 1, true));
-        add(JsonDocument.quorum(
+        add(JsonOutput.quorum(
                 new QuorumStatus("corosync_votequorum", -1, new RingId(-1, 4), true, List.of(member), votes)));
-        add(JsonDocument.quorum(new QuorumStatus(null, 1, RingId.NONE, false, List.of(), null)));
-        add(JsonDocument.cmapEntry("a.b", CmapValue.ofBytes(CmapType.BINARY, new byte[1])));
+        add(JsonOutput.quorum(new QuorumStatus(null, 1, RingId.NONE, false, List.of(), null)));
+        add(JsonOutput.cmapEntry("a.b", CmapValue.ofBytes(CmapType.BINARY, new byte[1])));
     }
 
     private void addWhatNeedsASickCluster() throws IOException {
-        Function<Severity, List<Finding>> one =
-                severity -> List.of(new Finding("QR-LINK-001", severity, Stage.NETWORK, 0, "a", List.of("b"), "c", ""));
-        add(DiagnosisJson.report(new Report(
-                        Report.Status.FAILURE, one.apply(Severity.FAILURE), one.apply(Severity.NOTE), List.of("d")))
+        Function<Severity, List<Finding>> one = severity ->
+                List.of(new Finding("QR-LINK-001", severity, CheckStage.NETWORK, 0, "a", List.of("b"), "c", ""));
+        add(DiagnosisJson.report(new DoctorReport(
+                        DoctorReport.Status.FAILURE,
+                        one.apply(Severity.FAILURE),
+                        one.apply(Severity.NOTE),
+                        List.of("d")))
                 .toString());
-        add(DiagnosisJson.history(List.of(new Story.Entry(1, Severity.NOTE, List.of(1L), "e")), List.of(2L))
+        add(DiagnosisJson.history(List.of(new ClusterTimeline.Entry(1, Severity.NOTE, List.of(1L), "e")), List.of(2L))
                 .toString());
     }
 

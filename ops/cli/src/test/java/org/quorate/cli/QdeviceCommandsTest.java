@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.simulation.ClusterPlan;
+import org.quorate.simulation.SimulatedClusterBuilder;
 
 /** Tests the QDevice programs when no daemon is running. */
 final class QdeviceCommandsTest {
@@ -61,7 +61,7 @@ final class QdeviceCommandsTest {
     void theDeviceOfAnOperatorsFileIsSimulated(@TempDir Path work) throws IOException {
         Path conf = Files.writeString(
                 work.resolve("corosync.conf"),
-                ClusterPlan.ofNodes(2)
+                SimulatedClusterBuilder.ofNodes(2)
                         .quorum("device {\nmodel: net\nvotes: 1\nnet {\nhost: witness\n}\n}")
                         .corosyncConf());
         Path script = Files.writeString(

@@ -38,7 +38,7 @@ final class RecordAndReplayCommandTest {
     private static Path shared;
 
     @SuppressWarnings("NullAway.Init") // set before all tests
-    private static RecordedDaemon daemon;
+    private static RecordingDaemonFixture daemon;
 
     /** A recording of that daemon that contains client messages. */
     @SuppressWarnings("NullAway.Init") // set before all tests
@@ -53,7 +53,7 @@ final class RecordAndReplayCommandTest {
 
     @BeforeAll
     static void start() throws Exception {
-        daemon = RecordedDaemon.start(shared.resolve("n"), "127.0.0.41", "16M");
+        daemon = RecordingDaemonFixture.start(shared.resolve("n"), "127.0.0.41", "16M");
         send(daemon, 20, SAID.getBytes(StandardCharsets.UTF_8));
         recording = shared.resolve("a.rec");
         assertThat(Main.execute("record", "--socket", daemon.controlSocket().toString(), recording.toString()))
@@ -66,7 +66,7 @@ final class RecordAndReplayCommandTest {
     }
 
     /** Joins a group, sends the messages, and waits until all of them are delivered. */
-    private static void send(RecordedDaemon to, int count, byte[] message) throws Exception {
+    private static void send(RecordingDaemonFixture to, int count, byte[] message) throws Exception {
         CountDownLatch delivered = new CountDownLatch(count);
         CountDownLatch joined = new CountDownLatch(1);
         CpgListener listener = new CpgListener() {
@@ -80,15 +80,15 @@ final class RecordAndReplayCommandTest {
                 joined.countDown();
             }
         };
-        try (ClusterAccess access = ControlClient.connect(to.controlSocket(), RecordedDaemon.ANSWER);
+        try (ClusterAccess access = ControlClient.connect(to.controlSocket(), RecordingDaemonFixture.ANSWER);
                 CpgConnection group = access.joinGroup("group".getBytes(StandardCharsets.UTF_8), 7, listener)) {
-            assertThat(joined.await(RecordedDaemon.ANSWER.toSeconds(), TimeUnit.SECONDS))
+            assertThat(joined.await(RecordingDaemonFixture.ANSWER.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
             for (int i = 0; i < count; i++) {
                 group.send(message, 0, message.length);
             }
             group.flush();
-            assertThat(delivered.await(RecordedDaemon.ANSWER.toSeconds(), TimeUnit.SECONDS))
+            assertThat(delivered.await(RecordingDaemonFixture.ANSWER.toSeconds(), TimeUnit.SECONDS))
                     .as("%d of %d are missing", delivered.getCount(), count)
                     .isTrue();
         }
@@ -103,10 +103,10 @@ final class RecordAndReplayCommandTest {
     }
 
     private static String plain(Path file) throws Exception {
-        return new String(RecordingFile.plain(Files.readAllBytes(file)), StandardCharsets.ISO_8859_1);
+        return new String(RecordingFileDissector.plain(Files.readAllBytes(file)), StandardCharsets.ISO_8859_1);
     }
 
-    private static List<Path> inStateDirectory(RecordedDaemon of) throws IOException {
+    private static List<Path> inStateDirectory(RecordingDaemonFixture of) throws IOException {
         try (Stream<Path> files = Files.list(of.stateDirectory())) {
             return files.filter(file -> file.getFileName().toString().startsWith("recording-"))
                     .toList();
@@ -214,7 +214,8 @@ final class RecordAndReplayCommandTest {
 
     @Test
     void withRecordingOffNothingIsRecorded() throws Exception {
-        try (RecordedDaemon silent = RecordedDaemon.start(directory.resolve("n"), "127.0.0.42", "off")) {
+        try (RecordingDaemonFixture silent =
+                RecordingDaemonFixture.start(directory.resolve("n"), "127.0.0.42", "off")) {
             assertThat(Main.execute("record", "--socket", silent.controlSocket().toString()))
                     .isEqualTo(ExitCode.ERROR);
             assertThat(console.err())
@@ -293,7 +294,7 @@ final class RecordAndReplayCommandTest {
     @Test
     void aDifferenceIsStatus1AndNamed() throws Exception {
         Path other = Path.of(file("other.rec"));
-        Files.write(other, RecordingFile.withAnotherSum(Files.readAllBytes(recording)));
+        Files.write(other, RecordingFileDissector.withAnotherSum(Files.readAllBytes(recording)));
         assertThat(Main.execute("replay", other.toString())).isEqualTo(ExitCode.ERROR);
         assertThat(console.out())
                 .containsPattern(
@@ -386,7 +387,7 @@ final class RecordAndReplayCommandTest {
     void withoutTheStartItIsShownOnly() throws Exception {
         String file = file("late.rec");
         byte[] message = SAID.repeat(LONG_MESSAGE / SAID.length()).getBytes(StandardCharsets.UTF_8);
-        try (RecordedDaemon small = RecordedDaemon.start(directory.resolve("n"), "127.0.0.43", "1M")) {
+        try (RecordingDaemonFixture small = RecordingDaemonFixture.start(directory.resolve("n"), "127.0.0.43", "1M")) {
             send(small, 300, message);
             assertThat(Main.execute("record", "--socket", small.controlSocket().toString(), file))
                     .isEqualTo(ExitCode.OK);

@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import org.quorate.diagnosis.finding.Finding;
-import org.quorate.diagnosis.history.Story;
+import org.quorate.diagnosis.history.ClusterTimeline;
 
 /** Builds the JSON documents {@code quorate.doctor} and {@code quorate.history} (docs/reference/json.md). */
 public final class DiagnosisJson {
     private DiagnosisJson() {}
 
-    public static ObjectNode report(Report report) {
+    public static ObjectNode report(DoctorReport report) {
         ObjectNode json = begin("quorate.doctor").put("status", lower(report.status()));
         add(json.putArray("findings"), report.findings());
         add(json.putArray("notes"), report.notes());
@@ -38,10 +38,10 @@ public final class DiagnosisJson {
      *
      * @param missing the ids of the nodes whose events could not be read
      */
-    public static ObjectNode history(List<Story.Entry> entries, List<Long> missing) {
+    public static ObjectNode history(List<ClusterTimeline.Entry> entries, List<Long> missing) {
         ObjectNode json = begin("quorate.history");
         ArrayNode all = json.putArray("entries");
-        for (Story.Entry entry : entries) {
+        for (ClusterTimeline.Entry entry : entries) {
             ObjectNode each = all.addObject()
                     .put("time_ms", entry.atMs())
                     .put("severity", lower(entry.severity()))

@@ -15,13 +15,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.diagnosis.fact.Answer;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.diagnosis.fact.Words;
-import org.quorate.diagnosis.finding.Check;
-import org.quorate.diagnosis.finding.Examination;
+import org.quorate.diagnosis.fact.NodeQueryResult;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.CheckContext;
 import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
 /** Runs every check over the facts of a cluster. */
@@ -31,13 +31,13 @@ public final class Doctor {
     private static final Pattern CHECK_FILE = Pattern.compile("(" + CHECKS + "/\\w+/\\w+)\\.class");
 
     private static final class Found {
-        static final List<Check> ALL = find();
+        static final List<HealthCheck> ALL = find();
     }
 
     private Doctor() {}
 
     /** Returns all checks in the order in which they run. */
-    public static List<Check> checks() {
+    public static List<HealthCheck> checks() {
         return Found.ALL;
     }
 
@@ -47,42 +47,47 @@ public final class Doctor {
      * @param everyNodeMustAnswer whether a node that cannot be queried is a finding; otherwise it is only listed as
      *     unknown
      */
-    public static Report examine(ClusterFacts cluster, boolean everyNodeMustAnswer) {
-        Examination exam = new Examination(cluster, everyNodeMustAnswer, ZoneId.systemDefault());
+    public static DoctorReport examine(ClusterFacts cluster, boolean everyNodeMustAnswer) {
+        CheckContext exam = new CheckContext(cluster, everyNodeMustAnswer, ZoneId.systemDefault());
         List<String> unknown = unknown(cluster);
         boolean isComplete = cluster.own().facts().unknown().isEmpty();
-        for (Check check : checks()) {
+        for (HealthCheck check : checks()) {
             try {
                 exam.run(check);
             } catch (RuntimeException e) {
                 // Another node can send arbitrary facts. If they break one check, the other checks are still useful.
-                unknown.add(Words.printable("the check " + check.code() + " has failed: " + e));
+                unknown.add(TextFormatting.printable("the check " + check.code() + " has failed: " + e));
                 isComplete = false;
             }
         }
         Map<Boolean, List<Finding>> isNote =
                 exam.findings().stream().collect(Collectors.partitioningBy(each -> each.severity() == Severity.NOTE));
         List<Finding> findings = isNote.getOrDefault(false, List.of());
-        Report.Status status;
+        DoctorReport.Status status;
         if (findings.isEmpty()) {
-            status = isComplete ? Report.Status.WELL : Report.Status.UNKNOWN;
+            status = isComplete ? DoctorReport.Status.WELL : DoctorReport.Status.UNKNOWN;
         } else {
-            status = findings.getFirst().severity() == Severity.FAILURE ? Report.Status.FAILURE : Report.Status.WARNING;
+            status = findings.getFirst().severity() == Severity.FAILURE
+                    ? DoctorReport.Status.FAILURE
+                    : DoctorReport.Status.WARNING;
         }
-        return new Report(status, findings, isNote.getOrDefault(true, List.of()), unknown);
+        return new DoctorReport(status, findings, isNote.getOrDefault(true, List.of()), unknown);
     }
 
     private static List<String> unknown(ClusterFacts cluster) {
         List<String> lines = new ArrayList<>();
-        for (Answer answer : cluster.answers()) {
-            String node = cluster.title(answer.id());
-            if (answer.facts() == null) {
-                lines.add("the state of " + node + ": " + answer.failure());
+        for (NodeQueryResult nodeQueryResult : cluster.answers()) {
+            String node = cluster.title(nodeQueryResult.id());
+            if (nodeQueryResult.facts() == null) {
+                lines.add("the state of " + node + ": " + nodeQueryResult.failure());
             } else {
-                answer.facts().unknown().forEach((what, why) -> lines.add(label(what) + " of " + node + ": " + why));
+                nodeQueryResult
+                        .facts()
+                        .unknown()
+                        .forEach((what, why) -> lines.add(label(what) + " of " + node + ": " + why));
             }
         }
-        lines.replaceAll(Words::printable);
+        lines.replaceAll(TextFormatting::printable);
         return lines;
     }
 
@@ -99,19 +104,21 @@ public final class Doctor {
         };
     }
 
-    private static List<Check> find() {
+    private static List<HealthCheck> find() {
         try {
-            List<Check> checks = new ArrayList<>();
+            List<HealthCheck> checks = new ArrayList<>();
             for (String file : files()) {
                 Matcher name = CHECK_FILE.matcher(file);
                 if (name.matches()) {
                     Class<?> type = Class.forName(name.group(1).replace('/', '.'));
-                    if (Check.class.isAssignableFrom(type)) {
-                        checks.add(type.asSubclass(Check.class).getConstructor().newInstance());
+                    if (HealthCheck.class.isAssignableFrom(type)) {
+                        checks.add(type.asSubclass(HealthCheck.class)
+                                .getConstructor()
+                                .newInstance());
                     }
                 }
             }
-            checks.sort(Comparator.comparing(Check::stage).thenComparing(Check::code));
+            checks.sort(Comparator.comparing(HealthCheck::stage).thenComparing(HealthCheck::code));
             return List.copyOf(checks);
         } catch (IOException | ReflectiveOperationException | URISyntaxException e) {
             throw new IllegalStateException("the checks cannot be loaded: " + e, e);

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.finding.CheckStage;
 import org.quorate.diagnosis.finding.Finding;
-import org.quorate.diagnosis.finding.Stage;
 import org.quorate.diagnosis.gather.FactsJson;
 
 /**
@@ -53,7 +53,7 @@ class RecordedDrillsTest {
     @MethodSource("drills")
     void theCauseComesFirstWithTheCommandThatFixedIt(Drill drill) throws IOException {
         JsonNode recording = read(drill.ring(), drill.name());
-        Report report = examine(recording, false);
+        DoctorReport report = examine(recording, false);
 
         assertThat(report.unknown()).noneMatch(line -> line.startsWith("the check "));
         assertThat(report.findings()).extracting(Finding::code).startsWith(drill.finding());
@@ -67,10 +67,11 @@ class RecordedDrillsTest {
     @ParameterizedTest
     @ValueSource(strings = {"quorate", "corosync"})
     void aHealthyClusterHasNoFindingAboutItsPresentState(String ring) throws IOException {
-        Report report = examine(read(ring, "healthy"), true);
+        DoctorReport report = examine(read(ring, "healthy"), true);
 
         // The ring of corosync is recorded after the drills on Quorate, which have left their traces in the history.
-        assertThat(report.findings()).allMatch(finding -> ring.equals("corosync") && finding.stage() == Stage.PAST);
+        assertThat(report.findings())
+                .allMatch(finding -> ring.equals("corosync") && finding.stage() == CheckStage.PAST);
         assertThat(report.notes()).isEmpty();
         assertThat(report.unknown()).isEmpty();
     }
@@ -104,7 +105,7 @@ class RecordedDrillsTest {
         }
     }
 
-    private static Report examine(JsonNode recording, boolean everyNodeMustAnswer) throws IOException {
+    private static DoctorReport examine(JsonNode recording, boolean everyNodeMustAnswer) throws IOException {
         return Doctor.examine(
                 FactsJson.MAPPER.treeToValue(recording.path("facts"), ClusterFacts.class), everyNodeMustAnswer);
     }

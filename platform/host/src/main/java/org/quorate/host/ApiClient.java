@@ -70,7 +70,7 @@ public final class ApiClient {
         this.port = port;
         try {
             tls = SSLContext.getInstance("TLS");
-            tls.init(new KeyManager[0], new TrustManager[] {new Pin(fingerprint)}, null);
+            tls.init(new KeyManager[0], new TrustManager[] {new FingerprintTrustManager(fingerprint)}, null);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java runtime has no TLS", e);
         }
@@ -191,7 +191,7 @@ public final class ApiClient {
      *
      * @param wanted the only fingerprint to accept, or {@code null} to accept any
      */
-    private record Pin(@Nullable String wanted) implements X509TrustManager {
+    private record FingerprintTrustManager(@Nullable String wanted) implements X509TrustManager {
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
             if (wanted != null && !fingerprint(chain[0]).equalsIgnoreCase(wanted)) {

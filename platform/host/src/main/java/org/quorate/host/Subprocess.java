@@ -25,13 +25,13 @@ public final class Subprocess {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
 
     /** The exit status and output of a program. */
-    public record Ending(int status, byte[] output, String errors) {}
+    public record ProcessResult(int status, byte[] output, String errors) {}
 
     /** Reports that a program has not exited and closed its output within its timeout. */
-    public static final class TimedOut extends IOException {
+    public static final class TimedOutException extends IOException {
         private final transient List<ProcessHandle> descendants;
 
-        private TimedOut(List<String> words, Duration timeout, List<ProcessHandle> descendants) {
+        private TimedOutException(List<String> words, Duration timeout, List<ProcessHandle> descendants) {
             super("command '" + String.join(" ", words) + "' did not finish within "
                     + (timeout.toMillisPart() == 0 ? timeout.toSeconds() + " s" : timeout.toMillis() + " ms"));
             this.descendants = descendants;
@@ -46,7 +46,7 @@ public final class Subprocess {
     private Subprocess() {}
 
     /** Runs a program as {@link #run(ProcessBuilder, byte[], Duration)} does, with a timeout of 300 s. */
-    public static Ending run(ProcessBuilder builder, byte[] input) throws IOException {
+    public static ProcessResult run(ProcessBuilder builder, byte[] input) throws IOException {
         return run(builder, input, DEFAULT_TIMEOUT);
     }
 
@@ -54,11 +54,11 @@ public final class Subprocess {
      * Runs a program, writes {@code input} to it and collects what it prints. If this method throws, it has sent SIGKILL to the program and
      * its descendants. It does not wait for them to die, so it also returns in time if they hang in the kernel.
      *
-     * @throws TimedOut if the timeout expires first
+     * @throws TimedOutException if the timeout expires first
      * @throws InterruptedIOException if the calling thread is interrupted
      * @throws IOException if the program cannot be started, or prints more than {@link #MAX_OUTPUT_BYTES}
      */
-    public static Ending run(ProcessBuilder builder, byte[] input, Duration timeout) throws IOException {
+    public static ProcessResult run(ProcessBuilder builder, byte[] input, Duration timeout) throws IOException {
         List<String> words = builder.command();
         long deadline = System.nanoTime() + timeout.toNanos();
         Process process = builder.start();
@@ -76,10 +76,10 @@ public final class Subprocess {
             if (!process.waitFor(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                 throw new TimeoutException();
             }
-            return new Ending(
+            return new ProcessResult(
                     process.exitValue(), await(output, deadline), new String(await(errors, deadline), UTF_8).strip());
         } catch (TimeoutException e) {
-            throw new TimedOut(words, timeout, kill(process));
+            throw new TimedOutException(words, timeout, kill(process));
         } catch (InterruptedException e) {
             kill(process);
             Thread.currentThread().interrupt();

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Test;
 class HostNameTest {
     @Test
     void theShortNameEndsBeforeTheFirstDot() {
-        assertThat(new LocalMachine(null, "pve1.example.org").shortHostName()).isEqualTo("pve1");
-        assertThat(new LocalMachine(null, "pve1").shortHostName()).isEqualTo("pve1");
+        assertThat(new LocalHostEnvironment(null, "pve1.example.org").shortHostName())
+                .isEqualTo("pve1");
+        assertThat(new LocalHostEnvironment(null, "pve1").shortHostName()).isEqualTo("pve1");
     }
 }

@@ -18,11 +18,12 @@ class SubprocessTest {
 
     @Test
     void returnsTheStatusAndBothOutputs() throws IOException {
-        Subprocess.Ending ending = Subprocess.run(shell("cat; echo wrong >&2; exit 3"), "input".getBytes(UTF_8));
+        Subprocess.ProcessResult processResult =
+                Subprocess.run(shell("cat; echo wrong >&2; exit 3"), "input".getBytes(UTF_8));
 
-        assertThat(ending.status()).isEqualTo(3);
-        assertThat(ending.output()).asString(UTF_8).isEqualTo("input");
-        assertThat(ending.errors()).isEqualTo("wrong");
+        assertThat(processResult.status()).isEqualTo(3);
+        assertThat(processResult.output()).asString(UTF_8).isEqualTo("input");
+        assertThat(processResult.errors()).isEqualTo("wrong");
     }
 
     @Test
@@ -33,7 +34,7 @@ class SubprocessTest {
     @Test
     void aProgramThatOutlastsItsTimeoutIsKilled() {
         assertThatThrownBy(() -> Subprocess.run(shell("exec sleep 1000"), NO_INPUT, Duration.ofMillis(50)))
-                .isInstanceOf(Subprocess.TimedOut.class)
+                .isInstanceOf(Subprocess.TimedOutException.class)
                 .hasMessage("command 'sh -c exec sleep 1000' did not finish within 50 ms");
 
         ProcessHandle.current()

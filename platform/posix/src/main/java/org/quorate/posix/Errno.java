@@ -7,7 +7,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /**
@@ -89,7 +89,7 @@ public final class Errno {
     private static @Nullable String string(MethodHandle function, int errno) {
         MemorySegment text;
         try {
-            text = (MemorySegment) function.invokeExact(CallState.ofThread().segment(), errno);
+            text = (MemorySegment) function.invokeExact(ErrnoCapture.ofThread().segment(), errno);
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }

@@ -5,7 +5,7 @@ import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.logging.LoggingConfiguration;
 
 /** The destination of a node's log lines. */
@@ -14,12 +14,12 @@ public interface NodeLog extends Log {
     void log(LogEvent event);
 
     @Override
-    default void log(Subsystem subsystem, Level level, String template, Object... arguments) {
+    default void log(LogSubsystem subsystem, Level level, String template, Object... arguments) {
         log(EventData.MESSAGE, subsystem, level, template, arguments);
     }
 
     @Override
-    default void log(EventData data, Subsystem subsystem, Level level, String template, Object... arguments) {
+    default void log(EventData data, LogSubsystem subsystem, Level level, String template, Object... arguments) {
         if (isEnabled(subsystem, level)) {
             log(new LogEvent(System.nanoTime(), subsystem, level, template, List.of(arguments), data));
         }

@@ -110,7 +110,7 @@ class ArchitectureTest {
                 "java\\.io\\.File",
                 "java\\.lang\\.(Thread\\.|Process|System\\.(nanoTime|currentTimeMillis))",
                 "java\\.time\\..*\\.now\\(",
-                "org\\.quorate\\.host\\.(Subprocess|LocalMachine|HostName)\\."));
+                "org\\.quorate\\.host\\.(Subprocess|LocalHostEnvironment|HostName)\\."));
         check(noClasses()
                 .that()
                 .resideInAPackage("org.quorate.management..")

@@ -2,10 +2,10 @@ package org.quorate.bench;
 
 import java.util.Arrays;
 import org.quorate.engine.Node;
-import org.quorate.simulation.ClusterPlan;
-import org.quorate.simulation.Observer;
 import org.quorate.simulation.SimulatedCluster;
+import org.quorate.simulation.SimulatedClusterBuilder;
 import org.quorate.simulation.SimulatedNode;
+import org.quorate.simulation.SimulationObserver;
 
 /** How long the checks take that a node makes after each input; tests/bench/README.md says how to run it. */
 public final class InvariantCost {
@@ -15,7 +15,7 @@ public final class InvariantCost {
     private InvariantCost() {}
 
     public static void main(String[] arguments) {
-        SimulatedCluster cluster = ClusterPlan.ofNodes(3).build(1, Observer.NONE);
+        SimulatedCluster cluster = SimulatedClusterBuilder.ofNodes(3).build(1, SimulationObserver.NONE);
         cluster.startAll();
         cluster.runFor(10_000);
         Node[] nodes = cluster.nodes().stream().map(SimulatedNode::node).toArray(Node[]::new);

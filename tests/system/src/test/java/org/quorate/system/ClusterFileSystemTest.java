@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
-import org.quorate.pmxcfs.store.TreeDatabase;
+import org.quorate.pmxcfs.store.SqliteTreeDatabase;
 
 /** The cluster file system of three nodes, one of them beside the real corosync: real mounts, real groups. */
 class ClusterFileSystemTest extends InteropTest {
@@ -264,7 +264,7 @@ class ClusterFileSystemTest extends InteropTest {
         }
         List<Tree> trees = new ArrayList<>();
         for (PmxcfsNode each : files) {
-            try (TreeDatabase database = TreeDatabase.open(each.database())) {
+            try (SqliteTreeDatabase database = SqliteTreeDatabase.open(each.database())) {
                 trees.add(database.loadTree(LogSink.NONE, new Stamp(0, 0, 0)));
             }
         }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.quorate.agent.PlainServer;
+import org.quorate.agent.ReadOnlyHttpServer;
 import org.quorate.diagnosis.fact.ClusterFacts;
 
 /** The page in a real browser, with imagined clusters. Pictures of it are left in target/dashboard. */
@@ -28,7 +28,7 @@ class DashboardTest {
     private static Browser browser;
 
     private final AtomicReference<ImaginedCluster> cluster = new AtomicReference<>();
-    private final List<PlainServer> servers = new ArrayList<>();
+    private final List<ReadOnlyHttpServer> servers = new ArrayList<>();
 
     @BeforeAll
     static void start() throws IOException {
@@ -47,11 +47,11 @@ class DashboardTest {
     @AfterEach
     void leave() {
         browser.open("about:blank");
-        servers.forEach(PlainServer::close);
+        servers.forEach(ReadOnlyHttpServer::close);
     }
 
     private int serve() throws IOException {
-        servers.add(new PlainServer(
+        servers.add(new ReadOnlyHttpServer(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 _ -> facts(),
                 () -> facts().own().facts()));

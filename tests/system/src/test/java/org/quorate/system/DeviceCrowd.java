@@ -10,29 +10,29 @@ import java.util.function.Consumer;
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
 import org.quorate.base.log.Level;
-import org.quorate.qdevice.AdvancedSettings;
-import org.quorate.qdevice.Connection;
-import org.quorate.qdevice.daemons.certificates.MessageStream;
-import org.quorate.qdevice.daemons.certificates.NssStore;
-import org.quorate.qdevice.daemons.certificates.Tls;
-import org.quorate.qdevice.daemons.process.Loop;
-import org.quorate.qdevice.daemons.process.TcpConnection;
-import org.quorate.qdevice.device.Device;
-import org.quorate.qdevice.device.DeviceHost;
-import org.quorate.qdevice.device.DeviceSettings;
-import org.quorate.qdevice.wire.Heuristics;
+import org.quorate.qdevice.QdeviceAdvancedSettings;
+import org.quorate.qdevice.QnetConnection;
+import org.quorate.qdevice.daemons.certificates.NssDatabase;
+import org.quorate.qdevice.daemons.certificates.QnetSocketIo;
+import org.quorate.qdevice.daemons.certificates.QnetTlsContext;
+import org.quorate.qdevice.daemons.process.QdeviceEventLoop;
+import org.quorate.qdevice.daemons.process.QnetTcpConnection;
+import org.quorate.qdevice.device.QdeviceOutputs;
+import org.quorate.qdevice.device.QdeviceSettings;
+import org.quorate.qdevice.device.QdeviceStateMachine;
+import org.quorate.qdevice.wire.HeuristicsResult;
 
 /** A program: the devices of 1000 clusters of three nodes, without engines. It prints a line each time that all have the vote. */
-final class DeviceCrowd implements DeviceHost {
+final class DeviceCrowd implements QdeviceOutputs {
     static final int CLUSTERS = 1000;
     private static final List<Integer> NODES = List.of(1, 2, 3);
 
-    private final Loop loop;
-    private final DeviceSettings settings;
-    private final Tls tls;
+    private final QdeviceEventLoop loop;
+    private final QdeviceSettings settings;
+    private final QnetTlsContext tls;
     private final Set<DeviceCrowd> voting;
 
-    private DeviceCrowd(Loop loop, DeviceSettings settings, Tls tls, Set<DeviceCrowd> voting) {
+    private DeviceCrowd(QdeviceEventLoop loop, QdeviceSettings settings, QnetTlsContext tls, Set<DeviceCrowd> voting) {
         this.loop = loop;
         this.settings = settings;
         this.tls = tls;
@@ -41,9 +41,9 @@ final class DeviceCrowd implements DeviceHost {
 
     /** @param arguments a store whose certificate {@code crowd} has all the clusters' names */
     public static void main(String[] arguments) throws Exception {
-        Loop loop = new Loop();
-        Tls tls = new NssStore(Path.of(arguments[0])).open("crowd", false);
-        AdvancedSettings advanced = AdvancedSettings.ofDevice();
+        QdeviceEventLoop loop = new QdeviceEventLoop();
+        QnetTlsContext tls = new NssDatabase(Path.of(arguments[0])).open("crowd", false);
+        QdeviceAdvancedSettings advanced = QdeviceAdvancedSettings.ofDevice();
         Set<DeviceCrowd> voting = new HashSet<>();
         RandomSource random = RandomSource.seeded(1);
         for (int cluster = 0; cluster < CLUSTERS; cluster++) {
@@ -60,19 +60,19 @@ final class DeviceCrowd implements DeviceHost {
                         "runtime.votequorum.this_node_id",
                         Integer.toString(node)));
                 NODES.forEach(id -> map.put("nodelist.node." + id + ".ring0_addr", "0.0.0." + id));
-                DeviceSettings settings = new DeviceSettings(map, advanced);
-                Device device =
-                        new Device(settings, map, new DeviceCrowd(loop, settings, tls, voting), loop.timers, random);
-                loop.execute(() -> device.onRing(new RingId(1, 4), NODES));
+                QdeviceSettings settings = new QdeviceSettings(map, advanced);
+                QdeviceStateMachine machine = new QdeviceStateMachine(
+                        settings, map, new DeviceCrowd(loop, settings, tls, voting), loop.timers, random);
+                loop.execute(() -> machine.onRing(new RingId(1, 4), NODES));
             }
         }
         System.exit(loop.run());
     }
 
     @Override
-    public Connection connect(int server, Connection.Receiver receiver) {
-        TcpConnection connection = new TcpConnection(loop, plain -> tls.asClient(plain, "Qnetd Server"), 32768);
-        connection.start(() -> MessageStream.connect(settings.servers.getFirst(), 0, settings.connectMillis), receiver);
+    public QnetConnection connect(int server, QnetConnection.Receiver receiver) {
+        QnetTcpConnection connection = new QnetTcpConnection(loop, plain -> tls.asClient(plain, "Qnetd Server"), 32768);
+        connection.start(() -> QnetSocketIo.connect(settings.servers.getFirst(), 0, settings.connectMillis), receiver);
         return connection;
     }
 
@@ -89,7 +89,7 @@ final class DeviceCrowd implements DeviceHost {
     }
 
     @Override
-    public void runHeuristics(Map<String, String> commands, Consumer<Heuristics> result) {
+    public void runHeuristics(Map<String, String> commands, Consumer<HeuristicsResult> result) {
         throw new UnsupportedOperationException("they have none");
     }
 

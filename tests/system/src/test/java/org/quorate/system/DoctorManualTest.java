@@ -7,10 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.quorate.cli.report.DoctorText;
+import org.quorate.cli.report.DoctorReportFormatter;
 import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.diagnosis.history.Story;
+import org.quorate.diagnosis.history.ClusterTimeline;
 
 /** The examples in the doctor's manual are what the commands print for the facts of recorded drills. */
 class DoctorManualTest {
@@ -21,15 +21,15 @@ class DoctorManualTest {
         ClusterFacts facts = DrillRecording.read(Drill.Ring.QUORATE, "03-firewall-port");
 
         assertThat(example(facts.own().name() + "# quorate doctor"))
-                .isEqualTo(new DoctorText(false).of(facts, Doctor.examine(facts, false), false));
+                .isEqualTo(new DoctorReportFormatter(false).of(facts, Doctor.examine(facts, false), false));
     }
 
     @Test
     void theHistoryIsThatOfANodeThatIsCutOff() throws IOException {
         ClusterFacts facts = DrillRecording.read(Drill.Ring.QUORATE, "22-cut-off");
-        String printed = new DoctorText(false)
+        String printed = new DoctorReportFormatter(false)
                 .story(
-                        Story.of(facts).stream()
+                        ClusterTimeline.of(facts).stream()
                                 .filter(entry -> facts.nowMs() - entry.atMs()
                                         <= Duration.ofSeconds(10).toMillis())
                                 .toList(),

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.quorate.diagnosis.DiagnosisJson;
 import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.gather.DoctorSocketServer;
 import org.quorate.diagnosis.gather.FactsJson;
-import org.quorate.diagnosis.gather.SurveyServer;
 
 /**
  * The result of asking the doctor of one machine once.
@@ -30,7 +30,7 @@ record DoctorVisit(JsonNode report, JsonNode facts) {
 
     /** Sends the request of {@code quorate doctor} to the machine's service: ask all nodes, within 4400 ms. */
     private static final String FETCH_FACTS = "perl -MIO::Socket::UNIX -e '$s = IO::Socket::UNIX->new(shift) or die $!;"
-            + " print $s pack(\"CN\", 1, 4400); print <$s>' " + SurveyServer.SOCKET;
+            + " print $s pack(\"CN\", 1, 4400); print <$s>' " + DoctorSocketServer.SOCKET;
 
     static DoctorVisit to(BootedMachine machine) {
         try {

@@ -8,21 +8,21 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.quorate.diagnosis.fact.Adapter;
-import org.quorate.diagnosis.fact.Answer;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.diagnosis.fact.Conf;
-import org.quorate.diagnosis.fact.Echo;
-import org.quorate.diagnosis.fact.Event;
-import org.quorate.diagnosis.fact.Link;
-import org.quorate.diagnosis.fact.LogLine;
-import org.quorate.diagnosis.fact.Node;
+import org.quorate.diagnosis.fact.CollectedLogLine;
+import org.quorate.diagnosis.fact.ConfigFileFacts;
+import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.InterfaceFacts;
+import org.quorate.diagnosis.fact.LinkFacts;
+import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.diagnosis.fact.Program;
-import org.quorate.diagnosis.fact.Ring;
-import org.quorate.diagnosis.fact.Settings;
-import org.quorate.diagnosis.fact.Tree;
-import org.quorate.diagnosis.fact.Unit;
+import org.quorate.diagnosis.fact.NodeQueryResult;
+import org.quorate.diagnosis.fact.PingResult;
+import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.diagnosis.fact.ProcessFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
 
 /**
  * The facts of a cluster with two links that exists nowhere.
@@ -35,9 +35,10 @@ record ImaginedCluster(int size, boolean isBroken, String stem) {
     private static final long BEGIN_MS = System.currentTimeMillis();
 
     ClusterFacts facts() {
-        List<Answer> answers = ids().map(id -> new Answer(id, stem + id, node(id), address(id, 0), "", 0))
+        List<NodeQueryResult> answers = ids().map(
+                        id -> new NodeQueryResult(id, stem + id, node(id), address(id, 0), "", 0))
                 .toList();
-        return new ClusterFacts(new Node(1, stem + 1, node(1)), answers, null);
+        return new ClusterFacts(new RespondingNode(1, stem + 1, node(1)), answers, null);
     }
 
     private Stream<Long> ids() {
@@ -52,7 +53,7 @@ record ImaginedCluster(int size, boolean isBroken, String stem) {
         return "10.0." + link + '.' + id;
     }
 
-    private Settings settings() {
+    private CorosyncSettings settings() {
         Map<String, String> keys = new HashMap<>(Map.of(
                 "totem.cluster_name", stem + "-lab",
                 "totem.config_version", "7",
@@ -73,16 +74,16 @@ record ImaginedCluster(int size, boolean isBroken, String stem) {
                         "ring1_addr",
                         address(id, 1))
                 .forEach((key, value) -> keys.put("nodelist.node." + (id - 1) + '.' + key, value)));
-        return new Settings(keys);
+        return new CorosyncSettings(keys);
     }
 
     private NodeFacts node(long id) {
-        List<Link> links = new ArrayList<>();
-        List<Echo> echoes = new ArrayList<>();
+        List<LinkFacts> links = new ArrayList<>();
+        List<PingResult> echoes = new ArrayList<>();
         ids().filter(other -> other != id)
                 .forEach(other -> List.of(0, 1).forEach(link -> {
                     long us = 150 + 37 * ((id + other) % 7) + 400L * link;
-                    links.add(new Link(
+                    links.add(new LinkFacts(
                             other,
                             link,
                             address(id, link),
@@ -95,24 +96,26 @@ record ImaginedCluster(int size, boolean isBroken, String stem) {
                             900,
                             900,
                             false));
-                    echoes.add(new Echo(
+                    echoes.add(new PingResult(
                             other, link, 50, isBroken && link == 1 && id + other == 3 ? 38 : 50, us, 20, 1500, 1500));
                 }));
-        Tree.State mount =
-                isDead(id) ? Tree.State.READ_ONLY : isBroken && id == 2 ? Tree.State.SILENT : Tree.State.WRITABLE;
+        PmxcfsFacts.State mount = isDead(id)
+                ? PmxcfsFacts.State.READ_ONLY
+                : isBroken && id == 2 ? PmxcfsFacts.State.SILENT : PmxcfsFacts.State.WRITABLE;
         return new NodeFacts(
                 id,
                 stem + id,
                 "1.0",
                 System.currentTimeMillis(),
-                new Conf("/etc/corosync/corosync.conf", BEGIN_MS - 900 * MINUTE_MS, settings(), "", Map.of(), "key"),
+                new ConfigFileFacts(
+                        "/etc/corosync/corosync.conf", BEGIN_MS - 900 * MINUTE_MS, settings(), "", Map.of(), "key"),
                 isDead(id) ? null : ring(links),
-                Stream.of(Program.FILES, Program.ENGINE)
+                Stream.of(ProcessFacts.FILES, ProcessFacts.ENGINE)
                         .limit(isDead(id) ? 1 : 2)
-                        .map(name -> new Program(name, 700, true, false, 300 * MINUTE_MS, 90_000, 0, 5000))
+                        .map(name -> new ProcessFacts(name, 700, true, false, 300 * MINUTE_MS, 90_000, 0, 5000))
                         .toList(),
-                List.of(new Unit(
-                        Unit.ENGINE,
+                List.of(new SystemdUnitFacts(
+                        SystemdUnitFacts.ENGINE,
                         isDead(id) ? "failed" : "active",
                         3 * MINUTE_MS,
                         isDead(id) ? "signal" : "success",
@@ -122,33 +125,35 @@ record ImaginedCluster(int size, boolean isBroken, String stem) {
                         false,
                         "")),
                 Stream.of(0, 1)
-                        .map(link -> new Adapter(
+                        .map(link -> new InterfaceFacts(
                                 "eth" + link, true, true, 1500, Map.of(address(id, link), 24), false, List.of(), ""))
                         .toList(),
                 echoes,
                 List.of(),
                 List.of(),
                 null,
-                new Tree("/etc/pve", mount, settings(), Map.of(), Map.of(), "", false, false, 1_300_000, 52_000, 0),
+                new PmxcfsFacts(
+                        "/etc/pve", mount, settings(), Map.of(), Map.of(), "", false, false, 1_300_000, 52_000, 0),
                 null,
                 events(id),
                 List.of(
-                        new LogLine(
+                        new CollectedLogLine(
                                 BEGIN_MS - 200 * MINUTE_MS,
                                 "notice",
                                 "Completed service synchronization, ready to provide service."),
-                        new LogLine(BEGIN_MS - 90 * MINUTE_MS, "warning", "host: " + stem + " has no active links")),
+                        new CollectedLogLine(
+                                BEGIN_MS - 90 * MINUTE_MS, "warning", "host: " + stem + " has no active links")),
                 Map.of());
     }
 
-    private Ring ring(List<Link> links) {
+    private RingFacts ring(List<LinkFacts> links) {
         List<Long> members = ids().filter(id -> !isDead(id)).toList();
-        return new Ring(
+        return new RingFacts(
                 settings(),
                 "1.2c",
                 true,
                 members,
-                new Ring.Votes(
+                new RingFacts.Votes(
                         size,
                         members.size(),
                         size / 2 + 1,
@@ -165,20 +170,21 @@ record ImaginedCluster(int size, boolean isBroken, String stem) {
                         isBroken ? 1L : 0L),
                 List.of(),
                 List.of(),
-                Map.of(Ring.TREE_GROUP, members, Ring.STATUS_GROUP, members));
+                Map.of(RingFacts.TREE_GROUP, members, RingFacts.STATUS_GROUP, members));
     }
 
-    private List<Event> events(long id) {
-        List<Event> events =
-                new ArrayList<>(List.of(event(300, Event.Kind.STARTED, 0), event(299, Event.Kind.QUORATE, 0)));
+    private List<LoggedEvent> events(long id) {
+        List<LoggedEvent> events = new ArrayList<>(
+                List.of(event(300, LoggedEvent.Kind.STARTED, 0), event(299, LoggedEvent.Kind.QUORATE, 0)));
         IntStream.range(0, 28)
-                .forEach(step -> events.add(event(290 - 10 * step, Event.Kind.TOKEN_TIMES, 10 + (step * id) % 5)));
-        events.add(event(18, Event.Kind.RELOADED, 0));
+                .forEach(
+                        step -> events.add(event(290 - 10 * step, LoggedEvent.Kind.TOKEN_TIMES, 10 + (step * id) % 5)));
+        events.add(event(18, LoggedEvent.Kind.RELOADED, 0));
         if (isBroken && !isDead(id)) {
-            events.add(event(4, Event.Kind.TOKEN_LATE, 2737));
-            events.add(new Event(
+            events.add(event(4, LoggedEvent.Kind.TOKEN_LATE, 2737));
+            events.add(new LoggedEvent(
                     BEGIN_MS - 3 * MINUTE_MS,
-                    Event.Kind.RING,
+                    LoggedEvent.Kind.RING,
                     0,
                     -1,
                     0,
@@ -190,7 +196,7 @@ record ImaginedCluster(int size, boolean isBroken, String stem) {
         return events;
     }
 
-    private static Event event(long minutesAgo, Event.Kind kind, long amount) {
-        return new Event(BEGIN_MS - minutesAgo * MINUTE_MS, kind, 0, -1, amount, List.of(), List.of(), "", "");
+    private static LoggedEvent event(long minutesAgo, LoggedEvent.Kind kind, long amount) {
+        return new LoggedEvent(BEGIN_MS - minutesAgo * MINUTE_MS, kind, 0, -1, amount, List.of(), List.of(), "", "");
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
-import org.quorate.pmxcfs.fuse.Mount;
+import org.quorate.pmxcfs.fuse.FuseMount;
 
 /** Base of the tests that need real programs and namespaces. */
 public abstract class InteropTest {
@@ -26,9 +26,9 @@ public abstract class InteropTest {
 
     /** For tests that mount. */
     protected static void requireMount() {
-        if (!Mount.obstacle().isEmpty()) {
-            note("skipped: " + Mount.obstacle());
-            Assumptions.abort(Mount.obstacle());
+        if (!FuseMount.obstacle().isEmpty()) {
+            note("skipped: " + FuseMount.obstacle());
+            Assumptions.abort(FuseMount.obstacle());
         }
     }
 

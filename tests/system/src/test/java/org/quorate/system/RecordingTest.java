@@ -21,9 +21,9 @@ import org.quorate.engine.NodeInput;
 import org.quorate.engine.recording.DamagedRecordingException;
 import org.quorate.engine.recording.RecordedInput;
 import org.quorate.engine.recording.Recording;
+import org.quorate.engine.recording.RecordingRedactor;
 import org.quorate.engine.recording.Replay;
 import org.quorate.engine.recording.ReplayWatcher;
-import org.quorate.engine.recording.WithoutPayloads;
 
 /** What a daemon recorded in a ring with real corosync replays to identical outputs. */
 class RecordingTest extends InteropTest {
@@ -150,7 +150,7 @@ class RecordingTest extends InteropTest {
             return true;
         });
         assertThat(said).isNotEmpty().doesNotContain("\0".repeat(SAMPLE));
-        if (!(DaemonReplay.withoutPayloads(recording) instanceof WithoutPayloads.Result.Copy copy)) {
+        if (!(DaemonReplay.withoutPayloads(recording) instanceof RecordingRedactor.Result.Copy copy)) {
             throw new AssertionError(DaemonReplay.withoutPayloads(recording));
         }
         assertThat(DaemonReplay.run(copy.recording(), ReplayWatcher.NONE))

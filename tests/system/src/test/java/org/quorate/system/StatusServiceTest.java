@@ -22,7 +22,7 @@ import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
-import org.quorate.pmxcfs.store.TreeDatabase;
+import org.quorate.pmxcfs.store.SqliteTreeDatabase;
 
 /** The service {@code pve2} of a node by itself, used by libqb as it is installed: unchanged clients. */
 class StatusServiceTest extends InteropTest {
@@ -75,7 +75,7 @@ class StatusServiceTest extends InteropTest {
     }
 
     private static void fillTree(Path file) throws Exception {
-        try (TreeDatabase database = TreeDatabase.open(file)) {
+        try (SqliteTreeDatabase database = SqliteTreeDatabase.open(file)) {
             Tree tree = database.loadTree(LogSink.NONE, STAMP);
             List.of("priv", "nodes", "nodes/alone", "nodes/alone/lxc")
                     .forEach(path -> apply(tree, new Operation.MakeDirectory(TreePath.of(path))));

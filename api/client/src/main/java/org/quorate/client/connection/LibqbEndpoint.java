@@ -7,12 +7,12 @@ import org.quorate.client.AccessDeniedException;
 import org.quorate.client.ClusterUnavailableException;
 import org.quorate.ipc.libqb.IpcClient;
 import org.quorate.ipc.libqb.IpcSettings;
-import org.quorate.ipc.libqb.SocketFiles;
+import org.quorate.ipc.libqb.LibqbSocketDirectory;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 
 /** Connects to this machine's daemon through the libqb sockets that the C libraries also use. */
-public final class LibqbEndpoint implements Endpoint {
+public final class LibqbEndpoint implements NodeEndpoint {
     private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(10);
 
     private final Duration patience;
@@ -52,8 +52,8 @@ public final class LibqbEndpoint implements Endpoint {
     }
 
     @Override
-    public ServiceConnection connect(Service service) {
-        String sockets = directory == null ? SocketFiles.directory() : directory;
+    public ServiceConnection connect(CorosyncService service) {
+        String sockets = directory == null ? LibqbSocketDirectory.directory() : directory;
         try {
             return new LibqbConnection(checked(
                     LibqbSockets.connect(service, sockets, IpcSettings.CLIENT_BUFFER_BYTES, patience, SETUP_TIMEOUT)));
@@ -76,7 +76,7 @@ public final class LibqbEndpoint implements Endpoint {
         return true;
     }
 
-    private static RuntimeException failure(Service service, @Nullable String sockets, PosixException cause) {
+    private static RuntimeException failure(CorosyncService service, @Nullable String sockets, PosixException cause) {
         return switch (cause.errno()) {
             case Errno.ECONNREFUSED, Errno.ENOENT ->
                 new ClusterUnavailableException(

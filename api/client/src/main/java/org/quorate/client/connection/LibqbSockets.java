@@ -8,7 +8,7 @@ import org.quorate.ipc.libqb.IpcClient;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.local.PeerCredentials;
-import org.quorate.posix.process.Accounts;
+import org.quorate.posix.process.UnixAccounts;
 
 /** Opens libqb connections, for reconnecting sessions and for the one-shot mode. */
 public final class LibqbSockets {
@@ -26,7 +26,7 @@ public final class LibqbSockets {
      * @throws PosixException with EAGAIN after {@code patience}, ETIMEDOUT after {@code timeout}, or the daemon's reason for a refusal
      */
     public static IpcClient connect(
-            Service service, @Nullable String directory, int bufferBytes, Duration patience, Duration timeout)
+            CorosyncService service, @Nullable String directory, int bufferBytes, Duration patience, Duration timeout)
             throws PosixException {
         long start = System.nanoTime();
         while (true) {
@@ -47,7 +47,7 @@ public final class LibqbSockets {
      */
     public static Optional<String> untrustedOwner(IpcClient client) {
         PeerCredentials server = client.server();
-        return server == null || server.uid() == ROOT || server.uid() == Accounts.effectiveUser()
+        return server == null || server.uid() == ROOT || server.uid() == UnixAccounts.effectiveUser()
                 ? Optional.empty()
                 : Optional.of("user " + Integer.toUnsignedString(server.uid())
                         + ", which is neither root nor the current user");

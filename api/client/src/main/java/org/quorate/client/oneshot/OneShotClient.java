@@ -13,13 +13,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
 import org.quorate.base.wire.SurrogateEscape;
-import org.quorate.client.connection.Service;
-import org.quorate.client.request.MapRequests;
-import org.quorate.client.request.NodeRequests;
+import org.quorate.client.connection.CorosyncService;
+import org.quorate.client.request.CfgRequests;
+import org.quorate.client.request.CmapRequests;
 import org.quorate.client.request.QuorumRequests;
-import org.quorate.client.request.VoteRequests;
+import org.quorate.client.request.VotequorumRequests;
 import org.quorate.config.cmap.Cmap;
-import org.quorate.ipc.libqb.SocketFiles;
+import org.quorate.ipc.libqb.LibqbSocketDirectory;
 import org.quorate.ipc.message.CmapMessages;
 import org.quorate.ipc.message.CpgMessages;
 import org.quorate.ipc.message.QuorumMessages;
@@ -28,7 +28,7 @@ import org.quorate.ipc.message.QuorumMessages;
  * The client of a command-line tool. It connects to each service when that is first needed, and only to a daemon of root or this user. Each
  * subscription has a connection and a thread of its own; nothing else starts a thread.
  *
- * @param <E> the exception of all failures, as {@link Failures#create} describes them
+ * @param <E> the exception of all failures, as {@link ClientExceptionFactory#create} describes them
  */
 public final class OneShotClient<E extends Exception> implements AutoCloseable {
     private static final int GROUP_NAMES = 1;
@@ -36,9 +36,9 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
 
     private final @Nullable String directory;
     private final Duration timeout;
-    private final Failures<E> failures;
-    private final Map<Service, OneShotSession<E>> services = new HashMap<>();
-    private final Map<MapRequests.Which, MapRequests<E>> maps = new HashMap<>();
+    private final ClientExceptionFactory<E> clientExceptionFactory;
+    private final Map<CorosyncService, OneShotSession<E>> services = new HashMap<>();
+    private final Map<CmapRequests.MapKind, CmapRequests<E>> maps = new HashMap<>();
     private final List<OneShotSession<E>> calling = new ArrayList<>();
     private final List<OneShotSession<E>> listening = new ArrayList<>();
 
@@ -49,10 +49,10 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
      *     machine connect to
      * @param timeout the timeout for connecting and for each call
      */
-    public OneShotClient(@Nullable Path directory, Duration timeout, Failures<E> failures) {
-        this.directory = directory == null ? SocketFiles.directory() : directory.toString();
+    public OneShotClient(@Nullable Path directory, Duration timeout, ClientExceptionFactory<E> factory) {
+        this.directory = directory == null ? LibqbSocketDirectory.directory() : directory.toString();
         this.timeout = timeout;
-        this.failures = failures;
+        this.clientExceptionFactory = factory;
     }
 
     /**
@@ -61,7 +61,7 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
      */
     public static boolean mayBeServed() {
         try {
-            return SocketFiles.directory() != null
+            return LibqbSocketDirectory.directory() != null
                     || Files.readString(Path.of("/proc/net/unix"), StandardCharsets.ISO_8859_1)
                             .contains(" @cmap");
         } catch (IOException hidden) {
@@ -69,13 +69,13 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
         }
     }
 
-    private OneShotSession<E> open(Service service, List<OneShotSession<E>> owner) throws E {
-        OneShotSession<E> session = new OneShotSession<>(service, directory, timeout, failures);
+    private OneShotSession<E> open(CorosyncService service, List<OneShotSession<E>> owner) throws E {
+        OneShotSession<E> session = new OneShotSession<>(service, directory, timeout, clientExceptionFactory);
         owner.add(session);
         return session;
     }
 
-    private synchronized OneShotSession<E> session(Service service) throws E {
+    private synchronized OneShotSession<E> session(CorosyncService service) throws E {
         OneShotSession<E> session = services.get(service);
         if (session == null) {
             session = open(service, calling);
@@ -86,30 +86,30 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
 
     /** Returns the process ID of the daemon, or 0 if the kernel has not reported it. */
     public long serverPid() throws E {
-        return session(Service.CFG).serverPid();
+        return session(CorosyncService.CFG).serverPid();
     }
 
-    public NodeRequests<E> nodes() throws E {
-        return new NodeRequests<>(session(Service.CFG));
+    public CfgRequests<E> nodes() throws E {
+        return new CfgRequests<>(session(CorosyncService.CFG));
     }
 
-    public VoteRequests<E> votes() throws E {
-        return new VoteRequests<>(session(Service.VOTEQUORUM));
+    public VotequorumRequests<E> votes() throws E {
+        return new VotequorumRequests<>(session(CorosyncService.VOTEQUORUM));
     }
 
-    public synchronized MapRequests<E> map(MapRequests.Which which) throws E {
-        MapRequests<E> map = maps.get(which);
+    public synchronized CmapRequests<E> map(CmapRequests.MapKind mapKind) throws E {
+        CmapRequests<E> map = maps.get(mapKind);
         if (map == null) {
-            map = selected(open(Service.CMAP, calling), which);
-            maps.put(which, map);
+            map = selected(open(CorosyncService.CMAP, calling), mapKind);
+            maps.put(mapKind, map);
         }
         return map;
     }
 
-    private MapRequests<E> selected(OneShotSession<E> session, MapRequests.Which which) throws E {
-        MapRequests<E> map = new MapRequests<>(session);
-        if (which != MapRequests.Which.CONFIGURATION) {
-            map.select(which);
+    private CmapRequests<E> selected(OneShotSession<E> session, CmapRequests.MapKind mapKind) throws E {
+        CmapRequests<E> map = new CmapRequests<>(session);
+        if (mapKind != CmapRequests.MapKind.CONFIGURATION) {
+            map.select(mapKind);
         }
         return map;
     }
@@ -118,9 +118,9 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
      * Returns a map on a new connection. The connection's thread reports changes to the keys that are tracked through
      * this map, and finally the reason why the connection ended.
      */
-    public MapRequests<E> watchMap(MapRequests.Which which, Cmap.Tracker tracker, Consumer<E> ended) throws E {
-        OneShotSession<E> session = open(Service.CMAP, listening);
-        MapRequests<E> map = selected(session, which);
+    public CmapRequests<E> watchMap(CmapRequests.MapKind mapKind, Cmap.Tracker tracker, Consumer<E> ended) throws E {
+        OneShotSession<E> session = open(CorosyncService.CMAP, listening);
+        CmapRequests<E> map = selected(session, mapKind);
         session.listen(
                 CmapMessages.NOTIFY_EVENT, CmapMessages.Notify::decode, change -> map.dispatch(change, tracker), ended);
         return map;
@@ -128,7 +128,7 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
 
     /** Returns the current membership and whether it is quorate. */
     public QuorumMessages.QuorumV1 quorum() throws E {
-        OneShotSession<E> session = session(Service.QUORUM);
+        OneShotSession<E> session = session(CorosyncService.QUORUM);
         new QuorumRequests<>(session).track(QuorumRequests.CURRENT);
         return session.event(QuorumMessages.QUORUM_V1, QuorumMessages.QuorumV1::decode);
     }
@@ -137,22 +137,22 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
      * Reports the current quorum state and every later notification from the quorum provider, and finally the reason
      * why the connection ended.
      */
-    public void watchQuorum(EventListener<QuorumMessages.QuorumV1, E> listener, Consumer<E> ended) throws E {
-        OneShotSession<E> session = open(Service.QUORUM, listening);
+    public void watchQuorum(OneShotEventListener<QuorumMessages.QuorumV1, E> listener, Consumer<E> ended) throws E {
+        OneShotSession<E> session = open(CorosyncService.QUORUM, listening);
         new QuorumRequests<>(session).track(QuorumRequests.CHANGES);
         session.listen(QuorumMessages.QUORUM_V1, QuorumMessages.QuorumV1::decode, listener, ended);
     }
 
     /** Returns all groups of the cluster, in the daemon's order. */
-    public List<GroupEntry> groups(boolean namesOnly) throws E {
+    public List<CpgGroupEntry> groups(boolean namesOnly) throws E {
         String what = "listing the groups";
-        OneShotSession<E> cpg = session(Service.CPG);
+        OneShotSession<E> cpg = session(CorosyncService.CPG);
         long handle = cpg.call(
                         what,
                         new CpgMessages.IterationInitialize(namesOnly ? GROUP_NAMES : ALL_GROUPS, new byte[0]),
                         CpgMessages.IterationInitializeResponse::decode)
                 .handle();
-        List<GroupEntry> entries = new ArrayList<>();
+        List<CpgGroupEntry> entries = new ArrayList<>();
         while (true) {
             CpgMessages.IterationNextResponse next = cpg.callUnless(
                             StatusCode.NO_SECTIONS,
@@ -166,9 +166,9 @@ public final class OneShotClient<E extends Exception> implements AutoCloseable {
             }
             byte[] name = next.group();
             if (name == null) {
-                throw failures.create(StatusCode.MESSAGE_ERROR, "the name of a group is too long", null);
+                throw clientExceptionFactory.create(StatusCode.MESSAGE_ERROR, "the name of a group is too long", null);
             }
-            entries.add(new GroupEntry(
+            entries.add(new CpgGroupEntry(
                     SurrogateEscape.decode(name),
                     next.pid(),
                     next.nodeId(),

@@ -6,13 +6,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
+import org.quorate.client.connection.CorosyncService;
 import org.quorate.client.connection.LibqbSockets;
-import org.quorate.client.connection.Service;
-import org.quorate.client.request.Calls;
-import org.quorate.client.request.Decoder;
+import org.quorate.client.request.IpcMessageDecoder;
+import org.quorate.client.request.ServiceCaller;
 import org.quorate.ipc.libqb.IpcClient;
-import org.quorate.ipc.message.Message;
-import org.quorate.ipc.message.MessageHeader;
+import org.quorate.ipc.message.IpcMessage;
+import org.quorate.ipc.message.IpcMessageHeader;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.local.PeerCredentials;
@@ -21,7 +21,7 @@ import org.quorate.posix.local.PeerCredentials;
  * A connection to one service, with a timeout on every call. It never reconnects, and it starts a thread only if events are wanted,
  * because a tool has to exit with the daemon and to start quickly.
  */
-final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseable {
+final class OneShotSession<E extends Exception> implements ServiceCaller<E>, AutoCloseable {
     /**
      * The buffer size, which fits the longest message: a cmap event with two values. The 1 MiB that corosync's
      * libraries use takes the daemon milliseconds to set up.
@@ -30,9 +30,9 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
 
     private static final long PAUSE_NANOS = 20_000_000;
 
-    private final Service service;
+    private final CorosyncService service;
     private final Duration timeout;
-    private final Failures<E> failures;
+    private final ClientExceptionFactory<E> clientExceptionFactory;
     private final IpcClient client;
     private final byte[] answer = new byte[BUFFER_BYTES];
     private @Nullable Thread reader;
@@ -43,10 +43,12 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
      *
      * @param directory the directory of the sockets, or {@code null} for abstract names
      */
-    OneShotSession(Service service, @Nullable String directory, Duration timeout, Failures<E> failures) throws E {
+    OneShotSession(
+            CorosyncService service, @Nullable String directory, Duration timeout, ClientExceptionFactory<E> factory)
+            throws E {
         this.service = service;
         this.timeout = timeout;
-        this.failures = failures;
+        this.clientExceptionFactory = factory;
         try {
             client = LibqbSockets.connect(service, directory, BUFFER_BYTES, timeout, timeout);
         } catch (PosixException refused) {
@@ -61,7 +63,7 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
 
     @Override
     public E failure(StatusCode status, String message, @Nullable Throwable cause) {
-        return failures.create(status, message, cause);
+        return clientExceptionFactory.create(status, message, cause);
     }
 
     private E failure(int errno) {
@@ -93,25 +95,25 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
     }
 
     @Override
-    public synchronized <T> T call(String what, Message request, Decoder<T> decoder) throws E {
+    public synchronized <T> T call(String what, IpcMessage request, IpcMessageDecoder<T> decoder) throws E {
         return accepted(decoder, exchange(request));
     }
 
     @Override
-    public synchronized <T> Optional<T> callUnless(StatusCode absent, String what, Message request, Decoder<T> decoder)
-            throws E {
+    public synchronized <T> Optional<T> callUnless(
+            StatusCode absent, String what, IpcMessage request, IpcMessageDecoder<T> decoder) throws E {
         int length = exchange(request);
         return status(length) == absent ? Optional.empty() : Optional.of(accepted(decoder, length));
     }
 
     /** Makes an ordinary call, because this mode never repeats a request that is answered with "busy". */
     @Override
-    public void callOnce(String what, Message request) throws E {
+    public void callOnce(String what, IpcMessage request) throws E {
         call(what, request);
     }
 
     /** Sends a request and returns the length of the response, which is in {@link #answer}. */
-    private int exchange(Message request) throws E {
+    private int exchange(IpcMessage request) throws E {
         byte[] bytes = request.encode();
         long start = System.nanoTime();
         int length;
@@ -135,9 +137,9 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
     }
 
     private StatusCode status(int length) {
-        if (length >= MessageHeader.RESPONSE_BYTES) {
+        if (length >= IpcMessageHeader.RESPONSE_BYTES) {
             for (StatusCode status : StatusCode.values()) {
-                if (status.number() == MessageHeader.error(answer, 0)) {
+                if (status.number() == IpcMessageHeader.error(answer, 0)) {
                     return status;
                 }
             }
@@ -145,7 +147,7 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
         return StatusCode.MESSAGE_ERROR;
     }
 
-    private <T> T accepted(Decoder<T> decoder, int length) throws E {
+    private <T> T accepted(IpcMessageDecoder<T> decoder, int length) throws E {
         StatusCode status = status(length);
         if (status != StatusCode.OK) {
             throw failure(status, "service " + service + " returned " + status.csName(), null);
@@ -153,7 +155,7 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
         return decoded(decoder, answer, length);
     }
 
-    private <T> T decoded(Decoder<T> decoder, byte[] buffer, int length) throws E {
+    private <T> T decoded(IpcMessageDecoder<T> decoder, byte[] buffer, int length) throws E {
         T message = decoder.decode(buffer, 0, length);
         if (message == null) {
             throw failure(
@@ -165,7 +167,7 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
     }
 
     /** Waits for an event that a call has asked for, and skips all others. */
-    synchronized <T> T event(int id, Decoder<T> decoder) throws E {
+    synchronized <T> T event(int id, IpcMessageDecoder<T> decoder) throws E {
         long start = System.nanoTime();
         do {
             T event = next(id, decoder, answer, (int) timeout.toMillis());
@@ -176,16 +178,16 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
         throw failure(Errno.ETIMEDOUT);
     }
 
-    private <T> @Nullable T next(int id, Decoder<T> decoder, byte[] buffer, int millis) throws E {
+    private <T> @Nullable T next(int id, IpcMessageDecoder<T> decoder, byte[] buffer, int millis) throws E {
         int length = client.nextEvent(buffer, millis);
         if (length < 0 && length != -Errno.EAGAIN) {
             throw failure(-length);
         }
-        return length > 0 && MessageHeader.id(buffer, 0) == id ? decoded(decoder, buffer, length) : null;
+        return length > 0 && IpcMessageHeader.id(buffer, 0) == id ? decoded(decoder, buffer, length) : null;
     }
 
     /** Starts a thread that delivers the events of one kind, and then the reason why there are no more. */
-    <T> void listen(int id, Decoder<T> decoder, EventListener<T, E> listener, Consumer<E> ended) {
+    <T> void listen(int id, IpcMessageDecoder<T> decoder, OneShotEventListener<T, E> listener, Consumer<E> ended) {
         reader = Thread.ofPlatform().daemon().name(service + "-events").start(() -> {
             byte[] buffer = new byte[BUFFER_BYTES];
             try {
@@ -199,7 +201,7 @@ final class OneShotSession<E extends Exception> implements Calls<E>, AutoCloseab
                 throw bug;
             } catch (Exception end) {
                 if (!closed) {
-                    ended.accept(failures.type().cast(end));
+                    ended.accept(clientExceptionFactory.type().cast(end));
                 }
             }
         });

@@ -30,18 +30,18 @@ import org.quorate.client.FencingToken;
  * <p>This class is thread-safe. Threads of the same process also exclude each other.
  */
 public final class ClusterLock implements AutoCloseable {
-    private final Claims claims = new Claims();
-    private final Replica replica;
-    private final Telling telling;
+    private final LockQueueStateMachine lockQueueStateMachine = new LockQueueStateMachine();
+    private final StateMachineReplica replica;
+    private final ListenerDispatcher listenerDispatcher;
     /** The grants that are waiting for the lock or holding it. The replica's lock guards this list. */
     private final List<Grant> wanted = new ArrayList<>();
 
     private long numbers;
 
     private ClusterLock(Cluster cluster, String name) {
-        this.replica = new Replica(cluster, "lock", name, claims, this::onNews);
+        this.replica = new StateMachineReplica(cluster, "lock", name, lockQueueStateMachine, this::onNews);
         replica.awaitState();
-        this.telling = new Telling(replica.scheduling(), "quorate-lock-listener");
+        this.listenerDispatcher = new ListenerDispatcher(replica.scheduling(), "quorate-lock-listener");
     }
 
     /**
@@ -66,7 +66,7 @@ public final class ClusterLock implements AutoCloseable {
     public Grant acquire(Duration patience) {
         long end = replica.end(patience);
         Grant grant = replica.locked(() -> {
-            Grant made = new Grant(new OwnClaim(replica, ++numbers));
+            Grant made = new Grant(new LocalLockClaim(replica, ++numbers));
             wanted.add(made);
             return made;
         });
@@ -83,13 +83,14 @@ public final class ClusterLock implements AutoCloseable {
     }
 
     private String holder() {
-        return claims.holder()
+        return lockQueueStateMachine
+                .holder()
                 .map(holder ->
                         "the lock is held by " + holder.claim().session().member() + " with token " + holder.token())
                 .orElse("the lock has no holder");
     }
 
-    private void onNews(Replica now) {
+    private void onNews(StateMachineReplica now) {
         for (Grant grant : List.copyOf(wanted)) {
             if (grant.token == null) {
                 grant.see(now);
@@ -101,22 +102,23 @@ public final class ClusterLock implements AutoCloseable {
 
     /** Represents ownership of the lock until it is released or lost. */
     public final class Grant implements AutoCloseable {
-        private final OwnClaim claim;
+        private final LocalLockClaim claim;
         private final List<Runnable> listeners = new ArrayList<>();
         private volatile @Nullable FencingToken token;
         private volatile boolean isOver;
         private boolean isLost;
 
-        private Grant(OwnClaim claim) {
+        private Grant(LocalLockClaim claim) {
             this.claim = claim;
         }
 
-        private void see(Replica now) {
-            if (now.phase() != Replica.Phase.QUORATE) {
+        private void see(StateMachineReplica now) {
+            if (now.phase() != StateMachineReplica.Phase.QUORATE) {
                 return;
             }
-            claim.keepUp(now, claims);
-            claims.holder()
+            claim.renew(now, lockQueueStateMachine);
+            lockQueueStateMachine
+                    .holder()
                     .filter(holder -> claim.is(holder.claim()) && now.isConfirmed(holder.token()))
                     .ifPresent(holder -> token = holder.token());
         }
@@ -125,12 +127,13 @@ public final class ClusterLock implements AutoCloseable {
          * Returns whether the grant is lost. It is not lost while the members compare their states, which usually means
          * only that a member has joined.
          */
-        private boolean isOver(Replica now) {
+        private boolean isOver(StateMachineReplica now) {
             return switch (now.phase()) {
                 case FORMING -> false;
                 case NO_QUORUM -> true;
                 case QUORATE ->
-                    claims.holder()
+                    lockQueueStateMachine
+                            .holder()
                             .filter(holder ->
                                     claim.is(holder.claim()) && holder.token().equals(token))
                             .isEmpty();
@@ -140,13 +143,13 @@ public final class ClusterLock implements AutoCloseable {
         private void lose() {
             isLost = true;
             end(); // This comes first, so that no listener sees the lock as still held.
-            listeners.forEach(telling::tell);
+            listeners.forEach(listenerDispatcher::dispatch);
         }
 
         private void end() {
             isOver = true;
             wanted.remove(this);
-            claim.giveBack(replica);
+            claim.release(replica);
         }
 
         /** Returns the token that proves to a resource that this grant is newer than all earlier ones. */
@@ -173,7 +176,7 @@ public final class ClusterLock implements AutoCloseable {
         public void onLost(Runnable listener) {
             boolean _ = replica.locked(() -> {
                 if (isLost) {
-                    telling.tell(listener);
+                    listenerDispatcher.dispatch(listener);
                 }
                 return listeners.add(listener);
             });
@@ -200,6 +203,6 @@ public final class ClusterLock implements AutoCloseable {
         List<Grant> open = replica.locked(() -> List.copyOf(wanted));
         open.forEach(Grant::close);
         replica.close();
-        telling.close();
+        listenerDispatcher.close();
     }
 }

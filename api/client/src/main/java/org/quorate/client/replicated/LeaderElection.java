@@ -23,12 +23,12 @@ import org.quorate.client.Member;
  * with {@link ClusterLock}.
  */
 public final class LeaderElection implements AutoCloseable {
-    private final Claims claims = new Claims();
-    private final Replica replica;
-    private final Telling telling;
+    private final LockQueueStateMachine lockQueueStateMachine = new LockQueueStateMachine();
+    private final StateMachineReplica replica;
+    private final ListenerDispatcher listenerDispatcher;
     private final Consumer<Leadership> listener;
     private final Member self;
-    private @Nullable OwnClaim candidacy;
+    private @Nullable LocalLockClaim candidacy;
     private volatile Leadership now = Leadership.NOBODY;
 
     /**
@@ -44,17 +44,18 @@ public final class LeaderElection implements AutoCloseable {
 
     private LeaderElection(Cluster cluster, String name, Consumer<Leadership> listener) {
         this.listener = listener;
-        this.self = Replica.connected(cluster, "election").self();
-        this.telling = new Telling(Replica.connected(cluster, "election").scheduling(), "quorate-election-listener");
+        this.self = StateMachineReplica.connected(cluster, "election").self();
+        this.listenerDispatcher = new ListenerDispatcher(
+                StateMachineReplica.connected(cluster, "election").scheduling(), "quorate-election-listener");
         boolean done = false;
         try {
-            this.replica = new Replica(cluster, "election", name, claims, this::onNews);
+            this.replica = new StateMachineReplica(cluster, "election", name, lockQueueStateMachine, this::onNews);
             replica.awaitState();
-            this.candidacy = replica.locked(() -> new OwnClaim(replica, 1));
+            this.candidacy = replica.locked(() -> new LocalLockClaim(replica, 1));
             done = true;
         } finally {
             if (!done) {
-                telling.close();
+                listenerDispatcher.close();
             }
         }
     }
@@ -76,26 +77,27 @@ public final class LeaderElection implements AutoCloseable {
         return now;
     }
 
-    private void onNews(Replica replica) {
-        if (replica.phase() == Replica.Phase.FORMING) {
+    private void onNews(StateMachineReplica replica) {
+        if (replica.phase() == StateMachineReplica.Phase.FORMING) {
             return; // This usually means only that a member has joined.
         }
-        OwnClaim own = candidacy;
-        if (own != null && replica.phase() == Replica.Phase.QUORATE) {
-            own.keepUp(replica, claims);
+        LocalLockClaim own = candidacy;
+        if (own != null && replica.phase() == StateMachineReplica.Phase.QUORATE) {
+            own.renew(replica, lockQueueStateMachine);
         }
-        Leadership next = claims.holder()
-                .filter(holder -> replica.phase() == Replica.Phase.QUORATE)
+        Leadership next = lockQueueStateMachine
+                .holder()
+                .filter(holder -> replica.phase() == StateMachineReplica.Phase.QUORATE)
                 .filter(holder -> holder.token().equals(now.term()) || replica.isConfirmed(holder.token()))
                 .map(holder -> of(holder))
                 .orElse(Leadership.NOBODY);
         if (!next.equals(now)) {
             now = next;
-            telling.tell(() -> listener.accept(next));
+            listenerDispatcher.dispatch(() -> listener.accept(next));
         }
     }
 
-    private Leadership of(Claims.Holder holder) {
+    private Leadership of(LockQueueStateMachine.Holder holder) {
         Member leader = holder.claim().session().member();
         return new Leadership(Optional.of(leader), holder.token(), leader.equals(self));
     }
@@ -110,8 +112,8 @@ public final class LeaderElection implements AutoCloseable {
         Leadership last = now;
         now = Leadership.NOBODY;
         if (!last.equals(Leadership.NOBODY)) {
-            telling.tell(() -> listener.accept(Leadership.NOBODY));
+            listenerDispatcher.dispatch(() -> listener.accept(Leadership.NOBODY));
         }
-        telling.close();
+        listenerDispatcher.close();
     }
 }

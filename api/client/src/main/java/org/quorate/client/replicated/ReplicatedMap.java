@@ -52,23 +52,24 @@ public final class ReplicatedMap implements AutoCloseable {
         void onChange(String key, byte @Nullable [] value);
     }
 
-    private final MapMachine machine;
-    private final Replica replica;
-    private final @Nullable Telling telling;
+    private final MapStateMachine machine;
+    private final StateMachineReplica replica;
+    private final @Nullable ListenerDispatcher listenerDispatcher;
 
     private ReplicatedMap(Cluster cluster, String name, @Nullable Listener listener) {
-        Telling teller = listener == null
+        ListenerDispatcher teller = listener == null
                 ? null
-                : new Telling(Replica.connected(cluster, "map").scheduling(), "quorate-map-listener");
-        this.telling = teller;
-        this.machine = new MapMachine(
+                : new ListenerDispatcher(
+                        StateMachineReplica.connected(cluster, "map").scheduling(), "quorate-map-listener");
+        this.listenerDispatcher = teller;
+        this.machine = new MapStateMachine(
                 listener == null || teller == null
                         ? (key, value) -> {}
                         : (key, value) ->
-                                teller.tell(() -> listener.onChange(key, value == null ? null : value.clone())));
+                                teller.dispatch(() -> listener.onChange(key, value == null ? null : value.clone())));
         boolean done = false;
         try {
-            this.replica = new Replica(cluster, "map", name, machine, replica -> {});
+            this.replica = new StateMachineReplica(cluster, "map", name, machine, replica -> {});
             replica.awaitState();
             done = true;
         } finally {
@@ -125,13 +126,15 @@ public final class ReplicatedMap implements AutoCloseable {
      * @throws ClusterException if this map has been closed
      */
     public void put(String key, byte[] value, Duration patience) {
-        boolean _ =
-                change(MapMachine.operation(checked(key), MapMachine.Condition.ANY, null, checked(value)), patience);
+        boolean _ = change(
+                MapStateMachine.operation(checked(key), MapStateMachine.Condition.ANY, null, checked(value)), patience);
     }
 
     /** Sets a value like {@link #put}, but only if the key has no value. Returns whether the value was set. */
     public boolean putIfAbsent(String key, byte[] value, Duration patience) {
-        return change(MapMachine.operation(checked(key), MapMachine.Condition.ABSENT, null, checked(value)), patience);
+        return change(
+                MapStateMachine.operation(checked(key), MapStateMachine.Condition.ABSENT, null, checked(value)),
+                patience);
     }
 
     /**
@@ -140,13 +143,14 @@ public final class ReplicatedMap implements AutoCloseable {
      */
     public boolean replace(String key, byte[] expected, byte[] value, Duration patience) {
         return change(
-                MapMachine.operation(checked(key), MapMachine.Condition.EQUAL, checked(expected), checked(value)),
+                MapStateMachine.operation(
+                        checked(key), MapStateMachine.Condition.EQUAL, checked(expected), checked(value)),
                 patience);
     }
 
     /** Removes a key, and returns whether it existed. It waits and throws like {@link #put}. */
     public boolean remove(String key, Duration patience) {
-        return change(MapMachine.operation(checked(key), MapMachine.Condition.ANY, null, null), patience);
+        return change(MapStateMachine.operation(checked(key), MapStateMachine.Condition.ANY, null, null), patience);
     }
 
     /**
@@ -159,11 +163,11 @@ public final class ReplicatedMap implements AutoCloseable {
 
     private boolean change(byte[] operation, Duration patience) {
         byte answer = replica.askUntilKnown(operation, patience);
-        if (answer == MapMachine.FULL) {
+        if (answer == MapStateMachine.FULL) {
             throw new MapFullException(
                     "the change would exceed the map's limit of " + MAX_BYTES + " bytes; remove entries first");
         }
-        return answer == Machine.DONE;
+        return answer == ReplicatedStateMachine.DONE;
     }
 
     private static String checked(String key) {
@@ -191,8 +195,8 @@ public final class ReplicatedMap implements AutoCloseable {
     @Override
     public void close() {
         replica.close();
-        if (telling != null) {
-            telling.close();
+        if (listenerDispatcher != null) {
+            listenerDispatcher.close();
         }
     }
 }

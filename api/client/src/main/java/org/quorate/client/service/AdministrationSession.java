@@ -8,19 +8,19 @@ import org.quorate.client.ClusterException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.PeerLinks;
 import org.quorate.client.RequestRefusedException;
-import org.quorate.client.connection.Endpoint;
-import org.quorate.client.connection.Service;
-import org.quorate.client.request.NodeRequests;
+import org.quorate.client.connection.CorosyncService;
+import org.quorate.client.connection.NodeEndpoint;
+import org.quorate.client.request.CfgRequests;
 import org.quorate.ipc.message.NodeStatusResponse;
 
 /** Implements {@link Administration} with the cfg service (spec 40 §14). */
 final class AdministrationSession implements Administration, AutoCloseable {
     private final ServiceSession session;
-    private final NodeRequests<ClusterException> requests;
+    private final CfgRequests<ClusterException> requests;
 
-    AdministrationSession(Endpoint endpoint, ConnectOptions options) {
-        session = new ServiceSession(endpoint, Service.CFG, options, ServiceListener.NONE);
-        requests = new NodeRequests<>(session);
+    AdministrationSession(NodeEndpoint endpoint, ConnectOptions options) {
+        session = new ServiceSession(endpoint, CorosyncService.CFG, options, ServiceListener.NONE);
+        requests = new CfgRequests<>(session);
     }
 
     AdministrationSession open() {

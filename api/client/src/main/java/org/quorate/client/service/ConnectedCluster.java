@@ -21,13 +21,13 @@ import org.quorate.client.Member;
 import org.quorate.client.Quorum;
 import org.quorate.client.Subscription;
 import org.quorate.client.Votes;
-import org.quorate.client.connection.Endpoint;
-import org.quorate.client.connection.Scheduling;
-import org.quorate.client.request.MapRequests;
+import org.quorate.client.connection.ClientScheduler;
+import org.quorate.client.connection.NodeEndpoint;
+import org.quorate.client.request.CmapRequests;
 
 /** Implements {@link Cluster} with the services of one node. The connection to each service is opened on first use. */
 public final class ConnectedCluster implements Cluster {
-    private final Endpoint endpoint;
+    private final NodeEndpoint endpoint;
     private final ConnectOptions options;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final Lock lock;
@@ -35,13 +35,13 @@ public final class ConnectedCluster implements Cluster {
 
     private final AdministrationSession administration;
     private @Nullable QuorumSession quorum;
-    private @Nullable VotesSession votes;
-    private @Nullable MapSession configuration;
-    private @Nullable MapSession statistics;
-    private @Nullable GroupDirectory directory;
+    private @Nullable VotequorumSession votes;
+    private @Nullable CmapSession configuration;
+    private @Nullable CmapSession statistics;
+    private @Nullable GroupMembersQuery directory;
     private boolean closed;
 
-    public ConnectedCluster(Endpoint endpoint, ConnectOptions options) {
+    public ConnectedCluster(NodeEndpoint endpoint, ConnectOptions options) {
         this.endpoint = endpoint;
         this.options = options;
         this.lock = endpoint.scheduling().newLock();
@@ -87,7 +87,7 @@ public final class ConnectedCluster implements Cluster {
     }
 
     /** Returns the clock and the threads that this connection's sessions use. */
-    public Scheduling scheduling() {
+    public ClientScheduler scheduling() {
         return endpoint.scheduling();
     }
 
@@ -145,7 +145,7 @@ public final class ConnectedCluster implements Cluster {
     public List<Member> members(String group) {
         return locked(() -> {
             if (directory == null) {
-                directory = opened(() -> new GroupDirectory(endpoint, options).open());
+                directory = opened(() -> new GroupMembersQuery(endpoint, options).open());
             }
             return directory.members(group.getBytes(StandardCharsets.UTF_8));
         });
@@ -155,7 +155,8 @@ public final class ConnectedCluster implements Cluster {
     public ClusterMap configuration() {
         return locked(() -> {
             if (configuration == null) {
-                configuration = opened(() -> new MapSession(endpoint, options, MapRequests.Which.CONFIGURATION).open());
+                configuration =
+                        opened(() -> new CmapSession(endpoint, options, CmapRequests.MapKind.CONFIGURATION).open());
             }
             return configuration;
         });
@@ -165,7 +166,7 @@ public final class ConnectedCluster implements Cluster {
     public ClusterMap statistics() {
         return locked(() -> {
             if (statistics == null) {
-                statistics = opened(() -> new MapSession(endpoint, options, MapRequests.Which.STATISTICS).open());
+                statistics = opened(() -> new CmapSession(endpoint, options, CmapRequests.MapKind.STATISTICS).open());
             }
             return statistics;
         });
@@ -175,7 +176,7 @@ public final class ConnectedCluster implements Cluster {
     public Votes votes() {
         return locked(() -> {
             if (votes == null) {
-                votes = opened(() -> new VotesSession(endpoint, options).open());
+                votes = opened(() -> new VotequorumSession(endpoint, options).open());
             }
             return votes;
         });

@@ -7,7 +7,7 @@ import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
-import org.quorate.base.wire.FragmentAssembly;
+import org.quorate.base.wire.CpgMessageReassembler;
 import org.quorate.client.ClusterException;
 import org.quorate.client.ClusterTimeoutException;
 import org.quorate.client.ClusterUnavailableException;
@@ -20,10 +20,10 @@ import org.quorate.client.ListenerFailedException;
 import org.quorate.client.Member;
 import org.quorate.client.RequestRefusedException;
 import org.quorate.client.RingChange;
-import org.quorate.client.connection.Endpoint;
-import org.quorate.client.connection.Scheduling;
-import org.quorate.client.connection.Service;
-import org.quorate.ipc.message.CpgData;
+import org.quorate.client.connection.ClientScheduler;
+import org.quorate.client.connection.CorosyncService;
+import org.quorate.client.connection.NodeEndpoint;
+import org.quorate.ipc.message.CpgDataMessages;
 import org.quorate.ipc.message.CpgMessages;
 
 /** Implements the membership in one CPG group (spec 40 §15). */
@@ -54,10 +54,10 @@ final class GroupSession implements Group, ServiceListener {
      * Reassembles fragmented messages. The application's heap limits their size; a quarter of it is left free for
      * reporting a message that is too large.
      */
-    private final FragmentAssembly fragments = new FragmentAssembly(
-            new FragmentAssembly.Budget(Runtime.getRuntime().maxMemory() / 4 * 3));
+    private final CpgMessageReassembler fragments = new CpgMessageReassembler(
+            new CpgMessageReassembler.MemoryBudget(Runtime.getRuntime().maxMemory() / 4 * 3));
 
-    private final Scheduling.Gate changes;
+    private final ClientScheduler.ConditionWaiter changes;
     private volatile boolean joined;
     /**
      * Whether the membership has ended. {@link #close} waits for this, so that the listener receives all events that
@@ -71,7 +71,7 @@ final class GroupSession implements Group, ServiceListener {
     private volatile List<Member> members = List.of();
     private volatile boolean closed;
 
-    GroupSession(Endpoint endpoint, ConnectOptions options, int localNode, String name, GroupListener listener) {
+    GroupSession(NodeEndpoint endpoint, ConnectOptions options, int localNode, String name, GroupListener listener) {
         this.name = name;
         this.nameBytes = name.getBytes(StandardCharsets.UTF_8);
         if (nameBytes.length == 0 || nameBytes.length > MAX_NAME_BYTES) {
@@ -83,7 +83,7 @@ final class GroupSession implements Group, ServiceListener {
         this.listener = listener;
         this.changes = endpoint.scheduling().newGate();
         this.sendingParts = endpoint.scheduling().newLock();
-        this.session = new ServiceSession(endpoint, Service.CPG, options, this);
+        this.session = new ServiceSession(endpoint, CorosyncService.CPG, options, this);
     }
 
     /** Joins the group, and returns when this process is a member. */
@@ -135,39 +135,40 @@ final class GroupSession implements Group, ServiceListener {
 
     @Override
     public void caughtUp() {
-        tell(listener::onCaughtUp);
+        callListener(listener::onCaughtUp);
     }
 
     private void onMessage(byte[] buffer, int length) {
-        int bytes = CpgData.Deliver.payloadLength(buffer, 0, length);
+        int bytes = CpgDataMessages.Deliver.payloadLength(buffer, 0, length);
         if (bytes < 0) {
-            throw nonsense(length);
+            throw malformed(length);
         }
-        Member sender = new Member(CpgData.Deliver.nodeId(buffer, 0), CpgData.Deliver.pid(buffer, 0));
-        int start = CpgData.Deliver.PAYLOAD;
+        Member sender = new Member(CpgDataMessages.Deliver.nodeId(buffer, 0), CpgDataMessages.Deliver.pid(buffer, 0));
+        int start = CpgDataMessages.Deliver.PAYLOAD;
         GroupMessage message = new GroupMessage(sender, Arrays.copyOfRange(buffer, start, start + bytes));
-        tell(() -> listener.onMessage(message));
+        callListener(() -> listener.onMessage(message));
     }
 
     private void onPart(byte[] buffer, int length) {
-        int bytes = CpgData.PartialDeliver.payloadLength(buffer, 0, length);
+        int bytes = CpgDataMessages.PartialDeliver.payloadLength(buffer, 0, length);
         if (bytes < 0) {
-            throw nonsense(length);
+            throw malformed(length);
         }
-        Member sender = new Member(CpgData.PartialDeliver.nodeId(buffer, 0), CpgData.PartialDeliver.pid(buffer, 0));
+        Member sender = new Member(
+                CpgDataMessages.PartialDeliver.nodeId(buffer, 0), CpgDataMessages.PartialDeliver.pid(buffer, 0));
         try {
             byte[] content = fragments.add(
                     sender.nodeId(),
                     sender.pid(),
-                    CpgData.PartialDeliver.totalLength(buffer, 0),
-                    CpgData.PartialDeliver.type(buffer, 0),
+                    CpgDataMessages.PartialDeliver.totalLength(buffer, 0),
+                    CpgDataMessages.PartialDeliver.type(buffer, 0),
                     buffer,
-                    CpgData.PartialDeliver.PAYLOAD,
+                    CpgDataMessages.PartialDeliver.PAYLOAD,
                     bytes);
             if (content != null) {
-                tell(() -> listener.onMessage(new GroupMessage(sender, content)));
+                callListener(() -> listener.onMessage(new GroupMessage(sender, content)));
             }
-        } catch (FragmentAssembly.FullException full) {
+        } catch (CpgMessageReassembler.BudgetExceededException full) {
             throw new ClusterException(
                     "group '" + name + "': " + full.getMessage() + ", the last from " + sender
                             + "; increase the JVM's heap size",
@@ -175,7 +176,7 @@ final class GroupSession implements Group, ServiceListener {
         }
     }
 
-    private void tell(Runnable call) {
+    private void callListener(Runnable call) {
         try {
             call.run();
         } catch (RuntimeException | Error e) {
@@ -190,7 +191,7 @@ final class GroupSession implements Group, ServiceListener {
         left.forEach(
                 part -> fragments.forget(part.member().nodeId(), part.member().pid()));
         members = change.members();
-        tell(() -> listener.onChange(change));
+        callListener(() -> listener.onChange(change));
         if (members.contains(self())) {
             joined = true;
             changes.signal();
@@ -203,7 +204,7 @@ final class GroupSession implements Group, ServiceListener {
         RingChange change = new RingChange(
                 new RingId(event.ringId().rep(), event.ringId().seq()),
                 Arrays.stream(event.nodes()).boxed().toList());
-        tell(() -> listener.onRing(change));
+        callListener(() -> listener.onRing(change));
     }
 
     private static List<GroupChange.Part> parts(List<CpgMessages.Member> list) {
@@ -218,12 +219,12 @@ final class GroupSession implements Group, ServiceListener {
 
     private static <T> T whole(@Nullable T event, int length) {
         if (event == null) {
-            throw nonsense(length);
+            throw malformed(length);
         }
         return event;
     }
 
-    private static ClusterException nonsense(int length) {
+    private static ClusterException malformed(int length) {
         return new ClusterException("the node sent a malformed group event of " + length + " bytes");
     }
 
@@ -232,7 +233,7 @@ final class GroupSession implements Group, ServiceListener {
         fragments.clear();
         members = List.of();
         over();
-        tell(() -> listener.onLost(cause));
+        callListener(() -> listener.onLost(cause));
     }
 
     private void over() {
@@ -264,7 +265,7 @@ final class GroupSession implements Group, ServiceListener {
         }
         int most = session.bufferBytes() - HEAD_BYTES;
         if (content.length <= most) {
-            session.send("sending to group '" + name + "'", CpgData.Multicast.encode(AGREED, content));
+            session.send("sending to group '" + name + "'", CpgDataMessages.Multicast.encode(AGREED, content));
         } else {
             sendInParts(content, most);
         }
@@ -276,7 +277,8 @@ final class GroupSession implements Group, ServiceListener {
             throw new ClusterException("group '" + name + "' has been left");
         }
         return content.length <= session.bufferBytes() - HEAD_BYTES
-                && session.trySend("sending to group '" + name + "'", CpgData.Multicast.encode(AGREED, content));
+                && session.trySend(
+                        "sending to group '" + name + "'", CpgDataMessages.Multicast.encode(AGREED, content));
     }
 
     private void sendInParts(byte[] content, int most) {
@@ -285,9 +287,11 @@ final class GroupSession implements Group, ServiceListener {
             for (int at = 0; at < content.length; at += most) {
                 int end = (int) Math.min(content.length, at + (long) most);
                 int type = at == 0
-                        ? CpgData.PartialMulticast.FIRST
-                        : end == content.length ? CpgData.PartialMulticast.LAST : FragmentAssembly.CONTINUED;
-                byte[] part = CpgData.PartialMulticast.encode(
+                        ? CpgDataMessages.PartialMulticast.FIRST
+                        : end == content.length
+                                ? CpgDataMessages.PartialMulticast.LAST
+                                : CpgMessageReassembler.CONTINUED;
+                byte[] part = CpgDataMessages.PartialMulticast.encode(
                         AGREED, content.length, type, Arrays.copyOfRange(content, at, end));
                 session.call("sending a fragment to group '" + name + "'", () -> part);
                 if (end == content.length) {

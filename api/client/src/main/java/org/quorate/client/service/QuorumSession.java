@@ -16,9 +16,9 @@ import org.quorate.client.ClusterUnavailableException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.Quorum;
 import org.quorate.client.Subscription;
-import org.quorate.client.connection.Endpoint;
-import org.quorate.client.connection.Scheduling;
-import org.quorate.client.connection.Service;
+import org.quorate.client.connection.ClientScheduler;
+import org.quorate.client.connection.CorosyncService;
+import org.quorate.client.connection.NodeEndpoint;
 import org.quorate.client.request.QuorumRequests;
 import org.quorate.ipc.message.QuorumMessages;
 
@@ -26,20 +26,21 @@ import org.quorate.ipc.message.QuorumMessages;
 final class QuorumSession implements ServiceListener, AutoCloseable {
 
     private final ServiceSession session;
-    private final QuorumListeners listeners;
+    private final QuorumListenerDispatcher listeners;
     private final List<Consumer<Optional<Quorum>>> followers = new CopyOnWriteArrayList<>();
     /** The lock that is held while followers are called, so that each receives the states in order. */
     private final Lock delivery;
 
     /** Detects missed losses of quorum. It is used under {@link #delivery}, and only while there are followers. */
-    private final QuorumContinuity continuity;
+    private final MissedQuorumLossDetector continuity;
 
-    private final Scheduling scheduling;
-    private final Scheduling.Gate told;
-    private volatile Known known = new Known(null, null);
+    private final ClientScheduler clientScheduler;
+    private final ClientScheduler.ConditionWaiter told;
+    private volatile KnownState known = new KnownState(null, null);
 
     /** The known quorum state. The state is {@code null} initially and while the connection is lost. */
-    private record Known(@Nullable Quorum quorum, @Nullable ClusterException lost) {
+    private record KnownState(
+            @Nullable Quorum quorum, @Nullable ClusterException lost) {
         @Override
         public String toString() {
             return quorum != null
@@ -48,13 +49,13 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
         }
     }
 
-    QuorumSession(Endpoint endpoint, ConnectOptions options) {
-        scheduling = endpoint.scheduling();
-        delivery = scheduling.newLock();
-        told = scheduling.newGate();
-        continuity = new QuorumContinuity(endpoint, options);
-        listeners = new QuorumListeners(scheduling, () -> known.quorum);
-        session = new ServiceSession(endpoint, Service.QUORUM, options, this);
+    QuorumSession(NodeEndpoint endpoint, ConnectOptions options) {
+        clientScheduler = endpoint.scheduling();
+        delivery = clientScheduler.newLock();
+        told = clientScheduler.newGate();
+        continuity = new MissedQuorumLossDetector(endpoint, options);
+        listeners = new QuorumListenerDispatcher(clientScheduler, () -> known.quorum);
+        session = new ServiceSession(endpoint, CorosyncService.QUORUM, options, this);
     }
 
     QuorumSession open() {
@@ -80,10 +81,10 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
                 event.quorate(),
                 new RingId(event.ringId().rep(), event.ringId().seq()),
                 Arrays.stream(event.view()).boxed().toList());
-        put(new Known(now, null));
+        put(new KnownState(now, null));
     }
 
-    private void put(Known now) {
+    private void put(KnownState now) {
         delivery.lock();
         try {
             known = now;
@@ -91,7 +92,7 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
                 listeners.publish(now.quorum);
             }
             if (!followers.isEmpty()) {
-                tellFollowers(now.quorum);
+                notifyFollowers(now.quorum);
             }
         } finally {
             delivery.unlock();
@@ -99,7 +100,7 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
         told.signal();
     }
 
-    private void tellFollowers(@Nullable Quorum now) {
+    private void notifyFollowers(@Nullable Quorum now) {
         if (now == null || !now.quorate()) {
             continuity.interrupt();
         } else if (!continuity.extendsTo(now)) {
@@ -111,7 +112,7 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
 
     @Override
     public void lost(ClusterException cause) {
-        put(new Known(null, cause));
+        put(new KnownState(null, cause));
     }
 
     /** Returns the latest state. In a session that has just started, it waits for the first one. */
@@ -126,17 +127,17 @@ final class QuorumSession implements ServiceListener, AutoCloseable {
     @SuppressWarnings("ReferenceEquality") // A different object is a later state, even if it is equal.
     private Quorum await(Duration patience, boolean quorate) {
         // The conversion saturates, and the subtraction below cancels an overflow of the sum.
-        long end = scheduling.nanoTime() + TimeUnit.NANOSECONDS.convert(patience);
+        long end = clientScheduler.nanoTime() + TimeUnit.NANOSECONDS.convert(patience);
         try {
             while (true) {
-                Known now = known;
+                KnownState now = known;
                 if (now.quorum != null && (now.quorum.quorate() || !quorate)) {
                     return now.quorum;
                 }
                 if (now.lost != null && !quorate) {
                     throw new ClusterUnavailableException("quorum is unknown: " + now.lost.getMessage(), now.lost);
                 }
-                if (!told.await(() -> known != now, end - scheduling.nanoTime())) {
+                if (!told.await(() -> known != now, end - clientScheduler.nanoTime())) {
                     throw new ClusterTimeoutException("not quorate after " + patience + ": " + now);
                 }
             }

@@ -16,14 +16,14 @@ import org.quorate.client.ClusterTimeoutException;
 import org.quorate.client.ClusterUnavailableException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.RequestRefusedException;
-import org.quorate.client.connection.Endpoint;
-import org.quorate.client.connection.Scheduling;
-import org.quorate.client.connection.Service;
+import org.quorate.client.connection.ClientScheduler;
+import org.quorate.client.connection.CorosyncService;
+import org.quorate.client.connection.NodeEndpoint;
 import org.quorate.client.connection.ServiceConnection;
-import org.quorate.client.request.Calls;
-import org.quorate.client.request.Decoder;
-import org.quorate.ipc.message.Message;
-import org.quorate.ipc.message.MessageHeader;
+import org.quorate.client.request.IpcMessageDecoder;
+import org.quorate.client.request.ServiceCaller;
+import org.quorate.ipc.message.IpcMessage;
+import org.quorate.ipc.message.IpcMessageHeader;
 import org.quorate.posix.Errno;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * A connection to one service that reconnects when it is lost. A dedicated thread reads the events. Calls may come from
  * any thread and are serialized.
  */
-final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
+final class ServiceSession implements ServiceCaller<ClusterException>, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceSession.class);
 
     /** The initial backoff while the node answers "try again" or flow control blocks senders. */
@@ -40,12 +40,12 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
 
     private static final long LONGEST_PAUSE_NANOS = 5_000_000;
 
-    private final Endpoint endpoint;
-    private final Service service;
+    private final NodeEndpoint endpoint;
+    private final CorosyncService service;
     private final ConnectOptions options;
     private final ServiceListener listener;
-    private final Scheduling scheduling;
-    private final Scheduling.Task reader;
+    private final ClientScheduler clientScheduler;
+    private final ClientScheduler.Task reader;
     private final Lock calls;
     private byte[] response = new byte[0];
 
@@ -64,14 +64,14 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
      *
      * @param listener the listener, whose {@code connected} method is called by {@link #open}
      */
-    ServiceSession(Endpoint endpoint, Service service, ConnectOptions options, ServiceListener listener) {
+    ServiceSession(NodeEndpoint endpoint, CorosyncService service, ConnectOptions options, ServiceListener listener) {
         this.endpoint = endpoint;
         this.service = service;
         this.options = options;
         this.listener = listener;
-        this.scheduling = endpoint.scheduling();
-        this.reader = scheduling.newTask("quorate-" + service, this::read);
-        this.calls = scheduling.newLock();
+        this.clientScheduler = endpoint.scheduling();
+        this.reader = clientScheduler.newTask("quorate-" + service, this::read);
+        this.calls = clientScheduler.newLock();
     }
 
     /** Connects for the first time and starts reading. */
@@ -131,7 +131,7 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
                 return;
             }
             LOG.debug("{}: {}", service, end.getMessage());
-            if (!tell(end) || failure != null || !reconnect()) {
+            if (!notifyLost(end) || failure != null || !reconnect()) {
                 return;
             }
         }
@@ -148,11 +148,11 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
                 return new ClusterUnavailableException(
                         "the connection to the node's service '" + service + "' is lost: " + Errno.text(-length));
             }
-            if (length < MessageHeader.RESPONSE_BYTES) {
+            if (length < IpcMessageHeader.RESPONSE_BYTES) {
                 return new ClusterException("the node sent an event of " + length + " bytes, which is too short");
             }
             try {
-                listener.event(MessageHeader.id(buffer, 0), buffer, length);
+                listener.event(IpcMessageHeader.id(buffer, 0), buffer, length);
                 if (!current.hasEvent()) {
                     listener.caughtUp();
                 }
@@ -181,7 +181,7 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
     }
 
     /** Notifies the listener that the connection is lost. Returns {@code false} if the listener threw. */
-    private boolean tell(ClusterException end) {
+    private boolean notifyLost(ClusterException end) {
         try {
             listener.lost(end);
             return true;
@@ -193,12 +193,12 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
 
     private boolean reconnect() {
         Duration wait = options.reconnect().first();
-        long start = scheduling.nanoTime();
+        long start = clientScheduler.nanoTime();
         while (!closed
-                && Duration.ofNanos(scheduling.nanoTime() - start)
+                && Duration.ofNanos(clientScheduler.nanoTime() - start)
                                 .compareTo(options.reconnect().patience())
                         < 0) {
-            scheduling.pause(wait.toNanos());
+            clientScheduler.pause(wait.toNanos());
             if (closed) {
                 return false;
             }
@@ -232,7 +232,7 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
      * @return the decoded response
      */
     @Override
-    public <T> T call(String what, Message request, Decoder<T> decoder) {
+    public <T> T call(String what, IpcMessage request, IpcMessageDecoder<T> decoder) {
         byte[] bytes = request.encode();
         return onPlatformThread(() -> callHere(what, bytes, decoder));
     }
@@ -249,7 +249,8 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
 
     /** Works like {@link #call}, but returns an empty result if the node answers with the status {@code absent}. */
     @Override
-    public <T> Optional<T> callUnless(StatusCode absent, String what, Message request, Decoder<T> decoder) {
+    public <T> Optional<T> callUnless(
+            StatusCode absent, String what, IpcMessage request, IpcMessageDecoder<T> decoder) {
         try {
             return Optional.of(call(what, request, decoder));
         } catch (RequestRefusedException e) {
@@ -262,7 +263,7 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
 
     /** Sends a request once, and treats "busy" like any other refusal. */
     @Override
-    public void callOnce(String what, Message request) {
+    public void callOnce(String what, IpcMessage request) {
         byte[] bytes = request.encode();
         StatusCode status = onPlatformThread(() -> {
             calls.lock();
@@ -286,8 +287,8 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
         return new Answer(length < 0 ? failed(what, -length) : status(what, length), length);
     }
 
-    private <T> T callHere(String what, byte[] request, Decoder<T> decoder) {
-        long start = scheduling.nanoTime();
+    private <T> T callHere(String what, byte[] request, IpcMessageDecoder<T> decoder) {
+        long start = clientScheduler.nanoTime();
         long pause = FIRST_PAUSE_NANOS;
         while (true) {
             StatusCode status;
@@ -304,11 +305,11 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
             if (status != StatusCode.TRY_AGAIN && status != StatusCode.BUSY) {
                 throw refusal(what, status);
             }
-            if (scheduling.nanoTime() - start > options.callTimeout().toNanos()) {
+            if (clientScheduler.nanoTime() - start > options.callTimeout().toNanos()) {
                 throw new ClusterTimeoutException(what + ": the node still answers " + status.csName() + " after "
                         + options.callTimeout().toMillis() + " ms");
             }
-            scheduling.pause(pause);
+            clientScheduler.pause(pause);
             pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
         }
     }
@@ -321,10 +322,10 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
     }
 
     private StatusCode status(String what, int length) {
-        if (length < MessageHeader.RESPONSE_BYTES) {
+        if (length < IpcMessageHeader.RESPONSE_BYTES) {
             throw new ClusterException(what + ": the node's answer of " + length + " bytes is too short");
         }
-        int number = MessageHeader.error(response, 0);
+        int number = IpcMessageHeader.error(response, 0);
         try {
             return StatusCode.ofNumber(number);
         } catch (IllegalArgumentException e) {
@@ -386,7 +387,7 @@ final class ServiceSession implements Calls<ClusterException>, AutoCloseable {
                 throw new BackPressureException(
                         what + ": flow control blocks sending until this client has read more events");
             }
-            scheduling.pause(pause);
+            clientScheduler.pause(pause);
             pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
         }
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.StatusCode;
 
 class OneShotClientTest {
-    private static final Failures<IOException> FAILURES = new Failures<>() {
+    private static final ClientExceptionFactory<IOException> FAILURES = new ClientExceptionFactory<>() {
         @Override
         public Class<IOException> type() {
             return IOException.class;

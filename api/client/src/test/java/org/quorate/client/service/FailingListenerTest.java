@@ -22,7 +22,7 @@ import org.quorate.client.GroupMessage;
 import org.quorate.client.ListenerFailedException;
 import org.quorate.client.ReconnectPolicy;
 import org.quorate.ipc.message.CpgMessages;
-import org.quorate.ipc.message.PlainResponse;
+import org.quorate.ipc.message.HeaderOnlyResponse;
 
 /** Checks that a member whose listener throws learns that its membership has ended, and why. */
 class FailingListenerTest {
@@ -39,7 +39,7 @@ class FailingListenerTest {
     private Consumer<ClusterException> onLost = cause -> {};
 
     private Group join() {
-        connection.answer(new PlainResponse(1, StatusCode.OK.number()));
+        connection.answer(new HeaderOnlyResponse(1, StatusCode.OK.number()));
         change(List.of(OWN));
         return new GroupSession(service -> connection, OPTIONS, NODE, "group", new Listener()).open();
     }
@@ -134,7 +134,7 @@ class FailingListenerTest {
     @Test
     void anEventThatMakesNoSenseIsTheReasonItself() throws InterruptedException {
         try (Group _ = join()) {
-            connection.event(new PlainResponse(CpgMessages.CONFIGURATION_CHANGE, 1));
+            connection.event(new HeaderOnlyResponse(CpgMessages.CONFIGURATION_CHANGE, 1));
             assertThat(awaitLoss())
                     .hasMessageContaining("malformed group event")
                     .hasNoCause();

@@ -6,7 +6,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import org.quorate.client.connection.ServiceConnection;
-import org.quorate.ipc.message.Message;
+import org.quorate.ipc.message.IpcMessage;
 import org.quorate.posix.Errno;
 
 /** A connection that returns the answers that a test has scripted. */
@@ -23,14 +23,14 @@ final class FakeConnection implements ServiceConnection {
     volatile boolean closed;
 
     /** Replaces the remaining answers. */
-    synchronized void answer(Message... messages) {
+    synchronized void answer(IpcMessage... messages) {
         answers.clear();
-        for (Message message : messages) {
+        for (IpcMessage message : messages) {
             answers.add(message.encode());
         }
     }
 
-    void event(Message event) {
+    void event(IpcMessage event) {
         events.add(event.encode());
     }
 

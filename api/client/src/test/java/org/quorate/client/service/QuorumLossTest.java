@@ -19,9 +19,9 @@ import org.quorate.client.ConnectOptions;
 import org.quorate.client.ReconnectPolicy;
 import org.quorate.client.replicated.ClusterLock;
 import org.quorate.ipc.message.CfgMessages;
-import org.quorate.ipc.message.CpgData;
+import org.quorate.ipc.message.CpgDataMessages;
 import org.quorate.ipc.message.CpgMessages;
-import org.quorate.ipc.message.PlainResponse;
+import org.quorate.ipc.message.HeaderOnlyResponse;
 import org.quorate.ipc.message.QuorumMessages;
 
 /** A lock is lost as soon as its own node lacks quorum, although the group has reported no change. */
@@ -44,9 +44,9 @@ class QuorumLossTest {
     void holdTheLock() {
         int ok = StatusCode.OK.number();
         cfg.answer(new CfgMessages.LocalGetResponse(ok, NODE));
-        quorum.answer(new PlainResponse(1, ok));
+        quorum.answer(new HeaderOnlyResponse(1, ok));
         quorum.event(new QuorumMessages.QuorumV1(true, RING, NODES));
-        cpg.answer(new PlainResponse(1, ok));
+        cpg.answer(new HeaderOnlyResponse(1, ok));
         List<CpgMessages.Member> own = List.of(new CpgMessages.Member(NODE, PID, 1));
         cpg.event(new CpgMessages.ConfigurationChange(GROUP, own, List.of(), own));
         cpg.event(new CpgMessages.TotemConfiguration(RING, NODES));
@@ -65,10 +65,10 @@ class QuorumLossTest {
     }
 
     private void deliver(byte[] multicast) {
-        int length = CpgData.Multicast.payloadLength(multicast, 0, multicast.length);
-        byte[] event = Arrays.copyOf(CpgData.Deliver.head(GROUP), CpgData.Deliver.PAYLOAD + length);
-        CpgData.Deliver.putSender(event, NODE, PID, length);
-        System.arraycopy(multicast, CpgData.Multicast.PAYLOAD, event, CpgData.Deliver.PAYLOAD, length);
+        int length = CpgDataMessages.Multicast.payloadLength(multicast, 0, multicast.length);
+        byte[] event = Arrays.copyOf(CpgDataMessages.Deliver.head(GROUP), CpgDataMessages.Deliver.PAYLOAD + length);
+        CpgDataMessages.Deliver.putSender(event, NODE, PID, length);
+        System.arraycopy(multicast, CpgDataMessages.Multicast.PAYLOAD, event, CpgDataMessages.Deliver.PAYLOAD, length);
         cpg.events.add(event);
     }
 

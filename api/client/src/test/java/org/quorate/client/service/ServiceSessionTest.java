@@ -21,16 +21,16 @@ import org.quorate.client.ClusterUnavailableException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.ReconnectPolicy;
 import org.quorate.client.RequestRefusedException;
-import org.quorate.client.connection.Service;
-import org.quorate.ipc.message.PlainRequest;
-import org.quorate.ipc.message.PlainResponse;
+import org.quorate.client.connection.CorosyncService;
+import org.quorate.ipc.message.HeaderOnlyRequest;
+import org.quorate.ipc.message.HeaderOnlyResponse;
 import org.quorate.posix.Errno;
 
 class ServiceSessionTest {
     private static final ConnectOptions OPTIONS = ConnectOptions.DEFAULT
             .withCallTimeout(Duration.ofMillis(50))
             .withReconnect(new ReconnectPolicy(Duration.ofMillis(1), Duration.ofMillis(2), Duration.ofSeconds(30)));
-    private static final PlainRequest REQUEST = new PlainRequest(3);
+    private static final HeaderOnlyRequest REQUEST = new HeaderOnlyRequest(3);
 
     private final List<FakeConnection> made = new ArrayList<>();
     private final CountDownLatch lost = new CountDownLatch(1);
@@ -47,7 +47,7 @@ class ServiceSessionTest {
                             }
                             return connection;
                         },
-                        Service.CFG,
+                        CorosyncService.CFG,
                         options,
                         new ServiceListener() {
                             @Override
@@ -76,7 +76,7 @@ class ServiceSessionTest {
     }
 
     private static byte[] answer(StatusCode status) {
-        return new PlainResponse(3, status.number()).encode();
+        return new HeaderOnlyResponse(3, status.number()).encode();
     }
 
     @Test
@@ -186,7 +186,7 @@ class ServiceSessionTest {
         try (ServiceSession session = session(OPTIONS)) {
             own[0] = session;
             connection(0).sendResult = -Errno.EAGAIN;
-            connection(0).event(new PlainResponse(5, 1));
+            connection(0).event(new HeaderOnlyResponse(5, 1));
             assertThat(thrown.poll(30, TimeUnit.SECONDS)).isInstanceOf(BackPressureException.class);
         }
     }
@@ -199,7 +199,7 @@ class ServiceSessionTest {
             throw new IllegalArgumentException("a mistake");
         };
         try (ServiceSession _ = session(OPTIONS)) {
-            connection(0).event(new PlainResponse(5, 1));
+            connection(0).event(new HeaderOnlyResponse(5, 1));
             assertThat(called.await(30, TimeUnit.SECONDS)).isTrue();
         }
         assertThat(made).hasSize(1);

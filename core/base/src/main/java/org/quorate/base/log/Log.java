@@ -9,27 +9,27 @@ package org.quorate.base.log;
  */
 public interface Log {
     /** Returns whether such a line would be logged. Use it on hot paths to skip work that is done only for logging. */
-    boolean isEnabled(Subsystem subsystem, Level level);
+    boolean isEnabled(LogSubsystem subsystem, Level level);
 
-    void log(Subsystem subsystem, Level level, String template, Object... arguments);
+    void log(LogSubsystem subsystem, Level level, String template, Object... arguments);
 
     /**
      * Logs a line that programs interpret, so that they need not depend on its text. A log that passes lines on as {@link LogEvent}s
      * must override this method; the default suits a log that only prints.
      */
-    default void log(EventData data, Subsystem subsystem, Level level, String template, Object... arguments) {
+    default void log(EventData data, LogSubsystem subsystem, Level level, String template, Object... arguments) {
         log(subsystem, level, template, arguments);
     }
 
     /** A log that discards everything. */
     Log NONE = new Log() {
         @Override
-        public boolean isEnabled(Subsystem subsystem, Level level) {
+        public boolean isEnabled(LogSubsystem subsystem, Level level) {
             return false;
         }
 
         @Override
-        public void log(Subsystem subsystem, Level level, String template, Object... arguments) {
+        public void log(LogSubsystem subsystem, Level level, String template, Object... arguments) {
             // The line is discarded.
         }
     };

@@ -10,13 +10,13 @@ import java.util.Locale;
  * @param template the text in {@link java.util.Formatter} syntax, without a trailing newline
  */
 public record LogEvent(
-        long nanos, Subsystem subsystem, Level level, String template, List<Object> arguments, EventData data) {
+        long nanos, LogSubsystem subsystem, Level level, String template, List<Object> arguments, EventData data) {
     public LogEvent {
         arguments = List.copyOf(arguments);
     }
 
     /** Creates a line without a code of its own. */
-    public LogEvent(long nanos, Subsystem subsystem, Level level, String template, List<Object> arguments) {
+    public LogEvent(long nanos, LogSubsystem subsystem, Level level, String template, List<Object> arguments) {
         this(nanos, subsystem, level, template, arguments, EventData.MESSAGE);
     }
 

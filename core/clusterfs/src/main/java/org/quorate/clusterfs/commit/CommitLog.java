@@ -24,18 +24,18 @@ public final class CommitLog {
 
     private static final int MOST_PENDING_BYTES = 16 << 20;
 
-    private record Pending(Proposal proposal, long hash) {}
+    private record Pending(ProposedChange proposal, long hash) {}
 
     private final Tree tree;
-    private final LogStorage storage;
+    private final CommitLogStorage storage;
     private final List<Pending> pending = new ArrayList<>();
     private long pendingBytes;
     private long promised;
-    private LogState.Term term = LogState.Term.NONE;
+    private CommitLogState.Term term = CommitLogState.Term.NONE;
     private long applied;
     private long hash;
     private long confirmed;
-    private @Nullable Fork fork;
+    private @Nullable TreeFork fork;
 
     /** Whether the file ends with a whole record and agrees with this object, so that records can be appended. */
     private boolean isFileCurrent;
@@ -44,7 +44,7 @@ public final class CommitLog {
     private long oldestAtLastCall;
     private long syncedHash;
 
-    private CommitLog(Tree tree, LogStorage storage) {
+    private CommitLog(Tree tree, CommitLogStorage storage) {
         this.tree = tree;
         this.storage = storage;
     }
@@ -54,9 +54,9 @@ public final class CommitLog {
      *
      * @throws StoreException if the file exists and cannot be read
      */
-    public static CommitLog open(Tree tree, LogStorage storage) throws StoreException {
+    public static CommitLog open(Tree tree, CommitLogStorage storage) throws StoreException {
         CommitLog log = new CommitLog(tree, storage);
-        LogRecords records = new LogRecords(storage.read());
+        CommitLogRecords records = new CommitLogRecords(storage.read());
         log.promised = records.promised();
         log.set(records.stateFor(log.treeVersion()));
         return log;
@@ -66,7 +66,7 @@ public final class CommitLog {
         return TreeVersion.of(tree.root());
     }
 
-    private void set(LogState state) {
+    private void set(CommitLogState state) {
         term = state.term();
         applied = state.applied();
         hash = state.hash();
@@ -77,14 +77,14 @@ public final class CommitLog {
         state.pending().forEach(this::add);
     }
 
-    private void add(Proposal proposal) {
-        pending.add(new Pending(proposal, proposal.hashAfter(hashAt(end()))));
-        pendingBytes += proposal.message().body().length;
+    private void add(ProposedChange proposedChange) {
+        pending.add(new Pending(proposedChange, proposedChange.hashAfter(hashAt(end()))));
+        pendingBytes += proposedChange.message().body().length;
     }
 
-    public LogState state() {
-        List<Proposal> proposals = pending.stream().map(Pending::proposal).toList();
-        return new LogState(term, applied, hash, confirmed, proposals, treeVersion(), fork);
+    public CommitLogState state() {
+        List<ProposedChange> proposals = pending.stream().map(Pending::proposal).toList();
+        return new CommitLogState(term, applied, hash, confirmed, proposals, treeVersion(), fork);
     }
 
     /** Returns the highest term number in which this node has agreed to take part. */
@@ -114,17 +114,17 @@ public final class CommitLog {
     }
 
     /** Returns an acknowledgement of everything in the log. */
-    public Ack ack() {
-        return new Ack(end(), hashAt(end()), confirmed);
+    public CommitAck ack() {
+        return new CommitAck(end(), hashAt(end()), confirmed);
     }
 
     /** Returns the first pending change. There must be one. */
-    public Proposal first() {
+    public ProposedChange first() {
         return pending.getFirst().proposal();
     }
 
     /** Returns the tree's fork, or null if the tree is not known to have been changed without a majority. */
-    public @Nullable Fork fork() {
+    public @Nullable TreeFork fork() {
         return fork;
     }
 
@@ -136,19 +136,19 @@ public final class CommitLog {
     /** Agrees to take part in a term, so that no later group with this node chooses the same number. */
     public void promise(long number) throws StoreException {
         promised = number;
-        write(LogRecords.promised(number));
+        write(CommitLogRecords.promised(number));
     }
 
-    public void append(Proposal proposal) throws StoreException {
-        add(proposal);
-        write(LogRecords.received(proposal));
+    public void append(ProposedChange proposedChange) throws StoreException {
+        add(proposedChange);
+        write(CommitLogRecords.received(proposedChange));
     }
 
     /** Records that a majority has the log up to a position, which is at most {@link #end}. */
     public void confirm(long position) throws StoreException {
         if (position > confirmed) {
             confirmed = position;
-            write(LogRecords.confirmed(position));
+            write(CommitLogRecords.confirmed(position));
         }
     }
 
@@ -158,31 +158,31 @@ public final class CommitLog {
         pendingBytes -= first.proposal().message().body().length;
         hash = first.hash();
         confirmed = Math.max(confirmed, ++applied);
-        write(LogRecords.applied(treeVersion()));
+        write(CommitLogRecords.applied(treeVersion()));
     }
 
     /**
      * Stores the log that will be valid once the leader's tree has replaced this one, in case the process is killed
      * before {@link #adopt}.
      */
-    public void prepareTakeover(LogState next) throws StoreException {
+    public void prepareTakeover(CommitLogState next) throws StoreException {
         ensureStored();
-        append(LogRecords.takeover(next), false);
+        append(CommitLogRecords.takeover(next), false);
     }
 
     /** Replaces the whole log with one that belongs to the current tree. */
-    public void adopt(LogState next) throws StoreException {
+    public void adopt(CommitLogState next) throws StoreException {
         // A forced fork decides which tree wins, so its beginning and its end must survive a power failure.
         isFileCurrent &= Objects.equals(fork, next.fork()) || !(isForced(fork) || isForced(next.fork()));
         set(next);
-        write(LogRecords.state(promised, next));
+        write(CommitLogRecords.state(promised, next));
     }
 
-    private static boolean isForced(@Nullable Fork fork) {
+    private static boolean isForced(@Nullable TreeFork fork) {
         return fork != null && fork.isForced();
     }
 
-    public void setFork(@Nullable Fork next) throws StoreException {
+    public void setFork(@Nullable TreeFork next) throws StoreException {
         if (!Objects.equals(fork, next)) {
             adopt(state().withFork(next));
         }
@@ -193,8 +193,9 @@ public final class CommitLog {
      * Changes that do not stall reach the tree's write-ahead log at once, and that log is synced separately.
      */
     public void syncIfStalled() throws StoreException {
-        long oldest =
-                pending.isEmpty() ? LogState.UNKNOWN_HASH : pending.getFirst().hash();
+        long oldest = pending.isEmpty()
+                ? CommitLogState.UNKNOWN_HASH
+                : pending.getFirst().hash();
         if (!pending.isEmpty() && oldest == oldestAtLastCall && hashAt(end()) != syncedHash) {
             ensureStored();
             append(new byte[0], true);
@@ -211,7 +212,7 @@ public final class CommitLog {
      * @param localSeconds this node's monotonic clock
      */
     public void enterLocalMode(long id, long localSeconds) throws StoreException {
-        setFork(state().forkUnder(Authority.FORCED, id));
+        setFork(state().forkUnder(WriteAuthority.FORCED, id));
         while (!pending.isEmpty()) {
             var _ = tree.apply(first().operation(tree), first().stamp(localSeconds));
             if (tree.hasFailed()) {
@@ -224,7 +225,7 @@ public final class CommitLog {
     /** Rewrites the file if it has not been written yet, or if writing has failed. */
     public void ensureStored() throws StoreException {
         if (!isFileCurrent) {
-            storage.replace(LogRecords.state(promised, state()));
+            storage.replace(CommitLogRecords.state(promised, state()));
             isFileCurrent = true;
             appendedBytes = 0;
         }

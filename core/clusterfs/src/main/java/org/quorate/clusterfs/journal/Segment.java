@@ -16,7 +16,7 @@ import org.quorate.clusterfs.message.Decoded;
  *            8    4 format, 1                                      4    4 length of what follows the head
  *           12    4 0                                              8    4 CRC32C
  *           16    8 number of the segment                         12    8 bytes of the segment known to be on the disk
- *           24    8 version of the tree at its beginning          20      the change ({@link RecordCodec})
+ *           24    8 version of the tree at its beginning          20      the change ({@link WalRecordCodec})
  *           32    4 writer, 36 4 mtime of that
  *           40    4 0
  *           44    4 CRC32C of all before
@@ -90,7 +90,7 @@ public final class Segment {
      * @param synced how many bytes of the segment are known to be on disk
      */
     public static byte[] record(long number, long place, long synced, ChangeRecord change) {
-        byte[] body = RecordCodec.encode(change);
+        byte[] body = WalRecordCodec.encode(change);
         byte[] record = new byte[RECORD_HEAD + SYNCED + body.length];
         Endian.BIG.putInt(record, 0, RECORD_MAGIC);
         Endian.BIG.putInt(record, 4, record.length - RECORD_HEAD);
@@ -169,7 +169,7 @@ public final class Segment {
         }
         byte[] body = new byte[length - SYNCED];
         System.arraycopy(bytes, at + RECORD_HEAD + SYNCED, body, 0, body.length);
-        return switch (RecordCodec.decode(body)) {
+        return switch (WalRecordCodec.decode(body)) {
             case Decoded.Malformed<ChangeRecord> malformed -> null;
             case Decoded.Value<ChangeRecord>(ChangeRecord change) ->
                 new Placed(change, at, end, Endian.BIG.getLong(bytes, at + RECORD_HEAD));

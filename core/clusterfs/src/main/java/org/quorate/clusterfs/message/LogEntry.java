@@ -96,7 +96,7 @@ public record LogEntry(
         byte[][] texts = new byte[4][];
         int start = offset + STRINGS;
         for (int i = 0; i < texts.length; i++) {
-            if (!NulText.isTerminated(buffer, start, lengths[i])) {
+            if (!NulTerminatedText.isTerminated(buffer, start, lengths[i])) {
                 return Decoded.malformed("unterminated string in log message");
             }
             texts[i] = Arrays.copyOfRange(buffer, start, start + lengths[i] - 1);

@@ -1,25 +1,25 @@
 package org.quorate.clusterfs.replication;
 
 import java.util.List;
-import org.quorate.clusterfs.message.Extension;
-import org.quorate.clusterfs.message.ProcessId;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.DcdbExtensionMessage;
 
 /**
- * Decides when a delivered message is applied. {@link StateMachine} calls it at each step of an exchange. The defaults are pmxcfs's behavior,
+ * Decides when a delivered message is applied. {@link ReplicationStateMachine} calls it at each step of an exchange. The defaults are pmxcfs's behavior,
  * which needs none of these steps. A method that fails makes the state machine leave the group.
  */
 interface DeliveryPolicy {
 
     /** Returns the policy of pmxcfs: every message is applied when it is delivered. */
-    static DeliveryPolicy agreed(StateMachine machine, Application application) {
+    static DeliveryPolicy agreed(ReplicationStateMachine machine, ReplicatedState replicatedState) {
         return new DeliveryPolicy() {
             @Override
             public void exchangeBegins() {
-                machine.sendState(application.state());
+                machine.sendState(replicatedState.state());
             }
 
             @Override
-            public void deliver(HeldMessages.Held message) {
+            public void deliver(SyncMessageQueue.Held message) {
                 machine.applyNow(message);
             }
         };
@@ -40,9 +40,9 @@ interface DeliveryPolicy {
     /** Is called when the states have been requested. The policy sends this member's state, now or later. */
     void exchangeBegins();
 
-    default void extensionReceived(ProcessId sender, Extension message) {}
+    default void extensionReceived(CpgProcessId sender, DcdbExtensionMessage message) {}
 
-    default void stateReceived(ProcessId sender, byte[] state) {}
+    default void stateReceived(CpgProcessId sender, byte[] state) {}
 
     /** Is called when the leader's updates are complete and are about to be stored. */
     default void prepareTakeover() {}
@@ -54,7 +54,7 @@ interface DeliveryPolicy {
     default void allSynced() {}
 
     /** Handles a message in the group's order while this member is synced. */
-    void deliver(HeldMessages.Held message);
+    void deliver(SyncMessageQueue.Held message);
 
     /** Announces that the messages up to {@link #endBatch} have arrived together. */
     default void beginBatch() {}
@@ -84,7 +84,7 @@ interface DeliveryPolicy {
     /**
      * Returns the members whose hello, or whose acknowledgement of the oldest message, is missing, in ascending order.
      */
-    default List<ProcessId> awaited() {
+    default List<CpgProcessId> awaited() {
         return List.of();
     }
 

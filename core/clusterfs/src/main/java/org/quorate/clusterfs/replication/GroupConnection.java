@@ -2,7 +2,7 @@ package org.quorate.clusterfs.replication;
 
 /** A state machine's connection to its CPG group. No event is delivered before the call that caused it has returned. */
 public interface GroupConnection {
-    /** Requests to join. A configuration change or {@link Replication#connectionLost} follows. */
+    /** Requests to join. A configuration change or {@link GroupReplicator#connectionLost} follows. */
     void join();
 
     /** Requests to leave. A configuration change follows. */

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.Decoded;
-import org.quorate.clusterfs.message.EntryBody;
-import org.quorate.clusterfs.message.Message;
-import org.quorate.clusterfs.message.OperationBody;
-import org.quorate.clusterfs.message.ProcessId;
+import org.quorate.clusterfs.message.EntryUpdateCodec;
+import org.quorate.clusterfs.message.PmxcfsMessage;
+import org.quorate.clusterfs.message.TreeOperationCodec;
 import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
@@ -26,7 +26,7 @@ import org.quorate.clusterfs.tree.TreeIndex;
 import org.quorate.clusterfs.tree.TreePath;
 
 /** Replicates the file tree in the group {@code pve_dcdb_v1} (spec 60 §4.6). */
-public final class TreeReplication implements Application {
+public final class TreeReplication implements ReplicatedState {
     /** Is notified when the tree's {@code corosync.conf} may have changed (spec 60 §8.3). */
     @FunctionalInterface
     public interface CorosyncConfListener {
@@ -41,13 +41,13 @@ public final class TreeReplication implements Application {
     /** Is notified of each change in the group's order, before it is applied to the tree. */
     @FunctionalInterface
     public interface DeliveryListener {
-        void delivering(ProcessId sender, Operation operation);
+        void delivering(CpgProcessId sender, Operation operation);
     }
 
     private static final TreePath COROSYNC_CONF = TreePath.of("corosync.conf");
 
     private final Tree tree;
-    private final Quorum quorum;
+    private final WriteQuorum quorum;
     private final CorosyncConfListener listener;
     private final LogSink log;
     private DeliveryListener deliveries = (sender, operation) -> {};
@@ -63,13 +63,13 @@ public final class TreeReplication implements Application {
      */
     private boolean hasMissedUpdate;
 
-    private @Nullable ProcessId leader;
+    private @Nullable CpgProcessId leader;
     private boolean isAlone;
     private @Nullable Runnable onKinship;
     private boolean isStrange;
 
     /** Creates the replication of a tree. */
-    public TreeReplication(Tree tree, Quorum quorum, CorosyncConfListener listener, LogSink log) {
+    public TreeReplication(Tree tree, WriteQuorum quorum, CorosyncConfListener listener, LogSink log) {
         this.tree = tree;
         this.quorum = quorum;
         this.listener = listener;
@@ -80,12 +80,12 @@ public final class TreeReplication implements Application {
         return tree;
     }
 
-    Quorum quorum() {
+    WriteQuorum quorum() {
         return quorum;
     }
 
     /** Sets the listener for the changes that are delivered from now on. */
-    public void tellDeliveries(DeliveryListener hearer) {
+    public void setDeliveryListener(DeliveryListener hearer) {
         deliveries = hearer;
     }
 
@@ -95,7 +95,7 @@ public final class TreeReplication implements Application {
      *
      * @param kin is run if the tree does belong to the cluster
      */
-    public void doubt(Runnable kin) {
+    public void requireRelatedTree(Runnable kin) {
         onKinship = kin;
     }
 
@@ -104,7 +104,7 @@ public final class TreeReplication implements Application {
      * the leader's tree or, if this node leads, with any other tree. A third member whose tree is unrelated to both
      * decides for itself.
      */
-    private boolean isKin(List<IndexExchange.Member> members, ProcessId leading, ProcessId self) {
+    private boolean isRelated(List<TreeIndexComparison.Member> members, CpgProcessId leading, CpgProcessId self) {
         Runnable kin = onKinship;
         TreeIndex own = ownIndex;
         if (kin == null || own == null || members.size() == 1) {
@@ -142,22 +142,23 @@ public final class TreeReplication implements Application {
     }
 
     @Override
-    public Optional<Set<ProcessId>> processStates(List<MemberState> states, Group group) {
-        List<IndexExchange.Member> members = new ArrayList<>();
-        for (MemberState state : states) {
+    public Optional<Set<CpgProcessId>> processStates(List<MemberSyncState> states, GroupContext group) {
+        List<TreeIndexComparison.Member> members = new ArrayList<>();
+        for (MemberSyncState state : states) {
             String fault = TreeIndex.fault(state.body());
             if (fault != null) {
                 log.log(fault.startsWith("memdb") ? Domain.MAIN : Domain.DCDB, Level.CRIT, fault);
                 return Optional.empty();
             }
-            IndexExchange.Member member = new IndexExchange.Member(state.member(), TreeIndex.decode(state.body()));
+            TreeIndexComparison.Member member =
+                    new TreeIndexComparison.Member(state.member(), TreeIndex.decode(state.body()));
             members.add(member);
             if (state.member().equals(group.self())) {
                 ownIndex = member.index();
             }
         }
-        IndexExchange exchange = new IndexExchange(members);
-        if (!isKin(members, exchange.leader(), group.self())) {
+        TreeIndexComparison exchange = new TreeIndexComparison(members);
+        if (!isRelated(members, exchange.leader(), group.self())) {
             return Optional.empty();
         }
         leaderIndex = exchange.leaderIndex();
@@ -166,21 +167,21 @@ public final class TreeReplication implements Application {
         log(
                 Level.NOTICE,
                 "synced members: "
-                        + exchange.synced().stream().map(ProcessId::toString).collect(Collectors.joining(", ")));
+                        + exchange.synced().stream().map(CpgProcessId::toString).collect(Collectors.joining(", ")));
         if (exchange.leader().equals(group.self()) && !sendUpdates(exchange, group)) {
             return Optional.empty();
         }
         return Optional.of(exchange.synced());
     }
 
-    private boolean sendUpdates(IndexExchange exchange, Group group) {
+    private boolean sendUpdates(TreeIndexComparison exchange, GroupContext group) {
         log(Level.NOTICE, "start sending inode updates");
         int sent = 0;
         for (long inode : exchange.lacking()) {
             Entry entry = tree.byInode(inode);
             if (entry == null) {
                 log(Level.CRIT, "can get inode data for inode %016X".formatted(inode));
-            } else if (group.sendUpdate(EntryBody.encode(entry))) {
+            } else if (group.sendUpdate(EntryUpdateCodec.encode(entry))) {
                 sent++;
             } else {
                 log(Level.CRIT, "sending update inode failed %016X".formatted(inode));
@@ -196,7 +197,7 @@ public final class TreeReplication implements Application {
 
     @Override
     public boolean processUpdate(byte[] body) {
-        return switch (EntryBody.decode(body)) {
+        return switch (EntryUpdateCodec.decode(body)) {
             case Decoded.Malformed<Entry>(String reason) -> {
                 log(Level.CRIT, reason);
                 yield false;
@@ -239,23 +240,23 @@ public final class TreeReplication implements Application {
     }
 
     @Override
-    public Delivery.Next commitUpdates(Group group) {
+    public DeliveryOutcome.Next commitUpdates(GroupContext group) {
         log(Level.NOTICE, "update complete - trying to commit (got %d inode updates)".formatted(updates.size()));
         if (ownIndex == null || leaderIndex == null) {
-            return Delivery.Next.REJOIN;
+            return DeliveryOutcome.Next.REJOIN;
         }
         Set<Long> received = updates.stream().map(Entry::inode).collect(Collectors.toSet());
         hasMissedUpdate = !hasMissedUpdate && !received.containsAll(leaderIndex.differingFrom(ownIndex));
         if (hasMissedUpdate) {
             // A member can miss a message when the ring changes (spec 20 §7.6). Nothing is wrong with its tree then.
             log(Level.CRIT, "an update from the leader is missing - trigger resync");
-            return Delivery.Next.REJOIN;
+            return DeliveryOutcome.Next.REJOIN;
         }
         if (!tree.commitUpdates(ownIndex, leaderIndex, updates, group.now().elapsed())) {
-            return tree.hasFailedForGood() ? Delivery.Next.STOP : Delivery.Next.REJOIN;
+            return tree.hasFailedForGood() ? DeliveryOutcome.Next.STOP : DeliveryOutcome.Next.REJOIN;
         }
         listener.corosyncConfChanged(false);
-        return Delivery.Next.CONTINUE;
+        return DeliveryOutcome.Next.CONTINUE;
     }
 
     @Override
@@ -267,73 +268,75 @@ public final class TreeReplication implements Application {
     }
 
     @Override
-    public Delivery deliver(ProcessId sender, Message.Normal message, Group group) {
-        Delivery refusal = refuse(message, group.members());
+    public DeliveryOutcome deliver(CpgProcessId sender, PmxcfsMessage.Normal message, GroupContext group) {
+        DeliveryOutcome refusal = refuse(message, group.members());
         return refusal != null
                 ? refusal
                 : apply(
                         sender,
-                        OperationBody.decode(message.subtype(), message.body()).orThrow(),
+                        TreeOperationCodec.decode(message.subtype(), message.body())
+                                .orThrow(),
                         message.time(),
                         group);
     }
 
     /** Returns the outcome of a delivered message that must not be applied, or null if it may be applied. */
     @Nullable
-    Delivery refuse(Message.Normal message, List<ProcessId> members) {
-        if (!OperationBody.isSubtype(message.subtype())) {
+    DeliveryOutcome refuse(PmxcfsMessage.Normal message, List<CpgProcessId> members) {
+        if (!TreeOperationCodec.isSubtype(message.subtype())) {
             log(Level.CRIT, "received unknown message type (msg_type == %d)".formatted(message.subtype()));
-            return Delivery.rejoin(Errno.EIO);
+            return DeliveryOutcome.rejoin(Errno.EIO);
         }
         if (!quorum.isQuorate()) {
             log(Level.CRIT, "received write while not quorate - trigger resync");
-            return Delivery.rejoin(Errno.EPERM);
+            return DeliveryOutcome.rejoin(Errno.EPERM);
         }
         if (!quorum.holdsWith(members)) {
             log(Level.NOTICE, "received write while most nodes are not in the process group - trigger resync");
-            return Delivery.rejoin(Errno.EBUSY);
+            return DeliveryOutcome.rejoin(Errno.EBUSY);
         }
-        return switch (OperationBody.decode(message.subtype(), message.body())) {
+        return switch (TreeOperationCodec.decode(message.subtype(), message.body())) {
             case Decoded.Malformed<Operation>(String reason) -> {
                 log(Level.CRIT, reason);
-                yield Delivery.rejoin(Errno.EIO);
+                yield DeliveryOutcome.rejoin(Errno.EIO);
             }
             case Decoded.Value<Operation> valid -> null;
         };
     }
 
     /** Applies a change that has passed {@link #refuse}. */
-    Delivery apply(ProcessId sender, Operation operation, int mtime, Group group) {
+    DeliveryOutcome apply(CpgProcessId sender, Operation operation, int mtime, GroupContext group) {
         long seconds = group.now().elapsed();
         if (operation instanceof Operation.UnlockRequest request
                 && group.lowestNodeId() == group.self().nodeId()
                 && tree.mayUnlock(request, seconds)) {
             Operation unlock = new Operation.Unlock(request.path(), request.checksum());
-            group.send(OperationBody.subtype(unlock), OperationBody.encode(unlock));
+            group.send(TreeOperationCodec.subtype(unlock), TreeOperationCodec.encode(unlock));
         }
         deliveries.delivering(sender, operation);
         Result result = tree.apply(operation, new Stamp(sender.nodeId(), mtime, seconds));
         if (tree.hasFailed()) {
             // The node rejoins once it can store again, and then receives the changes that the others have applied.
-            return new Delivery(result, tree.hasFailedForGood() ? Delivery.Next.STOP : Delivery.Next.REJOIN);
+            return new DeliveryOutcome(
+                    result, tree.hasFailedForGood() ? DeliveryOutcome.Next.STOP : DeliveryOutcome.Next.REJOIN);
         }
         if (result.isOk()) {
-            sayWhenAlone(group.members());
+            warnIfAlone(group.members());
         }
         if (result.isOk() && changesCorosyncConf(operation)) {
             listener.corosyncConfChanged(sender.equals(group.self()));
         }
-        return Delivery.done(result);
+        return DeliveryOutcome.done(result);
     }
 
     /** Logs a warning at the first change that no other node has. */
-    private void sayWhenAlone(List<ProcessId> members) {
+    private void warnIfAlone(List<CpgProcessId> members) {
         List<Integer> absent = members.size() > 1 ? List.of() : quorum.absent(members);
         if (!absent.isEmpty() && !isAlone) {
             log(
                     Level.WARNING,
                     "only this node has the latest changes: the process group has no pmxcfs from "
-                            + Awaited.nodes(absent)
+                            + WaitReason.nodes(absent)
                             + "; if those nodes continue writing without this node, the changes made now will be lost");
         }
         isAlone = !absent.isEmpty();
@@ -357,17 +360,17 @@ public final class TreeReplication implements Application {
     }
 
     @Override
-    public boolean isAcknowledged(List<ProcessId> members) {
+    public boolean isAcknowledged(List<CpgProcessId> members) {
         return quorum.holdsWith(members);
     }
 
     @Override
-    public List<Integer> missing(List<ProcessId> members) {
+    public List<Integer> missing(List<CpgProcessId> members) {
         return quorum.missing(members);
     }
 
     @Override
-    public Optional<ProcessId> leader() {
+    public Optional<CpgProcessId> leader() {
         return Optional.ofNullable(leader);
     }
 
@@ -383,12 +386,12 @@ public final class TreeReplication implements Application {
     }
 
     @Override
-    public void synced(Group group) {
+    public void synced(GroupContext group) {
         // Only the status group announces anything on becoming synced.
     }
 
     @Override
-    public void membersChanged(List<ProcessId> members, Group group) {
+    public void membersChanged(List<CpgProcessId> members, GroupContext group) {
         // The tree does not depend on the membership.
     }
 }

@@ -2,8 +2,8 @@
  * Keeps the members of a group in sync (spec 60 §4). After each membership change they exchange states, a leader sends
  * what the others lack, and from then on each member applies every message in the group's order.
  *
- * <p>{@link org.quorate.clusterfs.replication.Replication} is the state machine of both groups. The state that it
- * replicates is an {@link org.quorate.clusterfs.replication.Application}, which is
+ * <p>{@link org.quorate.clusterfs.replication.GroupReplicator} is the state machine of both groups. The state that it
+ * replicates is an {@link org.quorate.clusterfs.replication.ReplicatedState}, which is
  * {@link org.quorate.clusterfs.replication.TreeReplication} for the tree. It is deterministic: the group's events and
  * the time are inputs, and its actions go to a {@link org.quorate.clusterfs.replication.GroupConnection}. One thread
  * owns it, the tree and their callers.
@@ -17,7 +17,7 @@
  *   <li>A caller is answered within a bounded time, and a log line names the member that kept it waiting
  *       (docs/operating/differences.md 14).
  *   <li>Optionally, writes are sent and acknowledged only while the members would be quorate by themselves
- *       ({@link org.quorate.clusterfs.replication.Quorum#holdsWith}).
+ *       ({@link org.quorate.clusterfs.replication.WriteQuorum#holdsWith}).
  *   <li>A held-back message is not resent if a member that has left may have applied it.
  * </ul>
  *

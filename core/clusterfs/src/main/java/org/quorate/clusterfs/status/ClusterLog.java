@@ -71,7 +71,7 @@ public final class ClusterLog {
         byte[] identBytes = cut(ident);
         byte[] tagBytes = cut(tag);
         int room = LogEntry.LARGEST - 44 - nodeBytes.length - identBytes.length - tagBytes.length - 3;
-        byte[] text = LogText.escaped(message, true, room - 7).getBytes(ISO_8859_1);
+        byte[] text = LogTextEscaper.escaped(message, true, room - 7).getBytes(ISO_8859_1);
         return new LogEntry(
                 ++lastUid,
                 time,

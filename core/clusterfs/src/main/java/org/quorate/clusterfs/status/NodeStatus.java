@@ -17,8 +17,8 @@ import org.quorate.base.log.Level;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.message.KvStoreUpdate;
 import org.quorate.clusterfs.message.LogEntry;
-import org.quorate.clusterfs.message.StatusUpdate;
 import org.quorate.clusterfs.tree.Guest;
 import org.quorate.clusterfs.tree.GuestList;
 import org.quorate.clusterfs.tree.Tree;
@@ -147,7 +147,7 @@ public final class NodeStatus {
      * @return whether the value is valid for the key
      */
     public boolean setOwn(String key, byte[] value, long elapsed) {
-        if (value.length > StatusUpdate.LARGEST_VALUE) {
+        if (value.length > KvStoreUpdate.LARGEST_VALUE) {
             return false;
         }
         return set(key, value, node, () -> own, elapsed);

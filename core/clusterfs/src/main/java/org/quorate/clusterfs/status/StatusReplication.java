@@ -11,14 +11,14 @@ import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.ClusterLogBuffer;
+import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.Decoded;
+import org.quorate.clusterfs.message.KvStoreUpdate;
 import org.quorate.clusterfs.message.LogEntry;
-import org.quorate.clusterfs.message.Message;
-import org.quorate.clusterfs.message.ProcessId;
-import org.quorate.clusterfs.message.StatusUpdate;
-import org.quorate.clusterfs.replication.Application;
-import org.quorate.clusterfs.replication.Delivery;
-import org.quorate.clusterfs.replication.MemberState;
+import org.quorate.clusterfs.message.PmxcfsMessage;
+import org.quorate.clusterfs.replication.DeliveryOutcome;
+import org.quorate.clusterfs.replication.MemberSyncState;
+import org.quorate.clusterfs.replication.ReplicatedState;
 import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.clusterfs.tree.Result;
 
@@ -26,7 +26,7 @@ import org.quorate.clusterfs.tree.Result;
  * Replicates node status in the group {@code pve_kvstore_v1} (spec 60 §5.1). Members merge their logs and send each
  * other their keys. Nothing here needs quorum, and no member ever has to catch up.
  */
-public final class StatusReplication implements Application {
+public final class StatusReplication implements ReplicatedState {
     private final NodeStatus status;
     private final String address;
     private final LogSink log;
@@ -52,9 +52,9 @@ public final class StatusReplication implements Application {
     }
 
     @Override
-    public Optional<Set<ProcessId>> processStates(List<MemberState> states, Group group) {
+    public Optional<Set<CpgProcessId>> processStates(List<MemberSyncState> states, GroupContext group) {
         List<List<LogEntry>> logs = new ArrayList<>();
-        for (MemberState state : states) {
+        for (MemberSyncState state : states) {
             switch (ClusterLogBuffer.decode(state.body())) {
                 case Decoded.Value<List<LogEntry>>(List<LogEntry> entries) -> logs.add(entries);
                 case Decoded.Malformed<List<LogEntry>>(String reason) -> {
@@ -65,11 +65,11 @@ public final class StatusReplication implements Application {
         }
         status.clusterLog().merge(logs);
         status.ownKeys().forEach((key, value) -> sendKey(key, value, group));
-        return Optional.of(states.stream().map(MemberState::member).collect(Collectors.toSet()));
+        return Optional.of(states.stream().map(MemberSyncState::member).collect(Collectors.toSet()));
     }
 
-    private static void sendKey(String key, byte[] value, Group group) {
-        group.send(StatusUpdate.SUBTYPE, new StatusUpdate(key, value).encode());
+    private static void sendKey(String key, byte[] value, GroupContext group) {
+        group.send(KvStoreUpdate.SUBTYPE, new KvStoreUpdate(key, value).encode());
     }
 
     @Override
@@ -80,8 +80,8 @@ public final class StatusReplication implements Application {
 
     /** Makes the member rejoin, because this group never has updates to commit. */
     @Override
-    public Delivery.Next commitUpdates(Group group) {
-        return Delivery.Next.REJOIN;
+    public DeliveryOutcome.Next commitUpdates(GroupContext group) {
+        return DeliveryOutcome.Next.REJOIN;
     }
 
     @Override
@@ -90,26 +90,26 @@ public final class StatusReplication implements Application {
     }
 
     @Override
-    public Delivery deliver(ProcessId sender, Message.Normal message, Group group) {
+    public DeliveryOutcome deliver(CpgProcessId sender, PmxcfsMessage.Normal message, GroupContext group) {
         if (!sender.equals(group.self())) {
             switch (message.subtype()) {
-                case StatusUpdate.SUBTYPE -> update(sender, message.body(), group);
+                case KvStoreUpdate.SUBTYPE -> update(sender, message.body(), group);
                 case LogEntry.SUBTYPE -> insert(message.body());
                 default -> log(Level.CRIT, "received unknown message type " + message.subtype());
             }
         }
-        return Delivery.done(Result.OK);
+        return DeliveryOutcome.done(Result.OK);
     }
 
-    private void update(ProcessId sender, byte[] body, Group group) {
-        switch (StatusUpdate.decode(body)) {
-            case Decoded.Value<StatusUpdate>(StatusUpdate update) ->
+    private void update(CpgProcessId sender, byte[] body, GroupContext group) {
+        switch (KvStoreUpdate.decode(body)) {
+            case Decoded.Value<KvStoreUpdate>(KvStoreUpdate update) ->
                 status.setRemote(
                         sender.nodeId(),
                         update.key(),
                         update.value(),
                         group.now().elapsed());
-            case Decoded.Malformed<StatusUpdate>(String reason) -> {
+            case Decoded.Malformed<KvStoreUpdate>(String reason) -> {
                 log(Level.CRIT, reason);
                 log(Level.CRIT, "cant parse update message");
             }
@@ -135,14 +135,14 @@ public final class StatusReplication implements Application {
     }
 
     @Override
-    public void synced(Group group) {
+    public void synced(GroupContext group) {
         byte[] value = (status.ownAddress().orElse(address) + "\0").getBytes(UTF_8);
         status.setOwn("nodeip", value, group.now().elapsed());
         sendKey("nodeip", value, group);
     }
 
     @Override
-    public void membersChanged(List<ProcessId> members, Group group) {
-        status.onlineChanged(members.stream().map(ProcessId::nodeId).collect(Collectors.toSet()));
+    public void membersChanged(List<CpgProcessId> members, GroupContext group) {
+        status.onlineChanged(members.stream().map(CpgProcessId::nodeId).collect(Collectors.toSet()));
     }
 }

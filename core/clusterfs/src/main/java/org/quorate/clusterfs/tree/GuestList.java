@@ -37,12 +37,12 @@ public final class GuestList {
     }
 
     /** Returns whether the path's VMID is in use on another node or for another type of guest. */
-    boolean isTakenFor(GuestPath path) {
+    boolean isTakenFor(GuestConfigPath path) {
         Guest guest = guests.get(path.vmid());
         return guest != null && !(guest.node().equals(path.node()) && guest.type() == path.type());
     }
 
-    void register(GuestPath path) {
+    void register(GuestConfigPath path) {
         version++;
         guests.put(path.vmid(), fresh(path));
     }
@@ -52,12 +52,12 @@ public final class GuestList {
         guests.remove(vmid);
     }
 
-    private Guest fresh(GuestPath path) {
+    private Guest fresh(GuestConfigPath path) {
         return new Guest(path.vmid(), path.node(), path.type(), ++lastGuestVersion);
     }
 
     /** Rebuilds the list from the tree. Returns false if a VMID occurs twice. */
-    boolean rebuild(EntryTable table) {
+    boolean rebuild(InodeTable table) {
         boolean unique = true;
         TreeMap<Long, Guest> found = new TreeMap<>();
         Entry nodes = table.find(NODES);
@@ -73,7 +73,7 @@ public final class GuestList {
         return unique;
     }
 
-    private boolean collect(EntryTable table, Entry node, GuestType type, Map<Long, Guest> found) {
+    private boolean collect(InodeTable table, Entry node, GuestType type, Map<Long, Guest> found) {
         Entry directory = node.isDirectory() ? table.child(node, FileName.of(type.directory())) : null;
         if (directory == null) {
             return true;
@@ -81,7 +81,7 @@ public final class GuestList {
         boolean unique = true;
         TreePath path = NODES.resolve(node.name()).resolve(directory.name());
         for (Entry file : table.children(directory)) {
-            GuestPath guest = file.isDirectory() ? null : GuestPath.of(path.resolve(file.name()));
+            GuestConfigPath guest = file.isDirectory() ? null : GuestConfigPath.of(path.resolve(file.name()));
             if (guest != null && found.put(guest.vmid(), fresh(guest)) != null) {
                 log.log(Domain.STATUS, Level.CRIT, "detected duplicate VMID " + guest.vmid());
                 unique = false;

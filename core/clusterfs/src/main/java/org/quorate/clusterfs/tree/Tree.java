@@ -12,16 +12,16 @@ import org.quorate.clusterfs.log.LogSink;
  * One node's replica of the file tree. Every node applies the same operations in the same order and arrives at the same
  * tree.
  *
- * <p>This class does not check whether the node may write. {@link Admission} decides that before an operation is sent,
+ * <p>This class does not check whether the node may write. {@link WriteAdmission} decides that before an operation is sent,
  * and the group decides it before the operation is applied.
  */
 public final class Tree {
     private final TreeState state;
-    private final TreeOperations operations;
+    private final TreeOperationExecutor operations;
 
     private Tree(TreeState state) {
         this.state = state;
-        this.operations = new TreeOperations(state);
+        this.operations = new TreeOperationExecutor(state);
     }
 
     /**
@@ -32,7 +32,7 @@ public final class Tree {
      */
     public static Tree create(TreeStore store, LogSink log, Stamp stamp) throws StoreException {
         Entry root = Entry.root(1, stamp.writer(), stamp.mtime());
-        TreeState state = new TreeState(new EntryTable(root), store, log);
+        TreeState state = new TreeState(new InodeTable(root), store, log);
         state.store(root);
         return new Tree(state);
     }
@@ -79,7 +79,7 @@ public final class Tree {
         if (result.isOk()) {
             result = apply(new Operation.Write(path, 0, content.clone(), false), stamp);
         }
-        state.observedFiles.reset();
+        state.counters.reset();
         return result;
     }
 
@@ -98,9 +98,9 @@ public final class Tree {
     public Result applyLocally(Operation operation, Stamp stamp) {
         Entry lock = operation instanceof Operation.SetMtime change ? unlockable(change) : null;
         if (lock == null || hasFailed()) {
-            return switch (new Admission(this).decide(operation, true)) {
-                case Admission.Answer answer -> answer.result();
-                case Admission.Send send -> apply(send.awaited(), stamp);
+            return switch (new WriteAdmission(this).decide(operation, true)) {
+                case WriteAdmission.Answer answer -> answer.result();
+                case WriteAdmission.Send send -> apply(send.awaited(), stamp);
             };
         }
         return operations.mayUnlock(operation.path(), lock.lockChecksum(), stamp.localSeconds())
@@ -130,7 +130,8 @@ public final class Tree {
      */
     public boolean commitUpdates(TreeIndex own, TreeIndex leader, List<Entry> updates, long localSeconds) {
         return !state.hasFailed()
-                && state.replace(new TreeUpdate(state.table(), own.missingIn(leader), updates), leader, localSeconds);
+                && state.replace(
+                        new LeaderTreeUpdate(state.table(), own.missingIn(leader), updates), leader, localSeconds);
     }
 
     /**
@@ -202,7 +203,7 @@ public final class Tree {
     }
 
     public ObservedFiles observedFiles() {
-        return state.observedFiles;
+        return state.counters;
     }
 
     /**
@@ -234,7 +235,7 @@ public final class Tree {
         return state.tryStoreAgain();
     }
 
-    EntryTable table() {
+    InodeTable table() {
         return state.table();
     }
 }

@@ -37,7 +37,7 @@ public final class TreeIndex {
         this.bytes = bytes;
     }
 
-    static TreeIndex of(EntryTable table) {
+    static TreeIndex of(InodeTable table) {
         Collection<Entry> entries = table.ascending();
         Entry root = table.root();
         byte[] bytes = new byte[HEADER + ENTRY * entries.size()];

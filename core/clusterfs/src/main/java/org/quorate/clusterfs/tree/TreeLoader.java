@@ -88,8 +88,8 @@ final class TreeLoader {
     }
 
     /** Returns the tree. It has version 0 if there was neither a root nor any other entry. */
-    EntryTable finish() throws DamagedTreeException {
-        EntryTable table = new EntryTable(root == null ? rootOfLastChange() : root);
+    InodeTable finish() throws DamagedTreeException {
+        InodeTable table = new InodeTable(root == null ? rootOfLastChange() : root);
         Map<Long, Map<FileName, Entry>> names = new HashMap<>();
         for (Entry entry : entries.values()) {
             checkParent(entry);

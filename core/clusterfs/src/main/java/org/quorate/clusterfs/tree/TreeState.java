@@ -12,10 +12,10 @@ final class TreeState {
 
     final LogSink log;
     final GuestList guests;
-    final ObservedFiles observedFiles = new ObservedFiles();
-    final LockTable locks;
+    final ObservedFiles counters = new ObservedFiles();
+    final LockExpiryTable locks;
     private final TreeStore store;
-    private EntryTable table;
+    private InodeTable table;
     private TreeWatcher watcher = TreeWatcher.NONE;
     private long mostMemory = Long.MAX_VALUE;
     /** Whether the tree has failed permanently, because it is not in the state that it should be in. */
@@ -23,15 +23,15 @@ final class TreeState {
     /** Whether the store is rejecting changes. The tree then reflects the last change that was stored. */
     private boolean storeFailed;
 
-    TreeState(EntryTable table, TreeStore store, LogSink log) {
+    TreeState(InodeTable table, TreeStore store, LogSink log) {
         this.table = table;
         this.store = store;
         this.log = log;
         this.guests = new GuestList(log);
-        this.locks = new LockTable(log);
+        this.locks = new LockExpiryTable(log);
     }
 
-    EntryTable table() {
+    InodeTable table() {
         return table;
     }
 
@@ -148,9 +148,9 @@ final class TreeState {
     }
 
     /** Replaces this tree with the updated one. Returns false on failure. */
-    boolean replace(TreeUpdate update, TreeIndex wanted, long localSeconds) {
+    boolean replace(LeaderTreeUpdate update, TreeIndex wanted, long localSeconds) {
         try {
-            EntryTable next = update.apply(wanted);
+            InodeTable next = update.apply(wanted);
             store.commit(update.change());
             watcher.changingAll();
             table = next;
@@ -161,7 +161,7 @@ final class TreeState {
             failToStore(e);
             return false;
         }
-        observedFiles.touchAll();
+        counters.touchAll();
         rebuildLocks(localSeconds);
         if (!guests.rebuild(table)) {
             fail("memdb_recreate_vmlist failed");

@@ -2,7 +2,7 @@ package org.quorate.clusterfs.tree;
 
 /**
  * The space that the tree uses, and its limits. A node rejects requests of its own callers that exceed the limits
- * ({@link Admission}). It accepts whatever the group delivers, because other nodes may enforce no limits (spec 60
+ * ({@link WriteAdmission}). It accepts whatever the group delivers, because other nodes may enforce no limits (spec 60
  * §2.2), and an existing database may exceed them too.
  *
  * @param bytes the sum of the sizes of all files

@@ -9,7 +9,7 @@
  *
  * <p>Every node must decide each operation identically, even where pmxcfs's decision is odd, because the trees of
  * pmxcfs and Quorate nodes are compared by checksum. Where an operation would harm pmxcfs,
- * {@link org.quorate.clusterfs.tree.Admission} answers the caller before anything is sent, so that no node encounters
+ * {@link org.quorate.clusterfs.tree.WriteAdmission} answers the caller before anything is sent, so that no node encounters
  * the case.
  */
 @NullMarked

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.journal.TreeVersion;
 import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.Decoded;
-import org.quorate.clusterfs.message.Message;
-import org.quorate.clusterfs.message.OperationBody;
-import org.quorate.clusterfs.message.ProcessId;
+import org.quorate.clusterfs.message.PmxcfsMessage;
+import org.quorate.clusterfs.message.TreeOperationCodec;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
@@ -26,9 +26,9 @@ import org.quorate.clusterfs.tree.TreeStore;
  * Tests how the commit log is recovered at startup, for every point at which the previous process may have been killed.
  */
 class CommitLogTest {
-    private static final LogState.Term TERM = new LogState.Term(7, true);
+    private static final CommitLogState.Term TERM = new CommitLogState.Term(7, true);
 
-    private static final class MemoryStorage implements LogStorage {
+    private static final class MemoryStorage implements CommitLogStorage {
         private final ByteArrayOutputStream file = new ByteArrayOutputStream();
 
         @Override
@@ -65,11 +65,11 @@ class CommitLogTest {
         return Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, 1000, 0));
     }
 
-    private Proposal proposal(Operation operation) {
-        return new Proposal(
-                new ProcessId(2, 1002),
-                new Message.Normal(
-                        OperationBody.subtype(operation), 1, 2000, ++count, OperationBody.encode(operation)));
+    private ProposedChange proposal(Operation operation) {
+        return new ProposedChange(
+                new CpgProcessId(2, 1002),
+                new PmxcfsMessage.Normal(
+                        TreeOperationCodec.subtype(operation), 1, 2000, ++count, TreeOperationCodec.encode(operation)));
     }
 
     private void receive(String... names) throws StoreException {
@@ -90,7 +90,7 @@ class CommitLogTest {
         return CommitLog.open(tree, storage);
     }
 
-    private void assertRestartsAs(Ack expected, long applied) throws StoreException {
+    private void assertRestartsAs(CommitAck expected, long applied) throws StoreException {
         CommitLog restarted = restarted();
         assertThat(restarted.ack()).isEqualTo(expected);
         assertThat(restarted.applied()).isEqualTo(applied);
@@ -115,7 +115,7 @@ class CommitLogTest {
     @Test
     void aTornRecordIsIgnored() throws Exception {
         receive("a");
-        Ack acknowledged = log.ack();
+        CommitAck acknowledged = log.ack();
         int whole = storage.read().length;
         receive("b");
         byte[] bytes = storage.read();
@@ -132,7 +132,7 @@ class CommitLogTest {
         Tree leaders = newTree();
         var _ = leaders.apply(create("x"), new Stamp(3, 3000, 0));
         var _ = leaders.apply(log.first().operation(leaders), log.first().stamp(0));
-        LogState next = log.state().skip(1, TreeVersion.of(leaders.root()));
+        CommitLogState next = log.state().skip(1, TreeVersion.of(leaders.root()));
 
         log.prepareTakeover(next);
 
@@ -160,7 +160,8 @@ class CommitLogTest {
 
         assertThat(tree.find(TreePath.of("a"))).isNotNull();
         assertThat(restarted().fork())
-                .isEqualTo(new Fork(42, Fork.Kind.FORCED, 1, TERM.number(), List.of(LogState.UNKNOWN_HASH, end), 0));
+                .isEqualTo(new TreeFork(
+                        42, TreeFork.Kind.FORCED, 1, TERM.number(), List.of(CommitLogState.UNKNOWN_HASH, end), 0));
 
         var _ = tree.apply(create("c"), new Stamp(3, 4000, 0));
         assertThat(restarted().fork()).isNull();
@@ -186,35 +187,36 @@ class CommitLogTest {
     @Test
     void damagedMessagesAndFilesAreRefusedWithoutAnException() throws Exception {
         receive("a", "b");
-        Hello hello = new Hello(
-                Authority.FORCED,
+        CommitHello hello = new CommitHello(
+                WriteAuthority.FORCED,
                 9,
-                log.state().withFork(log.state().forkUnder(Authority.FORCED, 1)),
-                Map.of(new ProcessId(2, 1002), 2L));
-        assertThat(Hello.decode(hello.encode()).orThrow().encode()).isEqualTo(hello.encode());
+                log.state().withFork(log.state().forkUnder(WriteAuthority.FORCED, 1)),
+                Map.of(new CpgProcessId(2, 1002), 2L));
+        assertThat(CommitHello.decode(hello.encode()).orThrow().encode()).isEqualTo(hello.encode());
         byte[] file = storage.read();
         Random random = new Random(1);
         int refused = 0;
 
         for (int i = 0; i < 20_000; i++) {
-            if (Hello.decode(damaged(hello.encode(), random)) instanceof Decoded.Value<Hello>(Hello decoded)) {
-                LogState state = decoded.log();
-                assertThat(new Recovery(List.of(state, log.state()), List.of())
+            if (CommitHello.decode(damaged(hello.encode(), random))
+                    instanceof Decoded.Value<CommitHello>(CommitHello decoded)) {
+                CommitLogState state = decoded.log();
+                assertThat(new CommitLogRecovery(List.of(state, log.state()), List.of())
                                 .continuing(state)
                                 .tree())
                         .isEqualTo(state.tree());
             } else {
                 refused++;
             }
-            assertThat(new LogRecords(damaged(file, random))
+            assertThat(new CommitLogRecords(damaged(file, random))
                             .stateFor(TreeVersion.of(tree.root()))
                             .pending())
                     .hasSizeLessThanOrEqualTo(2);
         }
 
         assertThat(refused).isBetween(1, 19_999);
-        assertThat(Ack.decode(new byte[23])).isInstanceOf(Decoded.Malformed.class);
-        assertThat(Ack.decode(new Ack(1, 0, 2).encode())).isInstanceOf(Decoded.Malformed.class);
+        assertThat(CommitAck.decode(new byte[23])).isInstanceOf(Decoded.Malformed.class);
+        assertThat(CommitAck.decode(new CommitAck(1, 0, 2).encode())).isInstanceOf(Decoded.Malformed.class);
     }
 
     private static byte[] damaged(byte[] whole, Random random) {

@@ -13,7 +13,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
-import org.quorate.clusterfs.Vectors;
+import org.quorate.clusterfs.PmxcfsTestVectors;
 import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.FileName;
@@ -53,7 +53,8 @@ class MessagePropertiesTest {
                         Arbitraries.of(RECORDED),
                         Arbitraries.longs(),
                         Arbitraries.integers().between(0, 4))
-                .as((name, seed, changes) -> damage(Vectors.bytes("messages/" + name + ".bin"), seed, changes));
+                .as((name, seed, changes) ->
+                        damage(PmxcfsTestVectors.bytes("messages/" + name + ".bin"), seed, changes));
         return Arbitraries.oneOf(chance, headed, damaged);
     }
 
@@ -68,25 +69,25 @@ class MessagePropertiesTest {
 
     @Property(tries = 5000)
     void everythingIsReadOrRefused(@ForAll("anything") byte[] bytes) {
-        if (!(Message.decode(bytes) instanceof Decoded.Value<Message>(Message message))) {
-            assertThat(bytes.length).isLessThan(Message.STATE_HEADER);
+        if (!(PmxcfsMessage.decode(bytes) instanceof Decoded.Value<PmxcfsMessage>(PmxcfsMessage message))) {
+            assertThat(bytes.length).isLessThan(PmxcfsMessage.STATE_HEADER);
             return;
         }
         // The subtype of a state message and the reserved field are not preserved; pmxcfs sends 0 in both.
         assertThat(message.encode()).hasSameSizeAs(bytes);
         byte[] body = message.body();
-        if (message instanceof Message.Normal normal) {
-            OperationBody.decode(normal.subtype(), body);
+        if (message instanceof PmxcfsMessage.Normal normal) {
+            TreeOperationCodec.decode(normal.subtype(), body);
         }
         for (int subtype = 0; subtype < 10; subtype++) {
             int kind = subtype;
-            assertReadAgain(body, each -> OperationBody.decode(kind, each), OperationBody::encode);
+            assertReadAgain(body, each -> TreeOperationCodec.decode(kind, each), TreeOperationCodec::encode);
         }
-        assertReadAgain(body, EntryBody::decode, EntryBody::encode);
-        assertReadAgain(body, StatusUpdate::decode, StatusUpdate::encode);
+        assertReadAgain(body, EntryUpdateCodec::decode, EntryUpdateCodec::encode);
+        assertReadAgain(body, KvStoreUpdate::decode, KvStoreUpdate::encode);
         assertReadAgain(body, LogEntry::decode, LogEntry::encode);
-        assertReadAgain(body, Verification::decode, Verification::encode);
-        assertReadAgain(body, Verification::decodeRequest, Verification::encode);
+        assertReadAgain(body, VerifyMessageBody::decode, VerifyMessageBody::encode);
+        assertReadAgain(body, VerifyMessageBody::decodeRequest, VerifyMessageBody::encode);
         assertThat(TreeIndex.fault(body) != null || TreeIndex.decode(body).size() > 0)
                 .isTrue();
     }
@@ -105,8 +106,8 @@ class MessagePropertiesTest {
 
     @Property(tries = 300)
     void anyClusterLogIsReadToItsEnd(@ForAll long seed, @ForAll @IntRange(max = 12) int changes) {
-        byte[] body = Vectors.bytes("messages/kvstore-state.bin");
-        byte[] log = Arrays.copyOfRange(body, Message.STATE_HEADER, body.length);
+        byte[] body = PmxcfsTestVectors.bytes("messages/kvstore-state.bin");
+        byte[] log = Arrays.copyOfRange(body, PmxcfsMessage.STATE_HEADER, body.length);
         Random random = new Random(seed);
         for (int i = 0; i < changes; i++) {
             // This corrupts the region that holds the links and lengths.
@@ -165,11 +166,12 @@ class MessagePropertiesTest {
 
     @Property
     void operationsComeBack(@ForAll("operations") Operation operation, @ForAll int time, @ForAll long count) {
-        Message.Normal sent =
-                new Message.Normal(OperationBody.subtype(operation), 1, time, count, OperationBody.encode(operation));
-        Message.Normal read = (Message.Normal) Message.decode(sent.encode()).orThrow();
+        PmxcfsMessage.Normal sent = new PmxcfsMessage.Normal(
+                TreeOperationCodec.subtype(operation), 1, time, count, TreeOperationCodec.encode(operation));
+        PmxcfsMessage.Normal read =
+                (PmxcfsMessage.Normal) PmxcfsMessage.decode(sent.encode()).orThrow();
         assertThat(read).usingRecursiveComparison().isEqualTo(sent);
-        assertThat(OperationBody.decode(read.subtype(), read.body()).orThrow())
+        assertThat(TreeOperationCodec.decode(read.subtype(), read.body()).orThrow())
                 .usingRecursiveComparison()
                 .isEqualTo(operation);
     }
@@ -181,7 +183,8 @@ class MessagePropertiesTest {
                 Entry.root(version, writer, mtime),
                 Entry.directory(inode, version, version, writer, mtime, FileName.of("dïr")),
                 Entry.file(inode, version, version, writer, mtime, FileName.of("f"), data))) {
-            assertThat(EntryBody.decode(EntryBody.encode(entry)).orThrow()).isEqualTo(entry);
+            assertThat(EntryUpdateCodec.decode(EntryUpdateCodec.encode(entry)).orThrow())
+                    .isEqualTo(entry);
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.clusterfs.Vectors;
+import org.quorate.clusterfs.PmxcfsTestVectors;
 import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Operation;
@@ -18,16 +18,16 @@ import org.quorate.clusterfs.tree.TreeIndex;
 
 /** Checks that recorded pmxcfs messages decode to the recorded fields and encode to the same bytes. */
 class RecordedMessagesTest {
-    private JsonNode expected = Vectors.json("messages/dcdb-sync_start.json");
+    private JsonNode expected = PmxcfsTestVectors.json("messages/dcdb-sync_start.json");
 
-    private Message read(String name) {
-        JsonNode json = Vectors.json("messages/" + name + ".json");
-        byte[] bytes = Vectors.bytes("messages/" + name + ".bin");
+    private PmxcfsMessage read(String name) {
+        JsonNode json = PmxcfsTestVectors.json("messages/" + name + ".json");
+        byte[] bytes = PmxcfsTestVectors.bytes("messages/" + name + ".bin");
         assertThat(bytes).hasSize(json.get("length").asInt());
         expected = json.get("decoded");
-        Group group = name.startsWith("dcdb") ? Group.DCDB : Group.KVSTORE;
+        PmxcfsGroup group = name.startsWith("dcdb") ? PmxcfsGroup.DCDB : PmxcfsGroup.KVSTORE;
         assertThat(group.title()).isEqualTo(json.get("group").asText());
-        Message message = Message.decode(bytes).orThrow();
+        PmxcfsMessage message = PmxcfsMessage.decode(bytes).orThrow();
         assertThat(message.protocolVersion()).isEqualTo(group.protocolVersion()).isEqualTo(number("protocol_version"));
         assertThat(message.time()).isEqualTo(number("time"));
         assertThat(message.encode()).isEqualTo(bytes);
@@ -42,23 +42,23 @@ class RecordedMessagesTest {
         return expected.get(field).asText();
     }
 
-    private Message.Normal readNormal(String name) {
-        Message.Normal message = (Message.Normal) read(name);
+    private PmxcfsMessage.Normal readNormal(String name) {
+        PmxcfsMessage.Normal message = (PmxcfsMessage.Normal) read(name);
         assertThat(number("type")).isZero();
         assertThat(message.subtype()).isEqualTo(number("subtype"));
         assertThat(message.count()).isEqualTo(expected.get("count").asLong());
         return message;
     }
 
-    private Message.Exchange readExchange(String name, int type) {
-        Message.Exchange message = (Message.Exchange) read(name);
+    private PmxcfsMessage.Exchange readExchange(String name, int type) {
+        PmxcfsMessage.Exchange message = (PmxcfsMessage.Exchange) read(name);
         assertThat(message.type()).isEqualTo(type).isEqualTo(number("type"));
         JsonNode epoch = expected.get("epoch");
         assertThat(message.epoch())
-                .isEqualTo(new Epoch(
+                .isEqualTo(new SyncEpoch(
                         epoch.get("epoch").asInt(),
                         (int) epoch.get("time").asLong(),
-                        new ProcessId(
+                        new CpgProcessId(
                                 epoch.get("nodeid").asInt(), epoch.get("pid").asInt())));
         return message;
     }
@@ -77,11 +77,11 @@ class RecordedMessagesTest {
                 "unlock_request"
             })
     void operations(String kind) {
-        Message.Normal message = readNormal("dcdb-normal-" + kind);
+        PmxcfsMessage.Normal message = readNormal("dcdb-normal-" + kind);
         Operation operation =
-                OperationBody.decode(message.subtype(), message.body()).orThrow();
-        assertThat(OperationBody.subtype(operation)).isEqualTo(message.subtype());
-        assertThat(OperationBody.encode(operation)).isEqualTo(message.body());
+                TreeOperationCodec.decode(message.subtype(), message.body()).orThrow();
+        assertThat(TreeOperationCodec.subtype(operation)).isEqualTo(message.subtype());
+        assertThat(TreeOperationCodec.encode(operation)).isEqualTo(message.body());
         assertThat(operation.path().toString()).isEqualTo(text("path"));
         switch (operation) {
             case Operation.Write write -> {
@@ -101,19 +101,19 @@ class RecordedMessagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"dcdb-sync_start", "kvstore-sync_start"})
     void syncStart(String name) {
-        assertThat(readExchange(name, Message.SYNC_START).body()).isEmpty();
+        assertThat(readExchange(name, PmxcfsMessage.SYNC_START).body()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = "dcdb-update_complete")
     void updateComplete(String name) {
-        assertThat(readExchange(name, Message.UPDATE_COMPLETE).body()).isEmpty();
+        assertThat(readExchange(name, PmxcfsMessage.UPDATE_COMPLETE).body()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = "dcdb-state")
     void index(String name) {
-        Message.Exchange message = readExchange(name, Message.STATE);
+        PmxcfsMessage.Exchange message = readExchange(name, PmxcfsMessage.STATE);
         assertThat(TreeIndex.fault(message.body())).isNull();
         TreeIndex index = TreeIndex.decode(message.body());
         assertThat(index.encode()).isEqualTo(message.body());
@@ -133,9 +133,9 @@ class RecordedMessagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"dcdb-update", "dcdb-update-root"})
     void update(String name) {
-        Message.Exchange message = readExchange(name, Message.UPDATE);
-        Entry entry = EntryBody.decode(message.body()).orThrow();
-        assertThat(EntryBody.encode(entry)).isEqualTo(message.body());
+        PmxcfsMessage.Exchange message = readExchange(name, PmxcfsMessage.UPDATE);
+        Entry entry = EntryUpdateCodec.decode(message.body()).orThrow();
+        assertThat(EntryUpdateCodec.encode(entry)).isEqualTo(message.body());
         JsonNode inode = expected.get("inode");
         assertThat(entry.inode()).isEqualTo(inode.get("inode").asLong());
         assertThat(entry.parent()).isEqualTo(inode.get("parent").asLong());
@@ -150,8 +150,9 @@ class RecordedMessagesTest {
     @ParameterizedTest
     @ValueSource(strings = "dcdb-verify_request")
     void verifyRequest(String name) {
-        Message.Exchange message = readExchange(name, Message.VERIFY_REQUEST);
-        Verification request = Verification.decodeRequest(message.body()).orThrow();
+        PmxcfsMessage.Exchange message = readExchange(name, PmxcfsMessage.VERIFY_REQUEST);
+        VerifyMessageBody request =
+                VerifyMessageBody.decodeRequest(message.body()).orThrow();
         assertThat(request.id()).isEqualTo(expected.get("csum_id").asLong());
         assertThat(request.encode()).isEqualTo(message.body());
     }
@@ -159,20 +160,20 @@ class RecordedMessagesTest {
     @ParameterizedTest
     @ValueSource(strings = "dcdb-verify")
     void verify(String name) {
-        Message.Exchange message = readExchange(name, Message.VERIFY);
-        Verification verification = Verification.decode(message.body()).orThrow();
-        assertThat(verification.id()).isEqualTo(expected.get("csum_id").asLong());
-        assertThat(verification.checksum()).isEqualTo(Checksum.ofHex(text("csum")));
-        assertThat(verification.encode()).isEqualTo(message.body());
+        PmxcfsMessage.Exchange message = readExchange(name, PmxcfsMessage.VERIFY);
+        VerifyMessageBody body = VerifyMessageBody.decode(message.body()).orThrow();
+        assertThat(body.id()).isEqualTo(expected.get("csum_id").asLong());
+        assertThat(body.checksum()).isEqualTo(Checksum.ofHex(text("csum")));
+        assertThat(body.encode()).isEqualTo(message.body());
     }
 
     /** pmxcfs sends uninitialized memory after the key. */
     @ParameterizedTest
     @ValueSource(strings = {"kvstore-normal-update", "kvstore-normal-update-remove"})
     void statusUpdate(String name) {
-        Message.Normal message = readNormal(name);
-        assertThat(message.subtype()).isEqualTo(StatusUpdate.SUBTYPE);
-        StatusUpdate update = StatusUpdate.decode(message.body()).orThrow();
+        PmxcfsMessage.Normal message = readNormal(name);
+        assertThat(message.subtype()).isEqualTo(KvStoreUpdate.SUBTYPE);
+        KvStoreUpdate update = KvStoreUpdate.decode(message.body()).orThrow();
         assertThat(update.key()).isEqualTo(text("key"));
         assertThat(update.value()).isEqualTo(text("value").getBytes(UTF_8)).hasSize(number("value_len"));
         byte[] withoutJunk = message.body().clone();
@@ -186,7 +187,7 @@ class RecordedMessagesTest {
     @ParameterizedTest
     @ValueSource(strings = "kvstore-normal-log")
     void logEntry(String name) {
-        Message.Normal message = readNormal(name);
+        PmxcfsMessage.Normal message = readNormal(name);
         assertThat(message.subtype()).isEqualTo(LogEntry.SUBTYPE);
         LogEntry entry = LogEntry.decode(message.body()).orThrow();
         assertLogEntry(entry, expected.get("entry"));
@@ -218,7 +219,7 @@ class RecordedMessagesTest {
     @ParameterizedTest
     @ValueSource(strings = "kvstore-state")
     void clusterLog(String name) {
-        Message.Exchange message = readExchange(name, Message.STATE);
+        PmxcfsMessage.Exchange message = readExchange(name, PmxcfsMessage.STATE);
         List<LogEntry> entries = ClusterLogBuffer.decode(message.body()).orThrow();
         JsonNode state = expected.get("state");
         JsonNode recorded = state.get("entries_newest_first");

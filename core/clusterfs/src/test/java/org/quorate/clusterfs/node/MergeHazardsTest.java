@@ -2,7 +2,7 @@ package org.quorate.clusterfs.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.clusterfs.node.OrderedGroup.files;
+import static org.quorate.clusterfs.node.SteppedFakeGroup.files;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +12,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.clusterfs.message.Group;
-import org.quorate.clusterfs.message.OperationBody;
-import org.quorate.clusterfs.node.OrderedGroup.Member;
-import org.quorate.clusterfs.node.OrderedGroup.Node;
-import org.quorate.clusterfs.node.OrderedGroup.Original;
-import org.quorate.clusterfs.node.VoteRule.Count;
-import org.quorate.clusterfs.replication.Mode;
+import org.quorate.clusterfs.message.PmxcfsGroup;
+import org.quorate.clusterfs.message.TreeOperationCodec;
+import org.quorate.clusterfs.node.SteppedFakeGroup.Member;
+import org.quorate.clusterfs.node.SteppedFakeGroup.Node;
+import org.quorate.clusterfs.node.SteppedFakeGroup.PmxcfsMember;
+import org.quorate.clusterfs.node.WriteQuorumRule.Count;
+import org.quorate.clusterfs.replication.SyncMode;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.TreePath;
@@ -27,7 +27,7 @@ import org.quorate.clusterfs.tree.TreePath;
 class MergeHazardsTest {
     private static final TreePath LOG = TreePath.of("old");
 
-    private OrderedGroup group;
+    private SteppedFakeGroup group;
     private Member a;
     private Member b;
 
@@ -37,7 +37,7 @@ class MergeHazardsTest {
     }
 
     private void nodes(int count) throws Exception {
-        group = new OrderedGroup(count);
+        group = new SteppedFakeGroup(count);
         a = group.member(1);
         b = group.member(2);
         write(a, "old", "older");
@@ -70,7 +70,7 @@ class MergeHazardsTest {
         form(true, a, b);
         write(a, "new");
         group.form(true, a, c);
-        while (c.writing.mode(Group.DCDB) != Mode.UPDATE) {
+        while (c.writing.mode(PmxcfsGroup.DCDB) != SyncMode.UPDATE) {
             assertThat(group.deliverNext()).isTrue();
         }
 
@@ -78,7 +78,7 @@ class MergeHazardsTest {
         group.deliverAll();
 
         assertThat(c.lines).contains("an update from the leader is missing - trigger resync");
-        assertThat(c.writing.mode(Group.DCDB)).isEqualTo(Mode.LEAVE);
+        assertThat(c.writing.mode(PmxcfsGroup.DCDB)).isEqualTo(SyncMode.LEAVE);
         assertThat(c.tree.hasFailed()).isFalse();
     }
 
@@ -120,14 +120,14 @@ class MergeHazardsTest {
     @Test
     void aRestartOfPmxcfsUnderLoweredVotesLosesNothing() throws Exception {
         nodes(4);
-        Original original = group.joinOriginal(5);
+        PmxcfsMember pmxcfsMember = group.joinOriginal(5);
         group.deliverAll();
-        group.formForced(a, original);
+        group.formForced(a, pmxcfsMember);
         write(a, "together");
         group.formCounted(new Count(2, 2, 0, true), a);
         write(a, "meanwhile");
 
-        group.formForced(a, original);
+        group.formForced(a, pmxcfsMember);
         group.deliverAll();
 
         assertThat(files(a)).containsExactly("meanwhile", "together");
@@ -296,15 +296,16 @@ class MergeHazardsTest {
     /** An append of pmxcfs has moved the end of the file, so node 1 corrects its own append after pmxcfs has left. */
     @Test
     void aCorrectionDoesNotTruncateAnAtomicAppend() throws Exception {
-        Original original = group.joinOriginal(4);
+        PmxcfsMember pmxcfsMember = group.joinOriginal(4);
         group.deliverAll();
         a.writing.append(LOG, "one\n".getBytes(US_ASCII), result -> {});
         group.deliverNext();
         Operation write = new Operation.Write(LOG, 0, "four\n".getBytes(US_ASCII), false);
-        original.replication.send(OperationBody.subtype(write), OperationBody.encode(write), group.now(), result -> {});
+        pmxcfsMember.groupReplicator.send(
+                TreeOperationCodec.subtype(write), TreeOperationCodec.encode(write), group.now(), result -> {});
         group.deliverNext();
         group.deliverNext();
-        group.leave(original);
+        group.leave(pmxcfsMember);
         List<Result> results = new ArrayList<>();
         b.writing.append(LOG, "two\n".getBytes(US_ASCII), results::add);
 
@@ -365,11 +366,11 @@ class MergeHazardsTest {
         assertThat(files(c)).containsExactly("ahead");
         assertThat(files(b)).isEmpty();
 
-        Original original = group.joinOriginal(4);
+        PmxcfsMember pmxcfsMember = group.joinOriginal(4);
         group.deliverAll();
 
         assertThat(results).containsExactly(Result.OK);
-        assertThat(List.of(a, b, c, original))
+        assertThat(List.of(a, b, c, pmxcfsMember))
                 .allSatisfy(node -> assertThat(files(node)).containsExactly("ahead", "pending"));
     }
 

@@ -2,7 +2,7 @@ package org.quorate.clusterfs.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.clusterfs.node.OrderedGroup.files;
+import static org.quorate.clusterfs.node.SteppedFakeGroup.files;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.RingId;
-import org.quorate.clusterfs.node.OrderedGroup.Member;
-import org.quorate.clusterfs.node.OrderedGroup.Node;
-import org.quorate.clusterfs.replication.Settings;
+import org.quorate.clusterfs.node.SteppedFakeGroup.Member;
+import org.quorate.clusterfs.node.SteppedFakeGroup.Node;
+import org.quorate.clusterfs.replication.ReplicationSettings;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
@@ -24,14 +24,14 @@ import org.quorate.clusterfs.tree.TreePath;
 /** The guarantees of docs/operating/guarantees.md for the file system, each at the moment at which it is hardest to keep. */
 class SafeDeliveryTest {
     private final List<Result> results = new ArrayList<>();
-    private OrderedGroup group;
+    private SteppedFakeGroup group;
     private Member a;
     private Member b;
     private Member c;
 
     @BeforeEach
     void threeNodes() throws Exception {
-        group = new OrderedGroup(3);
+        group = new SteppedFakeGroup(3);
         a = group.member(1);
         b = group.member(2);
         c = group.member(3);
@@ -265,7 +265,7 @@ class SafeDeliveryTest {
 
     @Test
     void aWriterThatIsAheadIsNotTakenForDiverged() {
-        tick((int) Settings.DEFAULT.verifyEvery() - 1);
+        tick((int) ReplicationSettings.DEFAULT.verifyEvery() - 1);
         create(c, "new");
         c.stop();
         group.deliverNext();
@@ -315,13 +315,13 @@ class SafeDeliveryTest {
         create(b, "new");
         IntStream.range(0, delivered).forEach(i -> group.deliverNext());
 
-        OrderedGroup.Original original = group.joinOriginal(4);
+        SteppedFakeGroup.PmxcfsMember pmxcfsMember = group.joinOriginal(4);
         group.deliverAll();
         write(a, "mixed");
 
         assertThat(results).containsExactly(Result.OK, Result.OK);
-        assertThat(files(a, b, c, original)).containsExactly("mixed", "new");
-        assertThat(original.lines).noneMatch(line -> line.contains("unknown") || line.contains("leaving"));
+        assertThat(files(a, b, c, pmxcfsMember)).containsExactly("mixed", "new");
+        assertThat(pmxcfsMember.lines).noneMatch(line -> line.contains("unknown") || line.contains("leaving"));
     }
 
     // ---- local mode and lowered votes

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.quorate.base.wire.Endian;
-import org.quorate.clusterfs.Vectors;
+import org.quorate.clusterfs.PmxcfsTestVectors;
 import org.quorate.clusterfs.log.LogSink;
-import org.quorate.clusterfs.message.EntryBody;
-import org.quorate.clusterfs.message.Epoch;
-import org.quorate.clusterfs.message.Group;
-import org.quorate.clusterfs.message.Message;
-import org.quorate.clusterfs.message.ProcessId;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.EntryUpdateCodec;
+import org.quorate.clusterfs.message.PmxcfsGroup;
+import org.quorate.clusterfs.message.PmxcfsMessage;
+import org.quorate.clusterfs.message.SyncEpoch;
 import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.FileName;
@@ -26,10 +26,10 @@ import org.quorate.clusterfs.tree.TreeStore;
 
 /** Replays the inputs of recorded pmxcfs members, and checks that Quorate sends and logs the same as they did. */
 class RecordedTracesTest {
-    private static final ProcessId NODE1 = new ProcessId(1, 3504);
-    private static final ProcessId NODE1_LATER = new ProcessId(1, 7351);
-    private static final ProcessId NODE2 = new ProcessId(2, 6998);
-    private static final ProcessId NODE3 = new ProcessId(3, 16181);
+    private static final CpgProcessId NODE1 = new CpgProcessId(1, 3504);
+    private static final CpgProcessId NODE1_LATER = new CpgProcessId(1, 7351);
+    private static final CpgProcessId NODE2 = new CpgProcessId(2, 6998);
+    private static final CpgProcessId NODE3 = new CpgProcessId(3, 16181);
 
     private final List<Boolean> reloads = new ArrayList<>();
 
@@ -47,13 +47,13 @@ class RecordedTracesTest {
 
     /** Returns an entry that a leader sent in a recording. */
     private static Entry sent(String trace, long inode) {
-        for (JsonNode event : Vectors.lines("traces/" + trace + ".jsonl")) {
+        for (JsonNode event : PmxcfsTestVectors.lines("traces/" + trace + ".jsonl")) {
             if (event.has("hex")) {
                 byte[] payload = HexFormat.of().parseHex(event.get("hex").asText());
-                if (event.get("group").asText().equals(Group.DCDB.title())
-                        && Endian.LITTLE.getU16(payload, 0) == Message.UPDATE) {
-                    Message update = Message.decode(payload).orThrow();
-                    Entry entry = EntryBody.decode(update.body()).orThrow();
+                if (event.get("group").asText().equals(PmxcfsGroup.DCDB.title())
+                        && Endian.LITTLE.getU16(payload, 0) == PmxcfsMessage.UPDATE) {
+                    PmxcfsMessage update = PmxcfsMessage.decode(payload).orThrow();
+                    Entry entry = EntryUpdateCodec.decode(update.body()).orThrow();
                     if (entry.inode() == inode) {
                         return entry;
                     }
@@ -65,12 +65,12 @@ class RecordedTracesTest {
 
     /** Returns the import time from the first index that a member sent in a recording. */
     private static int importTime(String trace, int sender) {
-        for (JsonNode event : Vectors.lines("traces/" + trace + ".jsonl")) {
+        for (JsonNode event : PmxcfsTestVectors.lines("traces/" + trace + ".jsonl")) {
             if (event.has("nodeid") && event.get("nodeid").asInt() == sender && event.has("hex")) {
                 byte[] payload = HexFormat.of().parseHex(event.get("hex").asText());
-                if (event.get("group").asText().equals(Group.DCDB.title())
-                        && Endian.LITTLE.getU16(payload, 0) == Message.STATE) {
-                    return Endian.LITTLE.getInt(payload, Message.STATE_HEADER + 20);
+                if (event.get("group").asText().equals(PmxcfsGroup.DCDB.title())
+                        && Endian.LITTLE.getU16(payload, 0) == PmxcfsMessage.STATE) {
+                    return Endian.LITTLE.getInt(payload, PmxcfsMessage.STATE_HEADER + 20);
                 }
             }
         }
@@ -80,13 +80,14 @@ class RecordedTracesTest {
     @Test
     void theOlderNodeTakesTheFreshOnesTree() throws Exception {
         Tree tree = freshTree(importTime("join2-node1", 1));
-        TraceReplay node1 = new TraceReplay(Group.DCDB, NODE1, replay -> replicate(tree, replay.log()));
+        PmxcfsTraceReplayer node1 =
+                new PmxcfsTraceReplayer(PmxcfsGroup.DCDB, NODE1, replay -> replicate(tree, replay.log()));
         node1.feed("join2-node1");
         assertThat(tree.entries()).containsExactly(sent("join2-node1", 0), sent("join2-node1", 2));
         assertThat(reloads).containsExactly(false);
         node1.feed("join3-node1").assertNothingElseWasSent();
         assertThat(tree.entries()).containsExactly(sent("join3-node1", 0), sent("join3-node1", 2));
-        List<String> recorded = TraceReplay.recordedLines("node1.log", "dcdb");
+        List<String> recorded = PmxcfsTraceReplayer.recordedLines("node1.log", "dcdb");
         assertThat(node1.lines).isEqualTo(recorded.subList(0, 20));
         assertThat(node1.compared).isEqualTo(4);
     }
@@ -94,28 +95,33 @@ class RecordedTracesTest {
     @Test
     void theFreshNodeLeads() throws Exception {
         Tree tree = freshTree(importTime("join2-node1", 2));
-        TraceReplay node2 = new TraceReplay(Group.DCDB, NODE2, replay -> replicate(tree, replay.log()));
+        PmxcfsTraceReplayer node2 =
+                new PmxcfsTraceReplayer(PmxcfsGroup.DCDB, NODE2, replay -> replicate(tree, replay.log()));
         node2.feed("join2-node2").assertNothingElseWasSent();
         assertThat(node2.compared).as("state, two updates, complete").isEqualTo(4);
         assertThat(node2.lines)
-                .isEqualTo(TraceReplay.recordedLines("node2.log", "dcdb").subList(0, 9));
+                .isEqualTo(
+                        PmxcfsTraceReplayer.recordedLines("node2.log", "dcdb").subList(0, 9));
 
         Tree third = freshTree(importTime("join3-node1", 3));
-        TraceReplay node3 = new TraceReplay(Group.DCDB, NODE3, replay -> replicate(third, replay.log()));
+        PmxcfsTraceReplayer node3 =
+                new PmxcfsTraceReplayer(PmxcfsGroup.DCDB, NODE3, replay -> replicate(third, replay.log()));
         node3.feed("join3-node3").assertNothingElseWasSent();
         assertThat(node3.compared).isEqualTo(4);
         assertThat(node3.lines)
-                .isEqualTo(TraceReplay.recordedLines("node3.log", "dcdb").subList(0, 9));
+                .isEqualTo(
+                        PmxcfsTraceReplayer.recordedLines("node3.log", "dcdb").subList(0, 9));
     }
 
     @Test
     void everyWriteOfANodeIsSentAsItWas() throws Exception {
         Tree tree = freshTree(importTime("join2-node1", 1));
-        TraceReplay node1 = new TraceReplay(Group.DCDB, NODE1, replay -> replicate(tree, replay.log()));
+        PmxcfsTraceReplayer node1 =
+                new PmxcfsTraceReplayer(PmxcfsGroup.DCDB, NODE1, replay -> replicate(tree, replay.log()));
         node1.feed("join2-node1").feed("join3-node1");
         node1.feed("normal-ops-node1-sent").assertNothingElseWasSent();
-        long recorded = Vectors.lines("traces/normal-ops-node1-sent.jsonl").stream()
-                .filter(event -> event.get("group").asText().equals(Group.DCDB.title()))
+        long recorded = PmxcfsTestVectors.lines("traces/normal-ops-node1-sent.jsonl").stream()
+                .filter(event -> event.get("group").asText().equals(PmxcfsGroup.DCDB.title()))
                 .count();
         assertThat(node1.compared).isEqualTo((int) recorded + 4).isGreaterThan(140);
     }
@@ -125,10 +131,11 @@ class RecordedTracesTest {
     void theLowestNodeUnlocksWhatHasExpired() throws Exception {
         List<Row> rows = List.of(row(0, 0, 128, 4, "__version__"), row(4, 0, 81, 4, "priv"), row(5, 4, 5, 4, "lock"));
         Tree tree = Tree.load(rows, TreeStore.NONE, LogSink.NONE, new Stamp(0, 0, 0));
-        TraceReplay node1 = new TraceReplay(Group.DCDB, NODE1, replay -> replicate(tree, replay.log()));
-        List<ProcessId> members = List.of(NODE1, NODE2, NODE3);
+        PmxcfsTraceReplayer node1 =
+                new PmxcfsTraceReplayer(PmxcfsGroup.DCDB, NODE1, replay -> replicate(tree, replay.log()));
+        List<CpgProcessId> members = List.of(NODE1, NODE2, NODE3);
         node1.synchronised(
-                members, new Epoch(3, 1795333140, NODE1), tree.index().encode(), 1795333140.1);
+                members, new SyncEpoch(3, 1795333140, NODE1), tree.index().encode(), 1795333140.1);
         node1.feed("lock-expiry-node1").assertNothingElseWasSent();
         assertThat(node1.compared)
                 .as("mkdir, mtime, mkdir by callers; two unlocks")
@@ -145,7 +152,7 @@ class RecordedTracesTest {
     @Test
     void theIsolatedNodeLeavesAndIsUpdatedAfterwards() {
         List<ScriptedTree> trees = new ArrayList<>();
-        TraceReplay node1 = new TraceReplay(Group.DCDB, NODE1, replay -> {
+        PmxcfsTraceReplayer node1 = new PmxcfsTraceReplayer(PmxcfsGroup.DCDB, NODE1, replay -> {
             trees.add(new ScriptedTree(replay));
             return trees.getFirst();
         });
@@ -155,7 +162,7 @@ class RecordedTracesTest {
         node1.beforeConfiguration = members -> trees.getFirst().quorate = members > 1;
         node1.feed("partition-heal-node1").assertNothingElseWasSent();
         assertThat(node1.compared - before).as("two writes, sync start, state").isEqualTo(4);
-        List<String> recorded = TraceReplay.recordedLines("node1.log", "dcdb");
+        List<String> recorded = PmxcfsTraceReplayer.recordedLines("node1.log", "dcdb");
         assertThat(node1.lines).isEqualTo(recorded.subList(0, node1.lines.size()));
         assertThat(node1.lines.getLast()).isEqualTo("[dcdb] notice: all data is up to date");
         assertThat(node1.lines).contains("[dcdb] notice: update complete - trying to commit (got 5 inode updates)");
@@ -164,7 +171,7 @@ class RecordedTracesTest {
     @Test
     void theNodeThatStayedLeadsAndDeliversWhatWasInFlight() {
         List<ScriptedTree> trees = new ArrayList<>();
-        TraceReplay node2 = new TraceReplay(Group.DCDB, NODE2, replay -> {
+        PmxcfsTraceReplayer node2 = new PmxcfsTraceReplayer(PmxcfsGroup.DCDB, NODE2, replay -> {
             ScriptedTree tree = new ScriptedTree(replay);
             for (long inode : new long[] {0, 2}) {
                 tree.knows(sent("join2-node2", inode));
@@ -178,7 +185,7 @@ class RecordedTracesTest {
             trees.getFirst().knows(sent("partition-heal-node2", inode));
         }
         node2.feed("partition-heal-node2").assertNothingElseWasSent();
-        List<String> recorded = TraceReplay.recordedLines("node2.log", "dcdb");
+        List<String> recorded = PmxcfsTraceReplayer.recordedLines("node2.log", "dcdb");
         assertThat(node2.lines).isEqualTo(recorded.subList(0, node2.lines.size()));
         assertThat(node2.lines)
                 .contains("[dcdb] notice: dfsm_deliver_queue: queue length 1", "[dcdb] notice: sent all (5) updates");
@@ -186,10 +193,10 @@ class RecordedTracesTest {
 
     @Test
     void statusOfNodesIsAnnouncedAfterEachExchange() {
-        ProcessId[] nodes = {NODE1, NODE2};
-        for (ProcessId node : nodes) {
+        CpgProcessId[] nodes = {NODE1, NODE2};
+        for (CpgProcessId node : nodes) {
             List<ScriptedStatus> status = new ArrayList<>();
-            TraceReplay replay = new TraceReplay(Group.KVSTORE, node, each -> {
+            PmxcfsTraceReplayer replay = new PmxcfsTraceReplayer(PmxcfsGroup.KVSTORE, node, each -> {
                 status.add(new ScriptedStatus(each, "10.77.0." + node.nodeId()));
                 return status.getFirst();
             });
@@ -204,17 +211,17 @@ class RecordedTracesTest {
             }
             replay.feed("partition-heal-node" + node.nodeId()).assertNothingElseWasSent();
             assertThat(replay.lines)
-                    .isEqualTo(TraceReplay.recordedLines("node" + node.nodeId() + ".log", "status")
+                    .isEqualTo(PmxcfsTraceReplayer.recordedLines("node" + node.nodeId() + ".log", "status")
                             .subList(0, replay.lines.size()));
         }
     }
 
     @Test
     void equalTreesAreVerified() {
-        Settings verifying = new Settings(12, false, 5, 1000);
+        ReplicationSettings verifying = new ReplicationSettings(12, false, 5, 1000);
         List<ScriptedTree> trees = new ArrayList<>();
-        TraceReplay node1 = new TraceReplay(
-                Group.DCDB,
+        PmxcfsTraceReplayer node1 = new PmxcfsTraceReplayer(
+                PmxcfsGroup.DCDB,
                 NODE1_LATER,
                 replay -> {
                     trees.add(new ScriptedTree(replay));
@@ -222,8 +229,8 @@ class RecordedTracesTest {
                 },
                 verifying);
         trees.getFirst().checksum = Checksum.ofHex("c6aab1d347e20dfb7f4bcdf8afcd07cbbf4a8954b60fb5a6b361cebc5c8ec8a2");
-        List<ProcessId> members = List.of(NODE1_LATER, NODE2, NODE3);
-        node1.synchronised(members, new Epoch(1, 1795333462, NODE1_LATER), anyIndex(), 1795333462.9);
+        List<CpgProcessId> members = List.of(NODE1_LATER, NODE2, NODE3);
+        node1.synchronised(members, new SyncEpoch(1, 1795333462, NODE1_LATER), anyIndex(), 1795333462.9);
         node1.ticking = true;
         node1.feed("verify-ok-node1");
         assertThat(node1.lines).containsExactly("[dcdb] notice: data verification successful");
@@ -242,12 +249,15 @@ class RecordedTracesTest {
     @Test
     void aNodeWithAnotherTreeLeavesAndIsUpdated() {
         List<ScriptedTree> trees = new ArrayList<>();
-        TraceReplay node3 = new TraceReplay(Group.DCDB, NODE3, replay -> {
+        PmxcfsTraceReplayer node3 = new PmxcfsTraceReplayer(PmxcfsGroup.DCDB, NODE3, replay -> {
             trees.add(new ScriptedTree(replay));
             return trees.getFirst();
         });
         node3.synchronised(
-                List.of(NODE1_LATER, NODE2, NODE3), new Epoch(1, 1795333462, NODE1_LATER), anyIndex(), 1795333462.9);
+                List.of(NODE1_LATER, NODE2, NODE3),
+                new SyncEpoch(1, 1795333462, NODE1_LATER),
+                anyIndex(),
+                1795333462.9);
         Checksum theirs = Checksum.ofHex("c6aab1d347e20dfb7f4bcdf8afcd07cbbf4a8954b60fb5a6b361cebc5c8ec8a2");
         node3.beforeDelivery = seq -> trees.getFirst().checksum = seq < 691 ? theirs : anotherSum();
         node3.feed("wrong-checksum-node3").assertNothingElseWasSent();
@@ -280,7 +290,7 @@ class RecordedTracesTest {
     @Test
     void aNodeWithAnOldTreeJoinsWhileOthersWrite() {
         List<ScriptedTree> trees = new ArrayList<>();
-        TraceReplay node3 = new TraceReplay(Group.DCDB, new ProcessId(3, 22000), replay -> {
+        PmxcfsTraceReplayer node3 = new PmxcfsTraceReplayer(PmxcfsGroup.DCDB, new CpgProcessId(3, 22000), replay -> {
             trees.add(new ScriptedTree(replay));
             return trees.getFirst();
         });

@@ -9,19 +9,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.clusterfs.message.ClusterLogBuffer;
-import org.quorate.clusterfs.message.Message;
-import org.quorate.clusterfs.message.ProcessId;
-import org.quorate.clusterfs.message.StatusUpdate;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.KvStoreUpdate;
+import org.quorate.clusterfs.message.PmxcfsMessage;
 import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.clusterfs.tree.Result;
 
 /** Imitates a node's status in its group, as far as the recordings show it (spec 60 §5.1). */
-final class ScriptedStatus implements Application {
-    private final TraceReplay replay;
+final class ScriptedStatus implements ReplicatedState {
+    private final PmxcfsTraceReplayer replay;
     private final String address;
     final Map<String, byte[]> keys = new LinkedHashMap<>();
 
-    ScriptedStatus(TraceReplay replay, String address) {
+    ScriptedStatus(PmxcfsTraceReplayer replay, String address) {
         this.replay = replay;
         this.address = address;
     }
@@ -32,16 +32,16 @@ final class ScriptedStatus implements Application {
     }
 
     @Override
-    public Optional<Set<ProcessId>> processStates(List<MemberState> states, Group group) {
-        for (MemberState state : states) {
+    public Optional<Set<CpgProcessId>> processStates(List<MemberSyncState> states, GroupContext group) {
+        for (MemberSyncState state : states) {
             ClusterLogBuffer.decode(state.body()).orThrow();
         }
         keys.forEach((key, value) -> send(key, value, group));
-        return Optional.of(states.stream().map(MemberState::member).collect(Collectors.toSet()));
+        return Optional.of(states.stream().map(MemberSyncState::member).collect(Collectors.toSet()));
     }
 
-    private static void send(String key, byte[] value, Group group) {
-        group.send(StatusUpdate.SUBTYPE, new StatusUpdate(key, value).encode());
+    private static void send(String key, byte[] value, GroupContext group) {
+        group.send(KvStoreUpdate.SUBTYPE, new KvStoreUpdate(key, value).encode());
     }
 
     @Override
@@ -50,16 +50,16 @@ final class ScriptedStatus implements Application {
     }
 
     @Override
-    public Delivery.Next commitUpdates(Group group) {
-        return Delivery.Next.REJOIN;
+    public DeliveryOutcome.Next commitUpdates(GroupContext group) {
+        return DeliveryOutcome.Next.REJOIN;
     }
 
     @Override
     public void dropExchange() {}
 
     @Override
-    public Delivery deliver(ProcessId sender, Message.Normal message, Group group) {
-        return Delivery.done(Result.OK);
+    public DeliveryOutcome deliver(CpgProcessId sender, PmxcfsMessage.Normal message, GroupContext group) {
+        return DeliveryOutcome.done(Result.OK);
     }
 
     @Override
@@ -68,10 +68,10 @@ final class ScriptedStatus implements Application {
     }
 
     @Override
-    public void synced(Group group) {
+    public void synced(GroupContext group) {
         send("nodeip", (address + "\0").getBytes(UTF_8), group);
     }
 
     @Override
-    public void membersChanged(List<ProcessId> members, Group group) {}
+    public void membersChanged(List<CpgProcessId> members, GroupContext group) {}
 }

@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
-import org.quorate.clusterfs.message.EntryBody;
-import org.quorate.clusterfs.message.Message;
-import org.quorate.clusterfs.message.OperationBody;
-import org.quorate.clusterfs.message.ProcessId;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.EntryUpdateCodec;
+import org.quorate.clusterfs.message.PmxcfsMessage;
+import org.quorate.clusterfs.message.TreeOperationCodec;
 import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
@@ -24,15 +24,15 @@ import org.quorate.clusterfs.tree.TreeIndex;
  * Stands in for a tree of which a recording shows only the index and some entries. It determines the leader and the
  * missing entries as the product does.
  */
-final class ScriptedTree implements Application {
-    private final TraceReplay replay;
+final class ScriptedTree implements ReplicatedState {
+    private final PmxcfsTraceReplayer replay;
     private final Map<Long, Entry> entries = new HashMap<>();
     boolean quorate = true;
     Checksum checksum = Checksum.of(new byte[0]);
     final List<Long> updated = new ArrayList<>();
     int applied;
 
-    ScriptedTree(TraceReplay replay) {
+    ScriptedTree(PmxcfsTraceReplayer replay) {
         this.replay = replay;
     }
 
@@ -50,15 +50,15 @@ final class ScriptedTree implements Application {
     }
 
     @Override
-    public Optional<Set<ProcessId>> processStates(List<MemberState> states, Group group) {
-        IndexExchange exchange = new IndexExchange(states.stream()
-                .map(state -> new IndexExchange.Member(state.member(), TreeIndex.decode(state.body())))
+    public Optional<Set<CpgProcessId>> processStates(List<MemberSyncState> states, GroupContext group) {
+        TreeIndexComparison exchange = new TreeIndexComparison(states.stream()
+                .map(state -> new TreeIndexComparison.Member(state.member(), TreeIndex.decode(state.body())))
                 .toList());
         log(Level.NOTICE, "leader is " + exchange.leader());
         log(
                 Level.NOTICE,
                 "synced members: "
-                        + exchange.synced().stream().map(ProcessId::toString).collect(Collectors.joining(", ")));
+                        + exchange.synced().stream().map(CpgProcessId::toString).collect(Collectors.joining(", ")));
         if (exchange.leader().equals(group.self())) {
             log(Level.NOTICE, "start sending inode updates");
             for (long inode : exchange.lacking()) {
@@ -66,7 +66,7 @@ final class ScriptedTree implements Application {
                 if (entry == null) {
                     throw new AssertionError("not recorded as sent: " + inode);
                 }
-                group.sendUpdate(EntryBody.encode(entry));
+                group.sendUpdate(EntryUpdateCodec.encode(entry));
             }
             log(Level.NOTICE, "sent all (" + exchange.lacking().size() + ") updates");
             group.sendUpdateComplete();
@@ -76,14 +76,14 @@ final class ScriptedTree implements Application {
 
     @Override
     public boolean processUpdate(byte[] body) {
-        updated.add(EntryBody.decode(body).orThrow().inode());
+        updated.add(EntryUpdateCodec.decode(body).orThrow().inode());
         return true;
     }
 
     @Override
-    public Delivery.Next commitUpdates(Group group) {
+    public DeliveryOutcome.Next commitUpdates(GroupContext group) {
         log(Level.NOTICE, "update complete - trying to commit (got " + updated.size() + " inode updates)");
-        return Delivery.Next.CONTINUE;
+        return DeliveryOutcome.Next.CONTINUE;
     }
 
     @Override
@@ -92,15 +92,15 @@ final class ScriptedTree implements Application {
     }
 
     @Override
-    public Delivery deliver(ProcessId sender, Message.Normal message, Group group) {
+    public DeliveryOutcome deliver(CpgProcessId sender, PmxcfsMessage.Normal message, GroupContext group) {
         if (!quorate) {
             log(Level.CRIT, "received write while not quorate - trigger resync");
-            return Delivery.rejoin(Errno.EPERM);
+            return DeliveryOutcome.rejoin(Errno.EPERM);
         }
         Operation operation =
-                OperationBody.decode(message.subtype(), message.body()).orThrow();
+                TreeOperationCodec.decode(message.subtype(), message.body()).orThrow();
         applied++;
-        return Delivery.done(
+        return DeliveryOutcome.done(
                 operation instanceof Operation.Write write ? Result.written(write.data().length) : Result.OK);
     }
 
@@ -110,8 +110,8 @@ final class ScriptedTree implements Application {
     }
 
     @Override
-    public void synced(Group group) {}
+    public void synced(GroupContext group) {}
 
     @Override
-    public void membersChanged(List<ProcessId> members, Group group) {}
+    public void membersChanged(List<CpgProcessId> members, GroupContext group) {}
 }

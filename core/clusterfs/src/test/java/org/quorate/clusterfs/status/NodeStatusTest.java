@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.quorate.clusterfs.Vectors;
+import org.quorate.clusterfs.PmxcfsTestVectors;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.ClusterLogBuffer;
 import org.quorate.clusterfs.message.LogEntry;
-import org.quorate.clusterfs.message.Message;
+import org.quorate.clusterfs.message.PmxcfsMessage;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
@@ -38,13 +38,13 @@ class NodeStatusTest {
     void aNodeByItself() throws Exception {
         Tree tree = Tree.create(TreeStore.NONE, LogSink.NONE, STAMP);
         NodeStatus status = status("pxnl");
-        String recorded = Vectors.text("files/local.version");
+        String recorded = PmxcfsTestVectors.text("files/local.version");
         // The recorded tree has already seen changes.
         assertThat(status.versionText(tree))
                 .isEqualTo(recorded.replaceAll("\"vmlist\": \\d+", "\"vmlist\": 0")
                         .replaceAll("(\"[a-z][-a-z/.]*\\.[-a-z.]+\"|\"ha/[a-z_]+\"|\"sdn/[-a-z.]+\"): \\d+", "$1: 1"));
-        assertThat(status.membersText(true)).isEqualTo(Vectors.text("files/local.members"));
-        assertThat(status.clusterLogText()).isEqualTo(Vectors.text("files/local.clusterlog"));
+        assertThat(status.membersText(true)).isEqualTo(PmxcfsTestVectors.text("files/local.members"));
+        assertThat(status.clusterLogText()).isEqualTo(PmxcfsTestVectors.text("files/local.clusterlog"));
         assertThat(NodeStatus.guestsText(tree.guests())).isEqualTo("{\n\"version\": 0\n\n}\n");
         assertThat(status.rrdText(0)).isEmpty();
     }
@@ -71,7 +71,7 @@ class NodeStatusTest {
         status.onlineChanged(Set.of(1, 2));
         status.onlineChanged(Set.of(1, 2));
         status.onlineChanged(Set.of(1));
-        assertThat(status.membersText(false)).isEqualTo(Vectors.text("files/node1-nonquorate.members"));
+        assertThat(status.membersText(false)).isEqualTo(PmxcfsTestVectors.text("files/node1-nonquorate.members"));
         assertThat(lines).contains("update cluster info (cluster name  pxtest, version = 3)");
     }
 
@@ -150,8 +150,9 @@ class NodeStatusTest {
 
     @Test
     void theRecordedLogIsMergedAndSentAgain() {
-        Message.Exchange state = (Message.Exchange)
-                Message.decode(Vectors.bytes("messages/kvstore-state.bin")).orThrow();
+        PmxcfsMessage.Exchange state =
+                (PmxcfsMessage.Exchange) PmxcfsMessage.decode(PmxcfsTestVectors.bytes("messages/kvstore-state.bin"))
+                        .orThrow();
         List<LogEntry> recorded = ClusterLogBuffer.decode(state.body()).orThrow();
         assertThat(recorded).isNotEmpty();
         NodeStatus status = status("pxn9");
@@ -176,7 +177,7 @@ class NodeStatusTest {
         assertThat(new String(entry.message(), UTF_8)).isEqualTo("a\\\"b\\c#010d\\u00e9#127e");
         LogEntry large = logged(status, "long", 1795332921, "L".repeat(5000));
         assertThat(large.length()).isEqualTo(4094);
-        assertThat(LogText.escaped("a\"\u00ff\n".getBytes(ISO_8859_1), false, 99))
+        assertThat(LogTextEscaper.escaped("a\"\u00ff\n".getBytes(ISO_8859_1), false, 99))
                 .isEqualTo("a\"?#010");
         for (int i = 0; i < 100; i++) {
             logged(status, "many", 1795332922 + i, "M".repeat(3000) + i);

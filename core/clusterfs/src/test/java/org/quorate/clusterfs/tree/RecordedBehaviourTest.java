@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.quorate.clusterfs.Vectors;
+import org.quorate.clusterfs.PmxcfsTestVectors;
 import org.quorate.clusterfs.log.LogSink;
 
 /**
@@ -50,10 +50,10 @@ class RecordedBehaviourTest {
 
     /** Returns a node in a group that delivers every message at once. */
     private Function<Operation, Result> group(Tree tree, boolean quorate) {
-        Admission admission = new Admission(tree);
+        WriteAdmission admission = new WriteAdmission(tree);
         return operation -> switch (admission.decide(operation, quorate)) {
-            case Admission.Answer answer -> answer.result();
-            case Admission.Send send -> {
+            case WriteAdmission.Answer answer -> answer.result();
+            case WriteAdmission.Send send -> {
                 for (Operation ahead : send.ahead()) {
                     assertThat(tree.apply(ahead, stamp(1))).isEqualTo(Result.OK);
                 }
@@ -73,7 +73,7 @@ class RecordedBehaviourTest {
                         "answered by the kernel or libfuse", 9,
                         "the kernel resolves '..' and trailing slashes", 2));
         assertThat(tree.guests().version()).isEqualTo(21);
-        JsonNode ids = Vectors.json("files/local.vmlist").get("ids");
+        JsonNode ids = PmxcfsTestVectors.json("files/local.vmlist").get("ids");
         assertThat(tree.guests().guests()).hasSize(ids.size());
         for (Guest guest : tree.guests().guests()) {
             JsonNode id = ids.get(Long.toString(guest.vmid()));
@@ -81,7 +81,7 @@ class RecordedBehaviourTest {
             assertThat(guest.type().word()).isEqualTo(id.get("type").asText());
             assertThat(guest.version()).isEqualTo(id.get("version").asInt());
         }
-        JsonNode version = Vectors.json("files/local.version");
+        JsonNode version = PmxcfsTestVectors.json("files/local.version");
         List<String> shown = new ArrayList<>();
         version.fieldNames().forEachRemaining(shown::add);
         assertThat(tree.observedFiles().counts().keySet())
@@ -126,7 +126,7 @@ class RecordedBehaviourTest {
 
     private void replay(String table, Tree tree, String node, boolean quorate, Function<Operation, Result> mount) {
         int number = 0;
-        for (JsonNode step : Vectors.json("behaviour/" + table + ".json")) {
+        for (JsonNode step : PmxcfsTestVectors.json("behaviour/" + table + ".json")) {
             number++;
             String op = step.get("op").asText();
             List<JsonNode> arguments = StreamSupport.stream(step.get("args").spliterator(), false)
@@ -140,7 +140,7 @@ class RecordedBehaviourTest {
                 continue;
             }
             String where = "%s.json, step %d: %s".formatted(table, number, step);
-            Caller.Outcome outcome = new Caller(tree, node, quorate, NOW, mount).call(op, arguments);
+            FakeMountCaller.Outcome outcome = new FakeMountCaller(tree, node, quorate, NOW, mount).call(op, arguments);
             assertThat(outcome.result()).as(where).isEqualTo(step.get("result").asText());
             if (step.has("value") && !step.has("nondeterministic_value") && !op.equals("open_keep_unlink_read")) {
                 assertValue(

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import org.quorate.clusterfs.Vectors;
+import org.quorate.clusterfs.PmxcfsTestVectors;
 
 /** A tree recorded from pmxcfs, with its checksums. */
 public record RecordedTree(
         List<Entry> entries, List<Checksum> digests, List<Checksum> lockChecksums, byte[] index, Checksum checksum) {
     public static RecordedTree read(String name) {
-        JsonNode json = Vectors.json(name);
+        JsonNode json = PmxcfsTestVectors.json(name);
         List<Entry> entries = new ArrayList<>();
         List<Checksum> digests = new ArrayList<>();
         List<Checksum> lockChecksums = new ArrayList<>();

@@ -23,7 +23,7 @@ class TreeLoaderTest {
 
     private Tree load(Row... rows) throws DamagedTreeException, StoreException {
         LogSink log = (domain, level, text) -> lines.add(domain.word() + " " + text);
-        return Tree.load(List.of(rows), new MemoryStore(), log, new Stamp(0, 77, 0));
+        return Tree.load(List.of(rows), new InMemoryTreeStore(), log, new Stamp(0, 77, 0));
     }
 
     private void assertRefused(String reason, Row... rows) {

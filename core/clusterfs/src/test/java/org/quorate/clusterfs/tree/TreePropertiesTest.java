@@ -64,7 +64,7 @@ class TreePropertiesTest {
 
     @Property(tries = 500)
     void storedIsWhatIsShownAndAllNodesShowTheSame(@ForAll("steps") List<Step> steps) throws Exception {
-        MemoryStore store = new MemoryStore();
+        InMemoryTreeStore store = new InMemoryTreeStore();
         Tree one = Tree.create(store, LogSink.NONE, START);
         Tree two = Tree.create(TreeStore.NONE, LogSink.NONE, START);
         for (Step step : steps) {
@@ -95,7 +95,7 @@ class TreePropertiesTest {
     @Property(tries = 300)
     void updatesBringAnyTreeToTheLeaders(@ForAll("steps") List<Step> common, @ForAll("steps") List<Step> rest)
             throws Exception {
-        MemoryStore store = new MemoryStore();
+        InMemoryTreeStore store = new InMemoryTreeStore();
         Tree behind = Tree.create(store, LogSink.NONE, START);
         Tree leader = Tree.create(TreeStore.NONE, LogSink.NONE, START);
         for (Step step : common) {

@@ -15,7 +15,7 @@ import org.quorate.clusterfs.log.LogSink;
 class TreeTest {
     private static final int NOW = 1_700_000_000;
 
-    private final MemoryStore store = new MemoryStore();
+    private final InMemoryTreeStore store = new InMemoryTreeStore();
     private final List<String> lines = new ArrayList<>();
     private final LogSink log =
             (domain, level, text) -> lines.add("[" + domain.word() + "] " + level.word() + ": " + text);
@@ -276,23 +276,23 @@ class TreeTest {
 
     @Test
     void whatHarmsRealNodesIsNotSent() {
-        Admission admission = new Admission(tree);
+        WriteAdmission admission = new WriteAdmission(tree);
         mkdir("full");
         create("full/f");
         mkdir("empty");
         create("g");
         assertThat(admission.decide(new Operation.Rename(path("g"), path("g")), true))
-                .isEqualTo(new Admission.Answer(Result.OK));
+                .isEqualTo(new WriteAdmission.Answer(Result.OK));
         assertThat(admission.decide(new Operation.Rename(path("full"), path("empty")), true))
-                .isEqualTo(new Admission.Answer(Result.refused(Errno.ENOTEMPTY)));
-        Admission.Decision grow = admission.decide(Operation.Write.truncateTo(path("g"), 5), true);
-        assertThat(grow).isInstanceOf(Admission.Send.class);
-        assertThat(apply(((Admission.Send) grow).awaited())).isNull();
+                .isEqualTo(new WriteAdmission.Answer(Result.refused(Errno.ENOTEMPTY)));
+        WriteAdmission.Decision grow = admission.decide(Operation.Write.truncateTo(path("g"), 5), true);
+        assertThat(grow).isInstanceOf(WriteAdmission.Send.class);
+        assertThat(apply(((WriteAdmission.Send) grow).awaited())).isNull();
         assertThat(entry("g").content()).isEqualTo(new byte[5]);
         assertThat(entry("g").hasData()).isTrue();
         Operation tooLong = Operation.Write.truncateTo(path("full/f"), Usage.LARGEST_FILE + 1);
-        assertThat(admission.decide(tooLong, true)).isEqualTo(new Admission.Send(List.of(), tooLong));
-        assertThat(admission.decide(tooLong, false)).isEqualTo(new Admission.Answer(Result.refused(Errno.EACCES)));
+        assertThat(admission.decide(tooLong, true)).isEqualTo(new WriteAdmission.Send(List.of(), tooLong));
+        assertThat(admission.decide(tooLong, false)).isEqualTo(new WriteAdmission.Answer(Result.refused(Errno.EACCES)));
     }
 
     @Test
@@ -303,7 +303,8 @@ class TreeTest {
         Operation.SetMtime unlock = new Operation.SetMtime(path("priv/lock/l"), 0);
         Operation request = new Operation.UnlockRequest(
                 path("priv/lock/l"), entry("priv/lock/l").lockChecksum());
-        assertThat(new Admission(tree).decide(unlock, true)).isEqualTo(new Admission.Send(List.of(request), unlock));
+        assertThat(new WriteAdmission(tree).decide(unlock, true))
+                .isEqualTo(new WriteAdmission.Send(List.of(request), unlock));
     }
 
     @Test
@@ -316,8 +317,8 @@ class TreeTest {
         assertThat(tree.hasFailed()).isTrue();
         assertThat(lines).containsExactly("[database] crit: commit transaction failed: database or disk is full");
         assertThat(create("g")).isEqualTo(Errno.EIO);
-        assertThat(new Admission(tree).decide(new Operation.Delete(path("f")), true))
-                .isEqualTo(new Admission.Answer(Result.refused(Errno.EIO)));
+        assertThat(new WriteAdmission(tree).decide(new Operation.Delete(path("f")), true))
+                .isEqualTo(new WriteAdmission.Answer(Result.refused(Errno.EIO)));
         assertThat(tree.tryStoreAgain()).isFalse();
         assertThat(create("g")).isEqualTo(Errno.EIO);
         store.free();
@@ -329,7 +330,7 @@ class TreeTest {
 
     @Test
     void takesOverWhatTheLeaderHas() throws Exception {
-        MemoryStore leaderStore = new MemoryStore();
+        InMemoryTreeStore leaderStore = new InMemoryTreeStore();
         Tree leader = Tree.create(leaderStore, log, stamp(0));
         for (Tree each : List.of(tree, leader)) {
             each.apply(new Operation.MakeDirectory(path("d")), stamp(1));

@@ -17,7 +17,7 @@ final class AddressWarnings {
 
     private AddressWarnings() {}
 
-    static void addTo(Draft draft) {
+    static void addTo(ConfigurationDraft draft) {
         for (String key : draft.keys("")) {
             String text = draft.text(key);
             IpAddress address = ADDRESS_KEY.matcher(key).matches() ? IpAddress.parseLikeLibc(text) : null;

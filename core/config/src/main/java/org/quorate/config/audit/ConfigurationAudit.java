@@ -7,7 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.error.ConfigurationError;
-import org.quorate.config.file.LenientReading;
+import org.quorate.config.file.LenientConfParser;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.reading.ConfigurationNotice;
 import org.quorate.config.reading.ConfigurationReader;
@@ -22,18 +22,18 @@ public final class ConfigurationAudit {
     /** The maximum number of rounds. Each round corrects one kind of error, or one address of a node. */
     private static final int MAX_ROUNDS = 2000;
 
-    private final Draft draft;
-    private final Rehearsal rehearsal;
+    private final ConfigurationDraft draft;
+    private final StartupDryRun startupDryRun;
     private ConfigurationResult.@Nullable Accepted accepted;
 
-    ConfigurationAudit(String path, AssumedMachine machine, Rehearsal rehearsal) {
+    ConfigurationAudit(String path, AssumedHostEnvironment machine, StartupDryRun startupDryRun) {
         machine.readsConfiguration(path);
-        LenientReading file = LenientReading.of(path, machine);
-        this.draft = new Draft(path, file, machine);
-        this.rehearsal = rehearsal;
+        LenientConfParser file = LenientConfParser.of(path, machine);
+        this.draft = new ConfigurationDraft(path, file, machine);
+        this.startupDryRun = startupDryRun;
         if (file.hasContent()) {
             if (machine.isAnyMachine()) {
-                NodeMendings.becomeListed(draft);
+                NodeListErrorRecovery.becomeListed(draft);
             }
             judge();
         }
@@ -44,36 +44,36 @@ public final class ConfigurationAudit {
      *
      * @param machine the machine on which a node is to start with the file; nothing on it is changed
      */
-    public static ConfigurationAudit here(String path, HostEnvironment machine, Rehearsal rehearsal) {
-        return new ConfigurationAudit(path, new AssumedMachine(machine, false), rehearsal);
+    public static ConfigurationAudit here(String path, HostEnvironment machine, StartupDryRun startupDryRun) {
+        return new ConfigurationAudit(path, new AssumedHostEnvironment(machine, false), startupDryRun);
     }
 
     /** Checks the file independently of any machine. The machine is only used to read the file and to resolve names. */
-    public static ConfigurationAudit anywhere(String path, HostEnvironment machine, Rehearsal rehearsal) {
-        return new ConfigurationAudit(path, new AssumedMachine(machine, true), rehearsal);
+    public static ConfigurationAudit anywhere(String path, HostEnvironment machine, StartupDryRun startupDryRun) {
+        return new ConfigurationAudit(path, new AssumedHostEnvironment(machine, true), startupDryRun);
     }
 
     /** Returns all problems, sorted by kind and then by location. */
-    public List<Problem> problems() {
+    public List<ConfigurationProblem> problems() {
         return draft.problems().stream()
-                .sorted(Comparator.comparing(Problem::kind)
-                        .thenComparing(Problem::file)
-                        .thenComparingInt(Problem::line))
+                .sorted(Comparator.comparing(ConfigurationProblem::kind)
+                        .thenComparing(ConfigurationProblem::file)
+                        .thenComparingInt(ConfigurationProblem::line))
                 .toList();
     }
 
     /**
      * Returns the errors that prevent a node from starting. Errors that only stop its quorum device are not included.
      */
-    public List<Problem> errors() {
+    public List<ConfigurationProblem> errors() {
         return problems().stream()
-                .filter(problem -> problem.isError() && problem.kind() != Problem.Kind.DEVICE_ERROR)
+                .filter(problem -> problem.isError() && problem.kind() != ConfigurationProblem.Kind.DEVICE_ERROR)
                 .toList();
     }
 
     /** Returns whether the file has any error, including one that stops only the quorum device. */
     public boolean hasErrors() {
-        return problems().stream().anyMatch(Problem::isError);
+        return problems().stream().anyMatch(ConfigurationProblem::isError);
     }
 
     /** Returns whether the whole file was checked. If not, more errors may appear after the reported ones are fixed. */
@@ -111,7 +111,7 @@ public final class ConfigurationAudit {
         return accepted;
     }
 
-    Draft draft() {
+    ConfigurationDraft draft() {
         return draft;
     }
 
@@ -128,7 +128,7 @@ public final class ConfigurationAudit {
         while (refusal != null
                 && tried.size() < MAX_ROUNDS
                 && tried.add(new Attempt(refusal, draft.problems().size()))
-                && Mendings.apply(draft, refusal)) {
+                && ConfigErrorRecovery.apply(draft, refusal)) {
             refusal = refusal();
         }
         if (refusal == null
@@ -139,7 +139,7 @@ public final class ConfigurationAudit {
             draft.error("", first.text(), "Fix this error and check again");
         } else if (refusal != null) {
             draft.error("", refusal.text(), "Fix this error and check again");
-            KeyWarnings.addTo(draft);
+            ConfigKeyWarnings.addTo(draft);
         }
     }
 
@@ -150,17 +150,17 @@ public final class ConfigurationAudit {
 
     /** Returns the first error of the current draft. If there is none, adds the warnings and returns {@code null}. */
     private @Nullable ConfigurationError refusal() {
-        ConfigurationResult result = ConfigurationReader.read(Draft.copyOf(draft.map()), draft.machine());
+        ConfigurationResult result = ConfigurationReader.read(ConfigurationDraft.copyOf(draft.map()), draft.machine());
         if (result instanceof ConfigurationResult.Refused refused) {
             return refused.error();
         }
         ConfigurationResult.Accepted read = (ConfigurationResult.Accepted) result;
-        Rehearsal.Outcome start = rehearsal.of(
-                new ConfigurationResult.Accepted(read.configuration(), Draft.copyOf(read.map()), read.notices()));
+        StartupDryRun.Outcome start = startupDryRun.of(new ConfigurationResult.Accepted(
+                read.configuration(), ConfigurationDraft.copyOf(read.map()), read.notices()));
         if (start.refusal() == null) {
             accepted = read;
-            KeyWarnings.addTo(draft);
-            ClusterWarnings.addTo(draft, read.configuration().cluster());
+            ConfigKeyWarnings.addTo(draft);
+            ClusterConfigWarnings.addTo(draft, read.configuration().cluster());
             start.warnings().forEach(this::addDaemonsWarning);
         }
         return start.refusal();

@@ -14,8 +14,8 @@ import org.quorate.base.IpAddress;
 import org.quorate.config.Member;
 import org.quorate.config.error.ErrorCode;
 import org.quorate.config.host.HostEnvironment;
-import org.quorate.config.key.DeviceKeys;
-import org.quorate.config.key.Key;
+import org.quorate.config.key.ConfigKey;
+import org.quorate.config.key.QuorumDeviceKeys;
 import org.quorate.config.key.TotemKeys;
 import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationReload;
@@ -29,14 +29,17 @@ import org.quorate.config.reading.ReloadResult;
  * @param refusals the reasons why running nodes reject the new file, as found by the engine's own reload code
  */
 public record ConfigurationDiff(
-        List<Change> changes, Change.Effect effect, List<String> refusals, List<String> warnings) {
+        List<ConfigurationKeyChange> changes,
+        ConfigurationKeyChange.Effect effect,
+        List<String> refusals,
+        List<String> warnings) {
     private static final String SECRET = "(secret)";
 
     /** Thrown if one of the files has an error that prevents a node from starting. */
-    public static final class Unusable extends Exception {
+    public static final class InvalidFileException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        Unusable(Problem first) {
+        InvalidFileException(ConfigurationProblem first) {
             super(first.place() + ": " + first.what(), null, false, false);
         }
     }
@@ -46,59 +49,61 @@ public record ConfigurationDiff(
      *
      * @param host only used to read the files and to resolve names
      */
-    public static ConfigurationDiff of(String oldPath, String newPath, HostEnvironment host, Rehearsal rehearsal)
-            throws Unusable {
-        AssumedMachine machine = new AssumedMachine(host, true);
-        ConfigurationAudit before = valid(new ConfigurationAudit(oldPath, machine, rehearsal));
-        ConfigurationAudit after = valid(new ConfigurationAudit(newPath, machine, rehearsal));
-        List<Change> changes = changes(before, after);
+    public static ConfigurationDiff of(
+            String oldPath, String newPath, HostEnvironment host, StartupDryRun startupDryRun)
+            throws InvalidFileException {
+        AssumedHostEnvironment machine = new AssumedHostEnvironment(host, true);
+        ConfigurationAudit before = valid(new ConfigurationAudit(oldPath, machine, startupDryRun));
+        ConfigurationAudit after = valid(new ConfigurationAudit(newPath, machine, startupDryRun));
+        List<ConfigurationKeyChange> changes = changes(before, after);
         List<String> refusals = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
-        Change.Effect reloaded = reloadEachNode(before, newPath, refusals, warnings);
-        Change.Effect effect = Stream.concat(changes.stream().map(Change::effect), Stream.of(reloaded))
+        ConfigurationKeyChange.Effect reloaded = reloadEachNode(before, newPath, refusals, warnings);
+        ConfigurationKeyChange.Effect effect = Stream.concat(
+                        changes.stream().map(ConfigurationKeyChange::effect), Stream.of(reloaded))
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         warnOfVersion(before, after, !changes.isEmpty(), warnings);
-        Set<Identity> known = before.problems().stream()
-                .map(problem -> Identity.of(before, problem))
+        Set<WarningIdentity> known = before.problems().stream()
+                .map(problem -> WarningIdentity.of(before, problem))
                 .collect(Collectors.toSet());
         after.problems().stream()
-                .filter(problem -> !known.contains(Identity.of(after, problem)))
+                .filter(problem -> !known.contains(WarningIdentity.of(after, problem)))
                 .forEach(problem -> warnings.add(problem.place() + ": " + problem.what()));
         return new ConfigurationDiff(
                 changes, effect, refusals.stream().distinct().toList(), List.copyOf(warnings));
     }
 
     /** The part of a warning that stays the same when lines are inserted or nodes are reordered. */
-    private record Identity(String key, @Nullable Warning warning) {
-        static Identity of(ConfigurationAudit audit, Problem problem) {
-            return new Identity(
+    private record WarningIdentity(String key, @Nullable ConfigurationWarning warning) {
+        static WarningIdentity of(ConfigurationAudit audit, ConfigurationProblem problem) {
+            return new WarningIdentity(
                     problem.key().replaceFirst("^nodelist\\.node\\.\\d+", "nodelist.node"),
                     audit.draft().warnings().get(problem));
         }
     }
 
-    private static ConfigurationAudit valid(ConfigurationAudit audit) throws Unusable {
+    private static ConfigurationAudit valid(ConfigurationAudit audit) throws InvalidFileException {
         if (!audit.errors().isEmpty()) {
-            throw new Unusable(audit.errors().getFirst());
+            throw new InvalidFileException(audit.errors().getFirst());
         }
         return audit;
     }
 
-    private static List<Change> changes(ConfigurationAudit before, ConfigurationAudit after) {
-        Map<String, ValuesInEffect.Value> old = ValuesInEffect.of(before);
-        Map<String, ValuesInEffect.Value> next = ValuesInEffect.of(after);
-        ChangeEffects effects = new ChangeEffects(before.cluster(), after.cluster());
-        List<Change> changes = new ArrayList<>();
+    private static List<ConfigurationKeyChange> changes(ConfigurationAudit before, ConfigurationAudit after) {
+        Map<String, EffectiveValueCollector.Value> old = EffectiveValueCollector.of(before);
+        Map<String, EffectiveValueCollector.Value> next = EffectiveValueCollector.of(after);
+        ChangeEffectClassifier effects = new ChangeEffectClassifier(before.cluster(), after.cluster());
+        List<ConfigurationKeyChange> changes = new ArrayList<>();
         for (String key : Stream.concat(next.keySet().stream(), old.keySet().stream())
                 .distinct()
                 .toList()) {
-            ValuesInEffect.Value from = old.get(key);
-            ValuesInEffect.Value to = next.get(key);
+            EffectiveValueCollector.Value from = old.get(key);
+            EffectiveValueCollector.Value to = next.get(key);
             if (from != null && to != null && from.text().equals(to.text())) {
                 continue;
             }
-            Key described = Objects.requireNonNull(to != null ? to : from).described();
+            ConfigKey described = Objects.requireNonNull(to != null ? to : from).described();
             boolean isDerived = before.text(key).equals(after.text(key)) && !key.startsWith("nodelist.");
             if ((from == null || to == null)
                     && isDerived
@@ -107,41 +112,45 @@ public record ConfigurationDiff(
                 // The defaults of a link that is added or removed are not reported as separate changes.
                 continue;
             }
-            if ((from == null || to == null) && isDerived && described != null && DeviceKeys.contains(described)) {
+            if ((from == null || to == null)
+                    && isDerived
+                    && described != null
+                    && QuorumDeviceKeys.contains(described)) {
                 // The defaults of a quorum device that is added or removed are not reported as separate changes.
                 continue;
             }
-            ChangeEffects.Verdict verdict = effects.of(key, described, isDerived);
-            changes.add(new Change(
+            ChangeEffectClassifier.Classification classification = effects.of(key, described, isDerived);
+            changes.add(new ConfigurationKeyChange(
                     key,
                     shown(from),
                     shown(to),
                     described == null ? "" : described.unitText(),
                     isDerived,
-                    verdict.effect(),
-                    verdict.note()));
+                    classification.effect(),
+                    classification.note()));
         }
         return List.copyOf(changes);
     }
 
-    private static @Nullable String shown(ValuesInEffect.@Nullable Value value) {
+    private static @Nullable String shown(EffectiveValueCollector.@Nullable Value value) {
         if (value == null) {
             return null;
         }
-        Key described = value.described();
+        ConfigKey described = value.described();
         return described != null && described.isSecret() ? SECRET : value.text();
     }
 
     /** Simulates the reload on each node: starts it with the old file and reloads it with the new one. */
-    private static Change.Effect reloadEachNode(
+    private static ConfigurationKeyChange.Effect reloadEachNode(
             ConfigurationAudit before, String newPath, List<String> refusals, List<String> warnings) {
-        AssumedMachine machine = before.draft().machine();
-        Change.Effect effect = Change.Effect.NONE;
+        AssumedHostEnvironment machine = before.draft().machine();
+        ConfigurationKeyChange.Effect effect = ConfigurationKeyChange.Effect.NONE;
         for (Member member : before.cluster().members()) {
             List<IpAddress> own =
                     member.addresses().stream().flatMap(Optional::stream).toList();
             machine.assumeToBe(Objects.requireNonNullElse(member.name(), ""), own);
-            if (!(ConfigurationReader.read(Draft.copyOf(before.draft().map()), machine)
+            if (!(ConfigurationReader.read(
+                            ConfigurationDraft.copyOf(before.draft().map()), machine)
                     instanceof ConfigurationResult.Accepted running)) {
                 warnings.add("node " + Integer.toUnsignedString(member.nodeId())
                         + " does not start with the old file, so its reload was not tried");
@@ -153,7 +162,7 @@ public record ConfigurationDiff(
                             + " is no longer in the node list and will reject the reload: stop it first");
                 } else {
                     refusals.add(refused.text());
-                    effect = Change.Effect.REFUSED;
+                    effect = ConfigurationKeyChange.Effect.REFUSED;
                 }
             }
         }

@@ -2,7 +2,7 @@ package org.quorate.config.audit;
 
 import java.util.List;
 
-/** The kinds of {@link Warning}. */
+/** The kinds of {@link ConfigurationWarning}. */
 enum WarningCode {
     NO_AUTHENTICATION,
     NO_ENCRYPTION,
@@ -44,7 +44,7 @@ enum WarningCode {
      * @param values the values that distinguish warnings of this kind; never a line number or a position in the node
      *     list
      */
-    Warning with(Object... values) {
-        return new Warning(this, List.of(values));
+    ConfigurationWarning with(Object... values) {
+        return new ConfigurationWarning(this, List.of(values));
     }
 }

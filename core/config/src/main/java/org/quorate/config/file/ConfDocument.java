@@ -44,7 +44,7 @@ public final class ConfDocument {
                 case CLOSE -> open.pop().footer = line.raw();
                 case BROKEN ->
                     throw ConfSyntaxException.at(
-                            ErrorCode.MALFORMED_LINE, file, line.number(), ByteText.display(line.name()));
+                            ErrorCode.MALFORMED_LINE, file, line.number(), ConfByteStrings.display(line.name()));
             }
         }
         return new ConfDocument(root);
@@ -69,7 +69,7 @@ public final class ConfDocument {
     }
 
     private static void append(ByteArrayOutputStream bytes, String raw) {
-        byte[] line = ByteText.bytes(raw);
+        byte[] line = ConfByteStrings.bytes(raw);
         bytes.write(line, 0, line.length);
     }
 
@@ -83,7 +83,7 @@ public final class ConfDocument {
 
         /** Returns the line without surrounding whitespace. */
         public String text() {
-            return ByteText.display(raw).strip();
+            return ConfByteStrings.display(raw).strip();
         }
 
         @Override
@@ -105,11 +105,11 @@ public final class ConfDocument {
         }
 
         public String key() {
-            return ByteText.display(key);
+            return ConfByteStrings.display(key);
         }
 
         public String value() {
-            return ByteText.display(value);
+            return ConfByteStrings.display(value);
         }
 
         /**
@@ -118,9 +118,9 @@ public final class ConfDocument {
          * @throws IllegalArgumentException if the resulting line could not be parsed back
          */
         public void setValue(String newValue) {
-            String text = ByteText.of(newValue);
+            String text = ConfByteStrings.of(newValue);
             int start = raw.indexOf(':') + 1;
-            while (start < raw.length() && ByteText.isBlank(raw.charAt(start)) && !value.isEmpty()) {
+            while (start < raw.length() && ConfByteStrings.isBlank(raw.charAt(start)) && !value.isEmpty()) {
                 start++;
             }
             String head = raw.substring(0, start);
@@ -157,7 +157,7 @@ public final class ConfDocument {
 
         /** Returns the name of the section, which is empty for the root. */
         public String name() {
-            return ByteText.display(name);
+            return ConfByteStrings.display(name);
         }
 
         /** Returns a read-only view of the contents. */
@@ -210,8 +210,8 @@ public final class ConfDocument {
                 present.setValue(value);
                 return;
             }
-            String name = ByteText.of(key);
-            String text = ByteText.of(value);
+            String name = ConfByteStrings.of(key);
+            String text = ConfByteStrings.of(value);
             String line = indentInside() + name + ": " + text + lineEndInside();
             requireReadable(line, ConfLine.Kind.KEY, name, text);
             int at = 0;
@@ -223,7 +223,7 @@ public final class ConfDocument {
 
         /** Adds an empty section at the end. */
         public Section addSection(String newName) {
-            String text = ByteText.of(newName);
+            String text = ConfByteStrings.of(newName);
             String indent = indentInside();
             String header = indent + text + " {" + lineEndInside();
             requireReadable(header, ConfLine.Kind.OPEN, text, "");
@@ -295,7 +295,7 @@ public final class ConfDocument {
     }
 
     private static String indentOf(String raw) {
-        return raw.substring(0, raw.length() - ByteText.stripLeading(raw).length());
+        return raw.substring(0, raw.length() - ConfByteStrings.stripLeading(raw).length());
     }
 
     private static String lineEnd(String raw) {
@@ -303,7 +303,7 @@ public final class ConfDocument {
     }
 
     private static void requireReadable(String line, ConfLine.Kind kind, String name, String value) {
-        List<ConfLine> read = ConfLine.split(ByteText.bytes(line));
+        List<ConfLine> read = ConfLine.split(ConfByteStrings.bytes(line));
         ConfLine first = read.getFirst();
         boolean same = first.raw().equals(line)
                 && first.kind() == kind
@@ -311,7 +311,7 @@ public final class ConfDocument {
                 && first.value().equals(value);
         if (!same) {
             throw new IllegalArgumentException(
-                    "not a configuration line: " + ByteText.display(line).strip());
+                    "not a configuration line: " + ConfByteStrings.display(line).strip());
         }
     }
 }

@@ -35,7 +35,7 @@ record ConfLine(int number, String raw, Kind kind, String name, String value) {
         int at = 0;
         while (at < content.length) {
             int end = endOfLine(content, at);
-            ConfLine line = read(lines.size() + 1, ByteText.of(content, at, end));
+            ConfLine line = read(lines.size() + 1, ConfByteStrings.of(content, at, end));
             if (line.kind == Kind.CLOSE && depth == 0) {
                 line = line.broken("Unexpected closing brace");
             }
@@ -86,28 +86,28 @@ record ConfLine(int number, String raw, Kind kind, String name, String value) {
         if (text.endsWith("\r")) {
             text = text.substring(0, text.length() - 1);
         }
-        return classify(number, raw, ByteText.stripTrailing(text));
+        return classify(number, raw, ConfByteStrings.stripTrailing(text));
     }
 
     private static ConfLine classify(int number, String raw, String text) {
-        String content = ByteText.stripLeading(text);
+        String content = ConfByteStrings.stripLeading(text);
         if (content.isEmpty() || content.startsWith("#")) {
             return new ConfLine(number, raw, Kind.NOTHING, "", "");
         }
         int brace = content.indexOf('{');
         if (brace >= 0) {
-            String name = ByteText.stripName(content.substring(0, brace));
+            String name = ConfByteStrings.stripName(content.substring(0, brace));
             ConfLine line = new ConfLine(number, raw, Kind.OPEN, name, "");
             if (name.isEmpty()) {
                 return line.broken("Missing section name before opening bracket '{'");
             }
-            boolean more = !ByteText.strip(content.substring(brace + 1)).isEmpty();
+            boolean more = !ConfByteStrings.strip(content.substring(brace + 1)).isEmpty();
             return more ? line.broken("Extra characters after opening bracket '{'") : line;
         }
         int colon = content.indexOf(':');
         if (colon >= 0) {
-            String key = ByteText.stripName(content.substring(0, colon));
-            return new ConfLine(number, raw, Kind.KEY, key, ByteText.strip(content.substring(colon + 1)));
+            String key = ConfByteStrings.stripName(content.substring(0, colon));
+            return new ConfLine(number, raw, Kind.KEY, key, ConfByteStrings.strip(content.substring(colon + 1)));
         }
         ConfLine line = new ConfLine(number, raw, Kind.CLOSE, "", "");
         if (content.indexOf('}') >= 0) {

@@ -10,7 +10,7 @@ import org.quorate.base.IpAddress;
  */
 public interface HostEnvironment {
     /** Reads a whole file. */
-    FileRead read(String path);
+    FileReadResult read(String path);
 
     /**
      * Returns the names of the regular files in a directory, in any order, or an empty list if it cannot be listed.
@@ -51,8 +51,8 @@ public interface HostEnvironment {
     String nameOf(IpAddress address);
 
     /** Looks up the uid of a user name. */
-    Account user(String name);
+    AccountLookupResult user(String name);
 
     /** Looks up the gid of a group name. */
-    Account group(String name);
+    AccountLookupResult group(String name);
 }

@@ -17,7 +17,8 @@ import org.quorate.config.cmap.CmapValue;
  * @param text the value, or {@code null} if it is secret or only known to a running node
  * @param rule how the value was computed, if {@code origin} does not explain it; otherwise empty
  */
-public record EffectiveValue(Key key, String path, @Nullable String text, Origin origin, String rule) {
+public record EffectiveValue(
+        ConfigKey key, String path, @Nullable String text, Origin origin, String rule) {
     /** Where a value comes from. */
     public enum Origin {
         FILE,
@@ -26,30 +27,32 @@ public record EffectiveValue(Key key, String path, @Nullable String text, Origin
     }
 
     /** Returns the values that the files configure, with the timeouts scaled for the nodes that they list. */
-    public static KeyValues valuesOf(Cmap configured) {
-        KeyValues plain = KeyValues.of(configured);
-        return KeyValues.of(configured, (int) numbers(configured, NodeKeys.NODE).stream()
+    public static ConfigKeyValues valuesOf(Cmap configured) {
+        ConfigKeyValues plain = ConfigKeyValues.of(configured);
+        return ConfigKeyValues.of(configured, (int) numbers(configured, NodeKeys.NODE).stream()
                 .filter(node -> plain.at(node).given(NodeKeys.ADDRESSES.getFirst()) != null)
                 .count());
     }
 
     /** Returns the values of all described keys that are set or have a default, in the order of the manual. */
     public static List<EffectiveValue> allOf(Cmap configured) {
-        KeyValues values = valuesOf(configured);
+        ConfigKeyValues values = valuesOf(configured);
         List<EffectiveValue> all = new ArrayList<>();
-        for (Section section : Keys.SECTIONS) {
+        for (ConfigSection section : ConfigKeyRegistry.SECTIONS) {
             for (int number : instances(configured, section)) {
-                KeyValues here = values.at(number);
+                ConfigKeyValues here = values.at(number);
                 section.keys().stream()
-                        .filter(key -> !key.equals(LinkKeys.LINKNUMBER) && !key.equals(DeviceKeys.HEURISTICS_EXEC))
+                        .filter(key ->
+                                !key.equals(LinkKeys.LINKNUMBER) && !key.equals(QuorumDeviceKeys.HEURISTICS_EXEC))
                         .filter(key ->
                                 here.given(key) != null || !key.defaultText().isEmpty())
                         .forEach(key -> all.add(of(key, here)));
             }
-            if (section.equals(DeviceKeys.HEURISTICS)) {
-                configured.withPrefix(DeviceKeys.EXEC_PREFIX).forEach((path, command) -> {
-                    if (DeviceKeys.isExec(path)) {
-                        all.add(new EffectiveValue(DeviceKeys.HEURISTICS_EXEC, path, command.text(), Origin.FILE, ""));
+            if (section.equals(QuorumDeviceKeys.HEURISTICS)) {
+                configured.withPrefix(QuorumDeviceKeys.EXEC_PREFIX).forEach((path, command) -> {
+                    if (QuorumDeviceKeys.isExec(path)) {
+                        all.add(new EffectiveValue(
+                                QuorumDeviceKeys.HEURISTICS_EXEC, path, command.text(), Origin.FILE, ""));
                     }
                 });
             }
@@ -57,7 +60,7 @@ public record EffectiveValue(Key key, String path, @Nullable String text, Origin
         return all;
     }
 
-    private static EffectiveValue of(Key key, KeyValues values) {
+    private static EffectiveValue of(ConfigKey key, ConfigKeyValues values) {
         CmapValue value = values.value(key);
         String text = value == null || key.isSecret() ? null : value.text();
         if (values.given(key) == null && key.isDerived()) {
@@ -71,7 +74,7 @@ public record EffectiveValue(Key key, String path, @Nullable String text, Origin
                 key, values.path(key), text, values.given(key) == null ? Origin.DEFAULT : Origin.FILE, rule);
     }
 
-    private static Set<Integer> instances(Cmap configured, Section section) {
+    private static Set<Integer> instances(Cmap configured, ConfigSection section) {
         if (!section.isRepeated()) {
             boolean isAbsent = section.path().startsWith(QuorumKeys.DEVICE.path())
                     && configured.withPrefix(QuorumKeys.DEVICE.path() + '.').isEmpty();
@@ -82,14 +85,15 @@ public record EffectiveValue(Key key, String path, @Nullable String text, Origin
             // A link needs no interface section. It exists as soon as a node has an address on it.
             for (int node : numbers(configured, NodeKeys.NODE)) {
                 IntStream.range(0, NodeKeys.ADDRESSES.size())
-                        .filter(link -> KeyValues.of(configured).at(node).given(NodeKeys.ADDRESSES.get(link)) != null)
+                        .filter(link ->
+                                ConfigKeyValues.of(configured).at(node).given(NodeKeys.ADDRESSES.get(link)) != null)
                         .forEach(numbers::add);
             }
         }
         return numbers;
     }
 
-    private static Set<Integer> numbers(Cmap configured, Section section) {
+    private static Set<Integer> numbers(Cmap configured, ConfigSection section) {
         String prefix = section.path() + '.';
         return configured.withPrefix(prefix).keySet().stream()
                 .map(path -> path.substring(prefix.length()).split("\\.", -1)[0])

@@ -7,103 +7,107 @@ import org.quorate.config.host.DefaultPaths;
  * §4.7, §7).
  */
 public final class ProcessKeys {
-    public static final Section LOGGING = Section.single("logging");
-    public static final Section SYSTEM = Section.single("system");
-    public static final Section RESOURCES = Section.single("resources");
-    public static final Section UIDGID = Section.single("uidgid");
-    public static final Section QUORATE = Section.single("quorate");
+    public static final ConfigSection LOGGING = ConfigSection.single("logging");
+    public static final ConfigSection SYSTEM = ConfigSection.single("system");
+    public static final ConfigSection RESOURCES = ConfigSection.single("resources");
+    public static final ConfigSection UIDGID = ConfigSection.single("uidgid");
+    public static final ConfigSection QUORATE = ConfigSection.single("quorate");
 
-    public static final Key TIMESTAMP = LOGGING.text("timestamp")
+    public static final ConfigKey TIMESTAMP = LOGGING.text("timestamp")
             .oneOf("on", "off", "hires")
             .byDefault("hires")
             .means("starts each line with the time; hires adds milliseconds");
-    public static final Key FILELINE = LOGGING.text("fileline")
+    public static final ConfigKey FILELINE = LOGGING.text("fileline")
             .oneOf("on", "off")
             .byDefault("off")
             .means("adds the source file and line number to each line");
-    public static final Key FUNCTION_NAME = LOGGING.text("function_name")
+    public static final ConfigKey FUNCTION_NAME = LOGGING.text("function_name")
             .oneOf("on", "off")
             .byDefault("off")
             .means("adds the function name to each line");
-    public static final Key BLACKBOX = LOGGING.text("blackbox")
+    public static final ConfigKey BLACKBOX = LOGGING.text("blackbox")
             .oneOf("on", "off")
             .byDefault("on")
             .means("enables corosync's in-memory log; for Quorate's flight recorder, see quorate.recording");
-    public static final Key TO_STDERR = LOGGING.text("to_stderr").flag(true).means("logs to standard error");
-    public static final Key TO_LOGFILE = LOGGING.text("to_logfile").flag(false).means("logs to the logfile");
-    public static final Key TO_SYSLOG = LOGGING.text("to_syslog").flag(true).means("logs to syslog");
-    public static final Key LOGFILE = LOGGING.text("logfile").means("path of the log file");
-    public static final Key LOGFILE_PRIORITY = LOGGING.text("logfile_priority")
+    public static final ConfigKey TO_STDERR =
+            LOGGING.text("to_stderr").flag(true).means("logs to standard error");
+    public static final ConfigKey TO_LOGFILE =
+            LOGGING.text("to_logfile").flag(false).means("logs to the logfile");
+    public static final ConfigKey TO_SYSLOG =
+            LOGGING.text("to_syslog").flag(true).means("logs to syslog");
+    public static final ConfigKey LOGFILE = LOGGING.text("logfile").means("path of the log file");
+    public static final ConfigKey LOGFILE_PRIORITY = LOGGING.text("logfile_priority")
             .range("emerg to debug")
             .byDefault("info")
             .means("lowest severity that is written to the logfile and to standard error");
-    public static final Key SYSLOG_FACILITY =
+    public static final ConfigKey SYSLOG_FACILITY =
             LOGGING.text("syslog_facility").byDefault("daemon").means("facility for syslog");
-    public static final Key SYSLOG_PRIORITY = LOGGING.text("syslog_priority")
+    public static final ConfigKey SYSLOG_PRIORITY = LOGGING.text("syslog_priority")
             .range("emerg to debug")
             .byDefault("info")
             .means("lowest severity that is sent to syslog");
-    public static final Key DEBUG =
+    public static final ConfigKey DEBUG =
             LOGGING.text("debug").oneOf("on", "off", "trace").byDefault("off").means("enables debug or trace logging");
-    public static final Key SUBSYS = LOGGING.text("subsys")
+    public static final ConfigKey SUBSYS = LOGGING.text("subsys")
             .means("in a logger_subsys section, the subsystem (such as TOTEM) that the section applies to");
-    public static final Key TO_FILE = LOGGING.text("to_file").oneOf("yes", "no").means("older name of to_logfile");
-    public static final Key SYSLOG_LEVEL =
+    public static final ConfigKey TO_FILE =
+            LOGGING.text("to_file").oneOf("yes", "no").means("older name of to_logfile");
+    public static final ConfigKey SYSLOG_LEVEL =
             LOGGING.text("syslog_level").range("emerg to debug").means("older name of syslog_priority");
-    public static final Key TAGS = LOGGING.text("tags").ignored().means("no effect");
+    public static final ConfigKey TAGS = LOGGING.text("tags").ignored().means("no effect");
 
-    public static final Key MOVE_TO_ROOT_CGROUP = SYSTEM.text("move_to_root_cgroup")
+    public static final ConfigKey MOVE_TO_ROOT_CGROUP = SYSTEM.text("move_to_root_cgroup")
             .oneOf("yes", "no", "auto")
             .orRefused("Invalid system.move_to_root_cgroup")
             .byDefault("auto")
-            .onReload(Reload.FIXED)
+            .onReload(ReloadBehavior.FIXED)
             .means(
                     "moves the daemon to the root cgroup to get real-time scheduling; auto does so only if it fails otherwise");
-    public static final Key ALLOW_KNET_HANDLE_FALLBACK = SYSTEM.text("allow_knet_handle_fallback")
+    public static final ConfigKey ALLOW_KNET_HANDLE_FALLBACK = SYSTEM.text("allow_knet_handle_fallback")
             .flag(false)
             .orRefused("Invalid system.allow_knet_handle_fallback")
-            .onReload(Reload.FIXED)
+            .onReload(ReloadBehavior.FIXED)
             .means("lets corosync continue without the privileges that knet requests");
-    public static final Key SCHED_RR = SYSTEM.text("sched_rr")
+    public static final ConfigKey SCHED_RR = SYSTEM.text("sched_rr")
             .flag(true)
             .orRefused("Invalid system.sched_rr value")
-            .onReload(Reload.FIXED)
+            .onReload(ReloadBehavior.FIXED)
             .means("requests real-time scheduling");
-    public static final Key PRIORITY = SYSTEM.text("priority")
+    public static final ConfigKey PRIORITY = SYSTEM.text("priority")
             .range("max, min, -20 to 19")
             .byDefault("0")
-            .onReload(Reload.FIXED)
+            .onReload(ReloadBehavior.FIXED)
             .means("nice value; only used without real-time scheduling");
-    public static final Key QB_IPC_TYPE = SYSTEM.text("qb_ipc_type")
+    public static final ConfigKey QB_IPC_TYPE = SYSTEM.text("qb_ipc_type")
             .oneOf("native", "shm", "socket")
             .orRefused("Invalid system.qb_ipc_type")
             .byDefault("native")
-            .onReload(Reload.FIXED)
+            .onReload(ReloadBehavior.FIXED)
             .means("IPC mechanism for local clients; native means shm");
-    public static final Key STATE_DIR = SYSTEM.text("state_dir")
+    public static final ConfigKey STATE_DIR = SYSTEM.text("state_dir")
             .byDefault(DefaultPaths.COROSYNC_STATE)
-            .onReload(Reload.FIXED)
+            .onReload(ReloadBehavior.FIXED)
             .means("directory for the ring sequence number and flight recordings");
 
-    public static final Key WATCHDOG_TIMEOUT_S = RESOURCES
+    public static final ConfigKey WATCHDOG_TIMEOUT_S = RESOURCES
             .u32("watchdog_timeout")
             .unit("s")
             .range("2 to 120")
             .byDefault(6)
             .means("timeout of corosync's watchdog; Quorate does not open a watchdog");
 
-    public static final Key WATCHDOG_DEVICE =
+    public static final ConfigKey WATCHDOG_DEVICE =
             RESOURCES.text("watchdog_device").ignored().means("no effect; Quorate does not open a watchdog");
 
-    public static final Key UID =
+    public static final ConfigKey UID =
             UIDGID.text("uid").means("name or id of a user who may connect as a local client; may be repeated");
-    public static final Key GID =
+    public static final ConfigKey GID =
             UIDGID.text("gid").means("name or id of a group that may connect as a local client; may be repeated");
 
-    public static final Key RECORDING = QUORATE.text("recording")
+    public static final ConfigKey RECORDING = QUORATE.text("recording")
             .range("off, or a size with K, M or G from 1M to an eighth of the heap")
             .byDefault("16M")
-            .onReload(Reload.STORED)
+            .onReload(ReloadBehavior.STORED)
             .means("Quorate only: memory size of the flight recorder");
 
     private ProcessKeys() {}

@@ -1,7 +1,7 @@
 package org.quorate.config.reading;
 
 import org.quorate.base.log.Level;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 
 /**
  * A log line that results from reading a configuration.
@@ -9,9 +9,9 @@ import org.quorate.base.log.Subsystem;
  * @param key the cmap key that the notice is about; empty if it is not about a single key
  * @param text the complete text, not a template
  */
-public record ConfigurationNotice(NoticeCode code, String key, Subsystem subsystem, Level level, String text) {
+public record ConfigurationNotice(NoticeCode code, String key, LogSubsystem subsystem, Level level, String text) {
     /** Creates a notice that is not about a single key. */
-    public ConfigurationNotice(NoticeCode code, Subsystem subsystem, Level level, String text) {
+    public ConfigurationNotice(NoticeCode code, LogSubsystem subsystem, Level level, String text) {
         this(code, "", subsystem, level, text);
     }
 }

@@ -7,16 +7,16 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.error.ErrorCode;
 import org.quorate.config.file.ConfSyntaxException;
-import org.quorate.config.file.ConfigurationFiles;
+import org.quorate.config.file.ConfigurationFileLoader;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.host.SystemError;
+import org.quorate.config.logging.LoggingConfigException;
+import org.quorate.config.logging.LoggingConfigReader;
 import org.quorate.config.logging.LoggingConfiguration;
-import org.quorate.config.logging.LoggingException;
-import org.quorate.config.logging.LoggingReader;
 
 /**
  * Turns a file into a validated configuration, in the order of spec 50 §2.2. It is used both at startup and for
- * {@code -t} ({@link ConfigurationTest}). A running node uses {@link ConfigurationReload}.
+ * {@code -t} ({@link ConfigurationTestMode}). A running node uses {@link ConfigurationReload}.
  */
 public final class ConfigurationReader {
     private ConfigurationReader() {}
@@ -29,9 +29,9 @@ public final class ConfigurationReader {
     public static ConfigurationResult read(String path, HostEnvironment host) {
         Cmap map;
         try {
-            map = ConfigurationFiles.load(path, host);
+            map = ConfigurationFileLoader.load(path, host);
         } catch (ConfSyntaxException e) {
-            return refused(ReadStage.FILES, e.error(), LoggingConfiguration.DEFAULT, List.of());
+            return refused(ConfigReadStage.FILES, e.error(), LoggingConfiguration.DEFAULT, List.of());
         }
         return read(map, host);
     }
@@ -44,18 +44,18 @@ public final class ConfigurationReader {
     public static ConfigurationResult read(Cmap map, HostEnvironment host) {
         LoggingConfiguration logging;
         try {
-            logging = LoggingReader.read(map, host);
-        } catch (LoggingException e) {
+            logging = LoggingConfigReader.read(map, host);
+        } catch (LoggingConfigException e) {
             ConfigurationError invalid =
-                    e.error().withPrefix(TotemValidation.PREFIX).withSuffix(".");
-            return refused(ReadStage.LOGGING, invalid, LoggingConfiguration.DEFAULT, List.of());
+                    e.error().withPrefix(TotemConfigValidator.PREFIX).withSuffix(".");
+            return refused(ConfigReadStage.LOGGING, invalid, LoggingConfiguration.DEFAULT, List.of());
         }
         SystemConfiguration system = SystemConfiguration.of(map);
         SystemError error = host.enterDirectory(system.stateDirectory());
         if (error != null) {
             String text = "Cannot chdir to state directory " + system.stateDirectory() + ". " + error.text();
             return refused(
-                    ReadStage.STATE_DIRECTORY,
+                    ConfigReadStage.STATE_DIRECTORY,
                     ConfigurationError.of(ErrorCode.STATE_DIRECTORY_UNUSABLE, system.stateDirectory(), text),
                     logging,
                     List.of());
@@ -66,19 +66,19 @@ public final class ConfigurationReader {
     private static ConfigurationResult readTotem(
             Cmap map, HostEnvironment host, LoggingConfiguration logging, SystemConfiguration system) {
         List<ConfigurationNotice> notices = new ArrayList<>();
-        TotemReading reading;
+        ParsedTotemConfig reading;
         try {
-            reading = TotemReader.read(map, host, notices);
-        } catch (RefusedException e) {
-            return refused(ReadStage.TOTEM, e.error(), logging, notices);
+            reading = TotemConfigReader.read(map, host, notices);
+        } catch (InvalidConfigException e) {
+            return refused(ConfigReadStage.TOTEM, e.error(), logging, notices);
         }
-        ConfigurationError violation = TotemValidation.check(reading);
+        ConfigurationError violation = TotemConfigValidator.check(reading);
         if (violation != null) {
-            return refused(ReadStage.VALIDATION, violation, logging, notices);
+            return refused(ConfigReadStage.VALIDATION, violation, logging, notices);
         }
-        ConfigurationError unsafe = QuorumSafety.violation(map);
+        ConfigurationError unsafe = UnsafeQuorumOptionCheck.violation(map);
         if (unsafe != null) {
-            return refused(ReadStage.QUORUM_SAFETY, unsafe, logging, notices);
+            return refused(ConfigReadStage.QUORUM_SAFETY, unsafe, logging, notices);
         }
         reading.publish(map);
         RunningConfiguration running =
@@ -87,7 +87,7 @@ public final class ConfigurationReader {
     }
 
     private static ConfigurationResult refused(
-            ReadStage stage,
+            ConfigReadStage stage,
             ConfigurationError error,
             LoggingConfiguration logging,
             List<ConfigurationNotice> notices) {

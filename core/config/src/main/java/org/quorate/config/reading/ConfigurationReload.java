@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.base.StatusCode;
 import org.quorate.base.log.Level;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.Member;
@@ -26,13 +26,13 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.error.ErrorCode;
 import org.quorate.config.file.ConfSyntaxException;
-import org.quorate.config.file.ConfigurationFiles;
+import org.quorate.config.file.ConfigurationFileLoader;
 import org.quorate.config.host.HostEnvironment;
-import org.quorate.config.key.Keys;
-import org.quorate.config.key.Reload;
+import org.quorate.config.key.ConfigKeyRegistry;
+import org.quorate.config.key.ReloadBehavior;
+import org.quorate.config.logging.LoggingConfigException;
+import org.quorate.config.logging.LoggingConfigReader;
 import org.quorate.config.logging.LoggingConfiguration;
-import org.quorate.config.logging.LoggingException;
-import org.quorate.config.logging.LoggingReader;
 
 /**
  * Performs a reload as a transaction (spec 50 §8). {@link #prepare} reads and validates the new files without touching
@@ -56,13 +56,13 @@ public final class ConfigurationReload {
             List.of("logging.", "totem.", "nodelist.", "quorum.", "uidgid.config.", "nozzle.");
 
     /** The keys that cannot change at run time, in the order in which their notices are logged (spec 50 §8.3). */
-    private static final List<String> FIXED = Keys.paths(Reload.FIXED);
+    private static final List<String> FIXED = ConfigKeyRegistry.paths(ReloadBehavior.FIXED);
 
     /**
      * The keys whose new value is stored in the map but does not take effect (spec 50 §4: S). corosync logs nothing
      * about them.
      */
-    private static final List<String> AT_START = Keys.paths(Reload.STORED);
+    private static final List<String> AT_START = ConfigKeyRegistry.paths(ReloadBehavior.STORED);
 
     private final HostEnvironment host;
     private final Cmap live;
@@ -84,9 +84,9 @@ public final class ConfigurationReload {
     public static ReloadResult prepare(String path, HostEnvironment host, Cmap live, RunningConfiguration running) {
         Cmap fresh;
         try {
-            fresh = ConfigurationFiles.load(path, host);
+            fresh = ConfigurationFileLoader.load(path, host);
         } catch (ConfSyntaxException e) {
-            ConfigurationNotice notice = error(Subsystem.CFG, "Unable to reload config file: " + e.text());
+            ConfigurationNotice notice = error(LogSubsystem.CFG, "Unable to reload config file: " + e.text());
             return new ReloadResult.Refused(e.error(), List.of(notice));
         }
         return new ConfigurationReload(host, live, running).judge(fresh);
@@ -115,7 +115,7 @@ public final class ConfigurationReload {
                     .filter(key -> fresh.get(key) == null)
                     .forEach(removed::add);
         }
-        ConfigurationError unsafe = QuorumSafety.violation(fresh);
+        ConfigurationError unsafe = UnsafeQuorumOptionCheck.violation(fresh);
         List<String> refusedKeys = dropFixedKeys(fresh);
         Map<String, CmapValue> sinceStart = sinceStart();
         AT_START.stream()
@@ -123,13 +123,13 @@ public final class ConfigurationReload {
                 .forEach(key -> atNextStart(
                         Level.NOTICE,
                         "Modified entry '" + key + "' in corosync.conf takes effect at the next start only"));
-        TotemReading reading;
+        ParsedTotemConfig reading;
         try {
             reading = read(fresh);
-        } catch (RefusedException e) {
+        } catch (InvalidConfigException e) {
             return refused(e.error());
         }
-        ConfigurationError violation = TotemValidation.reload(reading);
+        ConfigurationError violation = TotemConfigValidator.reload(reading);
         if (violation != null) {
             return refused(violation.withPrefix("Configuration is not valid: "));
         }
@@ -140,7 +140,7 @@ public final class ConfigurationReload {
         // The reader has added the derived keys by now, so they are not removed although the files do not contain them.
         removed.removeIf(key -> fresh.get(key) != null);
         ClusterConfiguration cluster = reading.toConfiguration(running.cluster());
-        notices.addAll(ConfigurationRemarks.of(fresh, cluster));
+        notices.addAll(IneffectiveSettingWarnings.of(fresh, cluster));
         cluster.knet().links().forEach(this::warnOfEarlierPorts);
         reading.configuredLinks().forEach(link -> warnOfEarlierGroup(link, cluster));
         for (int i = 0; i < pending.size(); i++) {
@@ -204,7 +204,7 @@ public final class ConfigurationReload {
         }
     }
 
-    private void warnOfEarlierGroup(LinkReading next, ClusterConfiguration cluster) {
+    private void warnOfEarlierGroup(ParsedLink next, ClusterConfiguration cluster) {
         for (LinkParameters link : cluster.knet().links()) {
             MulticastParameters group = link.multicast();
             if (link.link() == next.link
@@ -221,65 +221,65 @@ public final class ConfigurationReload {
 
     private void atNextStart(Level level, String text) {
         pending.add(text);
-        notices.add(new ConfigurationNotice(NoticeCode.RESTART_NEEDED, Subsystem.CFG, level, text));
+        notices.add(new ConfigurationNotice(NoticeCode.RESTART_NEEDED, LogSubsystem.CFG, level, text));
     }
 
-    private TotemReading read(Cmap fresh) throws RefusedException {
+    private ParsedTotemConfig read(Cmap fresh) throws InvalidConfigException {
         ClusterConfiguration cluster = running.cluster();
-        TotemReading reading;
+        ParsedTotemConfig reading;
         try {
-            reading = TotemReader.reread(fresh, host, cluster.transport(), running.addressPreference(), notices);
-        } catch (RefusedException e) {
-            throw new RefusedException(e.error().withPrefix("Cannot configure new interface definitions: "));
+            reading = TotemConfigReader.reread(fresh, host, cluster.transport(), running.addressPreference(), notices);
+        } catch (InvalidConfigException e) {
+            throw new InvalidConfigException(e.error().withPrefix("Cannot configure new interface definitions: "));
         }
         checkWorkingLinks(reading);
         try {
-            reading = reading.withCrypto(CryptoReader.read(fresh, host));
-        } catch (RefusedException e) {
-            throw new RefusedException(e.error().withPrefix("Crypto configuration is not valid: "));
+            reading = reading.withCrypto(CryptoConfigReader.read(fresh, host));
+        } catch (InvalidConfigException e) {
+            throw new InvalidConfigException(e.error().withPrefix("Crypto configuration is not valid: "));
         }
         if (cluster.transport() != Transport.KNET && reading.crypto().isEnabled()) {
-            throw new RefusedException(
-                    TotemValidation.CRYPTO_NEEDS_KNET.withPrefix("Crypto configuration is not valid: "));
+            throw new InvalidConfigException(
+                    TotemConfigValidator.CRYPTO_NEEDS_KNET.withPrefix("Crypto configuration is not valid: "));
         }
         return reading;
     }
 
     /** Checks that no remaining link changes its protocol or the address of any node. */
-    private void checkWorkingLinks(TotemReading reading) throws RefusedException {
+    private void checkWorkingLinks(ParsedTotemConfig reading) throws InvalidConfigException {
         boolean changed = false;
         for (LinkParameters old : running.cluster().knet().links()) {
-            LinkReading link = reading.links().get(old.link());
+            ParsedLink link = reading.links().get(old.link());
             if (!link.configured) {
                 continue;
             }
             if (link.sctp != old.sctp()) {
                 changed = true;
                 notices.add(error(
-                        Subsystem.TOTEM,
+                        LogSubsystem.TOTEM,
                         "New config has different knet transport for link " + link.link
                                 + ". Internal value was NOT changed."));
             }
-            for (LinkReading.Address member : link.members) {
+            for (ParsedLink.Address member : link.members) {
                 IpAddress before = runningAddress(member.nodeId(), link.link);
                 if (before != null && !before.equals(member.address())) {
                     changed = true;
                     notices.add(error(
-                            Subsystem.TOTEM,
+                            LogSubsystem.TOTEM,
                             "new config has different address for link " + link.link + " (addr changed from " + before
                                     + " to " + member.address() + "). Internal value was NOT changed."));
                 }
             }
         }
         if (changed) {
-            throw new RefusedException(
+            throw new InvalidConfigException(
                     ErrorCode.LINK_CHANGED,
                     "Cannot configure new interface definitions: To reconfigure an interface it must"
                             + " be deleted and recreated. A working interface needs to be available to corosync at all times");
         }
         if (reading.local().found()
                 && reading.localNodeId() != running.cluster().localNodeId()) {
-            throw new RefusedException(
+            throw new InvalidConfigException(
                     ErrorCode.LOCAL_NODE_ID_CHANGED,
                     "Cannot configure new interface definitions: the nodeid of the running node is "
                             + Integer.toUnsignedString(running.cluster().localNodeId()) + " and cannot be changed to "
@@ -302,11 +302,11 @@ public final class ConfigurationReload {
      */
     private LoggingConfiguration logging(Cmap fresh) {
         try {
-            return LoggingReader.read(fresh, host);
-        } catch (LoggingException e) {
+            return LoggingConfigReader.read(fresh, host);
+        } catch (LoggingConfigException e) {
             notices.add(new ConfigurationNotice(
                     NoticeCode.LOGGING_UNCHANGED,
-                    Subsystem.CFG,
+                    LogSubsystem.CFG,
                     Level.WARNING,
                     "Logging configuration is not valid and was not changed: " + e.reason()));
             return running.logging();
@@ -324,11 +324,11 @@ public final class ConfigurationReload {
     }
 
     private ReloadResult refused(ConfigurationError reason) {
-        notices.add(error(Subsystem.CFG, reason.text()));
+        notices.add(error(LogSubsystem.CFG, reason.text()));
         return new ReloadResult.Refused(reason, notices);
     }
 
-    private static ConfigurationNotice error(Subsystem subsystem, String text) {
+    private static ConfigurationNotice error(LogSubsystem subsystem, String text) {
         return new ConfigurationNotice(NoticeCode.ERROR, subsystem, Level.ERROR, text);
     }
 }

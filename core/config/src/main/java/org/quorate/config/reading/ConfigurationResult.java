@@ -29,10 +29,13 @@ public sealed interface ConfigurationResult {
      * The configuration cannot be used.
      *
      * @param logging the settings with which to log the error; the defaults for stages before
-     *     {@link ReadStage#STATE_DIRECTORY}
+     *     {@link ConfigReadStage#STATE_DIRECTORY}
      */
     record Refused(
-            ReadStage stage, ConfigurationError error, LoggingConfiguration logging, List<ConfigurationNotice> notices)
+            ConfigReadStage stage,
+            ConfigurationError error,
+            LoggingConfiguration logging,
+            List<ConfigurationNotice> notices)
             implements ConfigurationResult {
         public Refused {
             notices = List.copyOf(notices);

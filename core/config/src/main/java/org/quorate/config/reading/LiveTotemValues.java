@@ -8,7 +8,7 @@ import org.quorate.config.KnetParameters;
 import org.quorate.config.LinkParameters;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.error.ConfigurationError;
-import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.ConfigKeyValues;
 import org.quorate.config.key.TotemKeys;
 
 /**
@@ -25,10 +25,10 @@ public record LiveTotemValues(
         int nodes = (int) cluster.members().stream()
                 .filter(member -> member.address(0).isPresent())
                 .count();
-        KeyValues values = KeyValues.of(live, nodes);
+        ConfigKeyValues values = ConfigKeyValues.of(live, nodes);
         List<LinkParameters> links = new ArrayList<>();
         for (LinkParameters old : cluster.knet().links()) {
-            LinkReading link = new LinkReading(old.link());
+            ParsedLink link = new ParsedLink(old.link());
             link.port = old.port();
             link.priority = old.priority();
             link.sctp = old.sctp();
@@ -38,7 +38,7 @@ public record LiveTotemValues(
         KnetParameters knet = KnetParameters.of(
                 values, cluster.knet().linkMode(), links, cluster.knet().crypto());
         values.publish(TotemKeys.TOTEM);
-        links.forEach(link -> LinkReading.publish(link, live));
+        links.forEach(link -> ParsedLink.publish(link, live));
         ClusterConfiguration next = new ClusterConfiguration(
                 cluster.clusterName(),
                 cluster.transport(),
@@ -47,7 +47,7 @@ public record LiveTotemValues(
                 cluster.totem().changedTo(values),
                 knet,
                 cluster.ipDscp());
-        ConfigurationError violation = TotemValidation.values(values);
+        ConfigurationError violation = TotemConfigValidator.values(values);
         return new LiveTotemValues(next, violation == null ? null : violation.text());
     }
 }

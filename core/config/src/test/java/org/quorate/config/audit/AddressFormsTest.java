@@ -13,9 +13,11 @@ import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationResult;
 
 final class AddressFormsTest {
-    private static List<Problem> problems(String address) {
+    private static List<ConfigurationProblem> problems(String address) {
         return ConfigurationAudit.here(
-                        Samples.PATH, Samples.machineWith(Samples.edited("10.20.0.3", address)), Rehearsal.NONE)
+                        SampleConfigurations.PATH,
+                        SampleConfigurations.machineWith(SampleConfigurations.edited("10.20.0.3", address)),
+                        StartupDryRun.NONE)
                 .problems();
     }
 
@@ -24,17 +26,18 @@ final class AddressFormsTest {
     void anAddressIsReadAsCorosyncReadsIt(String text, String expected) {
         String file =
                 "totem {\nversion: 2\n}\nnodelist {\nnode {\nname: node1\nnodeid: 1\nring0_addr: " + text + "\n}\n}\n";
-        String read = switch (ConfigurationReader.read(Samples.PATH, Samples.machineWith(file))) {
-            case ConfigurationResult.Accepted accepted ->
-                accepted.configuration()
-                        .cluster()
-                        .localMember()
-                        .address(0)
-                        .orElseThrow()
-                        .toString();
-            case ConfigurationResult.Refused refused ->
-                refused.error().code() == ErrorCode.UNRESOLVED_ADDRESS ? "refused" : refused.text();
-        };
+        String read =
+                switch (ConfigurationReader.read(SampleConfigurations.PATH, SampleConfigurations.machineWith(file))) {
+                    case ConfigurationResult.Accepted accepted ->
+                        accepted.configuration()
+                                .cluster()
+                                .localMember()
+                                .address(0)
+                                .orElseThrow()
+                                .toString();
+                    case ConfigurationResult.Refused refused ->
+                        refused.error().code() == ErrorCode.UNRESOLVED_ADDRESS ? "refused" : refused.text();
+                };
         assertThat(read).isEqualTo(expected);
     }
 
@@ -53,15 +56,15 @@ final class AddressFormsTest {
     void anUnusualFormIsAWarning(String text, String warning) {
         assertThat(problems(text))
                 .singleElement()
-                .extracting(Problem::kind, Problem::line, Problem::what)
-                .containsExactly(Problem.Kind.WARNING, 21, warning);
+                .extracting(ConfigurationProblem::kind, ConfigurationProblem::line, ConfigurationProblem::what)
+                .containsExactly(ConfigurationProblem.Kind.WARNING, 21, warning);
     }
 
     @Test
     void anOctalNumberWithTheDigitEightIsAnError() {
         assertThat(problems("10.20.0.08"))
                 .singleElement()
-                .extracting(Problem::kind, Problem::line, Problem::remedy)
-                .containsExactly(Problem.Kind.ERROR, 21, AddressWarnings.DECIMAL_REMEDY);
+                .extracting(ConfigurationProblem::kind, ConfigurationProblem::line, ConfigurationProblem::remedy)
+                .containsExactly(ConfigurationProblem.Kind.ERROR, 21, AddressWarnings.DECIMAL_REMEDY);
     }
 }

@@ -2,7 +2,7 @@ package org.quorate.config.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.config.audit.Samples.edited;
+import static org.quorate.config.audit.SampleConfigurations.edited;
 
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -27,7 +27,8 @@ final class ConfigurationAuditTest {
     }
 
     private static ConfigurationAudit audit(String content) {
-        return ConfigurationAudit.here(Samples.PATH, Samples.machineWith(content), Rehearsal.NONE);
+        return ConfigurationAudit.here(
+                SampleConfigurations.PATH, SampleConfigurations.machineWith(content), StartupDryRun.NONE);
     }
 
     @ParameterizedTest
@@ -37,7 +38,7 @@ final class ConfigurationAuditTest {
         try (InputStream json = Objects.requireNonNull(getClass().getResourceAsStream(resource))) {
             for (ConfTestCase recorded : ConfTestFile.read(new String(json.readAllBytes(), UTF_8))) {
                 ConfigurationAudit audit = ConfigurationAudit.here(
-                        ConfTestReplay.path(recorded), ConfTestReplay.machine(recorded), Rehearsal.NONE);
+                        ConfTestReplay.path(recorded), ConfTestReplay.machine(recorded), StartupDryRun.NONE);
                 if (audit.errors().isEmpty() != (recorded.exit() == 0)
                         || (recorded.conf() != null && told(audit).toString().contains("check again"))) {
                     wrong.add(recorded.name() + ": " + told(audit));
@@ -49,15 +50,16 @@ final class ConfigurationAuditTest {
 
     @Test
     void agreesWithTheReaderWhicheverTwoLinesAreLost() {
-        List<String> lines = Samples.GOOD.lines().toList();
+        List<String> lines = SampleConfigurations.GOOD.lines().toList();
         for (int first = 0; first < lines.size(); first++) {
             for (int second = first; second < lines.size(); second++) {
                 List<String> rest = new ArrayList<>(lines);
                 rest.set(first, "");
                 rest.set(second, "");
                 String content = String.join("\n", rest);
-                boolean starts = ConfigurationReader.read(Samples.PATH, Samples.machineWith(content))
-                        instanceof ConfigurationResult.Accepted;
+                boolean starts =
+                        ConfigurationReader.read(SampleConfigurations.PATH, SampleConfigurations.machineWith(content))
+                                instanceof ConfigurationResult.Accepted;
                 ConfigurationAudit audit = audit(content);
                 assertThat(audit.errors().isEmpty()).as(content).isEqualTo(starts);
                 assertThat(told(audit)).as(content).noneMatch(text -> text.contains("check again"));
@@ -67,7 +69,7 @@ final class ConfigurationAuditTest {
 
     @Test
     void aGoodFileHasNoProblem() {
-        assertThat(told(audit(Samples.GOOD))).isEmpty();
+        assertThat(told(audit(SampleConfigurations.GOOD))).isEmpty();
     }
 
     @Test
@@ -85,7 +87,9 @@ final class ConfigurationAuditTest {
                 "10.20.0.2/24",
                 "provider: corosync_votequorum",
                 "provider: corosync_votequorum\ntwo_node: 1\n}\nlogging {\ndebug: yes");
-        assertThat(audit(content).problems()).extracting(Problem::line).containsExactly(2, 3, 4, 16, 20, 26, 29);
+        assertThat(audit(content).problems())
+                .extracting(ConfigurationProblem::line)
+                .containsExactly(2, 3, 4, 16, 20, 26, 29);
     }
 
     @ParameterizedTest
@@ -129,11 +133,11 @@ final class ConfigurationAuditTest {
 
     @Test
     void whatAnEditorHasDoneIsNamed() {
-        assertThat(told(audit(Samples.GOOD.replace('\n', '\r'))))
+        assertThat(told(audit(SampleConfigurations.GOOD.replace('\n', '\r'))))
                 .singleElement()
                 .asString()
                 .contains("carriage return");
-        assertThat(told(audit('\uFEFF' + Samples.GOOD)))
+        assertThat(told(audit('\uFEFF' + SampleConfigurations.GOOD)))
                 .singleElement()
                 .asString()
                 .contains("byte order mark");
@@ -143,15 +147,16 @@ final class ConfigurationAuditTest {
     void whatTheMachineLacksIsNoErrorOfTheFile() {
         RecordedHost stranger = new RecordedHost("laptop", List.of());
         stranger.addFile(
-                Samples.PATH,
+                SampleConfigurations.PATH,
                 (edited("10.20.0.3", "node3") + "uidgid {\nuid: hacluster\n}\nlogging {\nlogfile: /no/log\n}\n")
                         .getBytes(UTF_8));
 
-        assertThat(ConfigurationAudit.here(Samples.PATH, stranger, Rehearsal.NONE)
+        assertThat(ConfigurationAudit.here(SampleConfigurations.PATH, stranger, StartupDryRun.NONE)
                         .problems())
                 .hasSize(6)
-                .allMatch(problem -> problem.kind() == Problem.Kind.MACHINE_ERROR);
-        ConfigurationAudit anywhere = ConfigurationAudit.anywhere(Samples.PATH, stranger, Rehearsal.NONE);
+                .allMatch(problem -> problem.kind() == ConfigurationProblem.Kind.MACHINE_ERROR);
+        ConfigurationAudit anywhere =
+                ConfigurationAudit.anywhere(SampleConfigurations.PATH, stranger, StartupDryRun.NONE);
         assertThat(anywhere.problems()).isEmpty();
         assertThat(anywhere.unresolvedNames()).containsExactly("node3");
     }

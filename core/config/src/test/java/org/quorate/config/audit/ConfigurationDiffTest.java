@@ -3,7 +3,7 @@ package org.quorate.config.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.quorate.config.audit.Samples.edited;
+import static org.quorate.config.audit.SampleConfigurations.edited;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,30 +15,40 @@ final class ConfigurationDiffTest {
     private static final String NODE_3 =
             "    node {\n        name: node3\n        nodeid: 3\n        ring0_addr: 10.20.0.3\n    }\n";
 
-    private static ConfigurationDiff diff(String before, String after) throws ConfigurationDiff.Unusable {
-        RecordedHost host = Samples.machineWith(before);
+    private static ConfigurationDiff diff(String before, String after) throws ConfigurationDiff.InvalidFileException {
+        RecordedHost host = SampleConfigurations.machineWith(before);
         host.addFile("/new", after.getBytes(UTF_8));
-        return ConfigurationDiff.of(Samples.PATH, "/new", host, Rehearsal.NONE);
+        return ConfigurationDiff.of(SampleConfigurations.PATH, "/new", host, StartupDryRun.NONE);
     }
 
     @Test
     void anotherOrderOfNodesAndAWrittenDefaultChangeNothing() throws Exception {
         ConfigurationDiff diff = diff(
-                Samples.GOOD,
+                SampleConfigurations.GOOD,
                 edited(NODE_3, "", "nodelist {\n", "nodelist {\n" + NODE_3, "secauth: on", "secauth: on\ntoken: 3000"));
-        assertThat(diff).isEqualTo(new ConfigurationDiff(List.of(), Change.Effect.NONE, List.of(), List.of()));
+        assertThat(diff)
+                .isEqualTo(new ConfigurationDiff(List.of(), ConfigurationKeyChange.Effect.NONE, List.of(), List.of()));
     }
 
     @Test
     void aNodeLessChangesDerivedValues() throws Exception {
-        ConfigurationDiff diff = diff(Samples.GOOD, edited(NODE_3, "", "config_version: 4", "config_version: 5"));
-        assertThat(diff.effect()).isEqualTo(Change.Effect.RELOAD);
+        ConfigurationDiff diff =
+                diff(SampleConfigurations.GOOD, edited(NODE_3, "", "config_version: 4", "config_version: 5"));
+        assertThat(diff.effect()).isEqualTo(ConfigurationKeyChange.Effect.RELOAD);
         assertThat(diff.changes())
                 .contains(
-                        new Change("totem.token", "3650", "3000", "ms", true, Change.Effect.RELOAD, ""),
-                        new Change("quorum.expected_votes", "3", "2", "", true, Change.Effect.RELOAD, ""),
-                        new Change(
-                                "nodelist.node[3].ring0_addr", "10.20.0.3", null, "", false, Change.Effect.RELOAD, ""));
+                        new ConfigurationKeyChange(
+                                "totem.token", "3650", "3000", "ms", true, ConfigurationKeyChange.Effect.RELOAD, ""),
+                        new ConfigurationKeyChange(
+                                "quorum.expected_votes", "3", "2", "", true, ConfigurationKeyChange.Effect.RELOAD, ""),
+                        new ConfigurationKeyChange(
+                                "nodelist.node[3].ring0_addr",
+                                "10.20.0.3",
+                                null,
+                                "",
+                                false,
+                                ConfigurationKeyChange.Effect.RELOAD,
+                                ""));
         assertThat(diff.warnings())
                 .satisfiesExactly(
                         first -> assertThat(first).contains("node 3 is no longer in the node list"),
@@ -57,10 +67,10 @@ final class ConfigurationDiffTest {
             10.20.0.2         | 10.20.0.9                                   | REFUSED
             nodeid: 2         | nodeid: 9                                   | REFUSED
             """)
-    void eachChangeHasItsPrice(String good, String changed, Change.Effect effect) throws Exception {
-        ConfigurationDiff diff = diff(Samples.GOOD, edited(good, changed.replace('~', '\n')));
+    void eachChangeHasItsPrice(String good, String changed, ConfigurationKeyChange.Effect effect) throws Exception {
+        ConfigurationDiff diff = diff(SampleConfigurations.GOOD, edited(good, changed.replace('~', '\n')));
         assertThat(diff.effect()).isEqualTo(effect);
-        assertThat(diff.refusals().isEmpty()).isEqualTo(effect != Change.Effect.REFUSED);
+        assertThat(diff.refusals().isEmpty()).isEqualTo(effect != ConfigurationKeyChange.Effect.REFUSED);
         assertThat(diff.warnings()).anyMatch(warning -> warning.contains("'config_version: 5'"));
     }
 
@@ -69,13 +79,13 @@ final class ConfigurationDiffTest {
         ConfigurationDiff diff = diff(
                 edited("secauth: on", "secauth: on\nkey: " + "hush".repeat(40)),
                 edited("secauth: on", "secauth: on\nkye: hush\nkey: " + "hush".repeat(41)));
-        assertThat(diff.changes()).extracting(Change::key).containsExactly("totem.key");
+        assertThat(diff.changes()).extracting(ConfigurationKeyChange::key).containsExactly("totem.key");
         assertThat(diff.toString()).doesNotContain("hush");
     }
 
     @Test
     void aFileWithAnErrorIsNotCompared() {
-        assertThatThrownBy(() -> diff(Samples.GOOD, edited("nodeid: 2", "nodeid: 1")))
+        assertThatThrownBy(() -> diff(SampleConfigurations.GOOD, edited("nodeid: 2", "nodeid: 1")))
                 .hasMessageStartingWith("/new:15: nodeid 1 appears twice");
     }
 }

@@ -48,8 +48,8 @@ class KeysInSourcesTest {
         }
         assertThat(named).containsKeys("totem.keyfile", "quorum.device.net.host");
 
-        named.keySet().removeIf(key -> Keys.find(key) != null || NOT_KEYS_OF_THE_FILE.contains(key));
-        Keys.SECTIONS.forEach(section -> named.remove(section.path()));
+        named.keySet().removeIf(key -> ConfigKeyRegistry.find(key) != null || NOT_KEYS_OF_THE_FILE.contains(key));
+        ConfigKeyRegistry.SECTIONS.forEach(section -> named.remove(section.path()));
         assertThat(named).as("keys to describe in org.quorate.config.key").isEmpty();
     }
 

@@ -3,9 +3,9 @@ package org.quorate.config.replay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.quorate.config.reading.ConfigurationTest;
+import org.quorate.config.reading.ConfigurationTestMode;
 
-/** Runs recorded cases of {@code corosync -t} through {@link ConfigurationTest} and reports what differs. */
+/** Runs recorded cases of {@code corosync -t} through {@link ConfigurationTestMode} and reports what differs. */
 public final class ConfTestReplay {
     private static final Pattern TIMESTAMP =
             Pattern.compile("(?m)^[A-Z][a-z]{2} [0-9]{2} [0-9]{2}:[0-9]{2}:[0-9]{2}(\\.[0-9]{3})? ");
@@ -17,7 +17,7 @@ public final class ConfTestReplay {
      * there are none.
      */
     public static List<String> differences(ConfTestCase recorded) {
-        ConfigurationTest.Outcome outcome = run(recorded);
+        ConfigurationTestMode.Outcome outcome = run(recorded);
         if (recorded.exit() < 0) {
             return isRefusedNumber(recorded, outcome)
                     ? List.of()
@@ -63,8 +63,8 @@ public final class ConfTestReplay {
         return host;
     }
 
-    private static ConfigurationTest.Outcome run(ConfTestCase recorded) {
-        return ConfigurationTest.run(path(recorded), machine(recorded), timestamp -> switch (timestamp) {
+    private static ConfigurationTestMode.Outcome run(ConfTestCase recorded) {
+        return ConfigurationTestMode.run(path(recorded), machine(recorded), timestamp -> switch (timestamp) {
             case OFF -> "";
             case ON -> "Jan 01 00:00:00";
             case HIRES -> "Jan 01 00:00:00.000";
@@ -80,7 +80,7 @@ public final class ConfTestReplay {
     }
 
     /** corosync 3.1.7 aborts on an invalid 64-bit number. Later versions reject it like any other invalid number. */
-    private static boolean isRefusedNumber(ConfTestCase recorded, ConfigurationTest.Outcome outcome) {
+    private static boolean isRefusedNumber(ConfTestCase recorded, ConfigurationTestMode.Outcome outcome) {
         return outcome.exitStatus() == 8
                 && outcome.stderr().startsWith("parser error: " + path(recorded))
                 && outcome.stderr().contains(" is expected to be unsigned integer, but ");

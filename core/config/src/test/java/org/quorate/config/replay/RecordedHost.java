@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
-import org.quorate.config.host.Account;
-import org.quorate.config.host.FileRead;
+import org.quorate.config.host.AccountLookupResult;
+import org.quorate.config.host.FileReadResult;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.host.SystemError;
 
@@ -80,12 +80,14 @@ public final class RecordedHost implements HostEnvironment {
     }
 
     @Override
-    public FileRead read(String path) {
+    public FileReadResult read(String path) {
         byte[] content = files.get(path);
         if (content != null) {
-            return new FileRead.Content(content);
+            return new FileReadResult.Content(content);
         }
-        return isDirectory(path) ? new FileRead.NotRead(IS_A_DIRECTORY) : new FileRead.NotOpened(NO_SUCH_FILE);
+        return isDirectory(path)
+                ? new FileReadResult.NotRead(IS_A_DIRECTORY)
+                : new FileReadResult.NotOpened(NO_SUCH_FILE);
     }
 
     private boolean isDirectory(String path) {
@@ -138,17 +140,17 @@ public final class RecordedHost implements HostEnvironment {
     }
 
     @Override
-    public Account user(String name) {
+    public AccountLookupResult user(String name) {
         return account(name);
     }
 
     @Override
-    public Account group(String name) {
+    public AccountLookupResult group(String name) {
         return account(name);
     }
 
-    private Account account(String name) {
+    private AccountLookupResult account(String name) {
         Integer id = accounts.get(name);
-        return id == null ? new Account.Unknown() : new Account.Found(id);
+        return id == null ? new AccountLookupResult.Unknown() : new AccountLookupResult.Found(id);
     }
 }

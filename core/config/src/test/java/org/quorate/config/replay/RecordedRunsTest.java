@@ -13,9 +13,9 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.quorate.config.cmap.Cmap;
+import org.quorate.config.reading.ConfigReadStage;
 import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationResult;
-import org.quorate.config.reading.ReadStage;
 
 /**
  * Compares the map of a running corosync, recorded with corosync-cmapctl, with the map that results from reading the
@@ -78,7 +78,7 @@ class RecordedRunsTest {
         ConfigurationResult result = ConfigurationReader.read(path(run), host);
 
         assertThat(result).isInstanceOfSatisfying(ConfigurationResult.Refused.class, refused -> {
-            assertThat(refused.stage()).isEqualTo(ReadStage.QUORUM_SAFETY);
+            assertThat(refused.stage()).isEqualTo(ConfigReadStage.QUORUM_SAFETY);
             assertThat(refused.text()).contains("there are 3").contains("quorum.allow_unsafe_two_node: yes");
         });
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
-import org.quorate.totem.PackedLayout;
+import org.quorate.totem.PackedMessageLayout;
 
 /**
  * One packet of packed messages (spec 20 §7.1): its parts, the first bytes of each, and the locations of all its
@@ -25,12 +25,12 @@ final class MessagePacket {
     private final long sum;
     private final int[] bounds;
     private final byte[][] heads;
-    private final List<Places.Part> copies = new ArrayList<>(1);
+    private final List<MessageByteLocations.Part> copies = new ArrayList<>(1);
 
-    private MessagePacket(Endian order, byte[] bytes, int offset, int[] bounds, Places.Part part) {
+    private MessagePacket(Endian order, byte[] bytes, int offset, int[] bounds, MessageByteLocations.Part part) {
         this.order = order;
-        this.fragmented = PackedLayout.fragmented(bytes, offset);
-        this.continuation = PackedLayout.continuation(bytes, offset);
+        this.fragmented = PackedMessageLayout.fragmented(bytes, offset);
+        this.continuation = PackedMessageLayout.continuation(bytes, offset);
         this.sum = sum(bytes, offset, part.length());
         this.bounds = bounds;
         this.heads = new byte[bounds.length - 1][];
@@ -48,21 +48,21 @@ final class MessagePacket {
     }
 
     /** Parses a packet. If it holds no valid message, zeroes everything after its headers and returns {@code null}. */
-    static @Nullable MessagePacket read(Endian order, byte[] bytes, int offset, Places.Part part) {
-        if (part.length() < PackedLayout.FIXED_BYTES) {
+    static @Nullable MessagePacket read(Endian order, byte[] bytes, int offset, MessageByteLocations.Part part) {
+        if (part.length() < PackedMessageLayout.FIXED_BYTES) {
             part.blankFrom(0);
             return null;
         }
-        int count = PackedLayout.count(bytes, offset, order);
-        int headers = PackedLayout.FIXED_BYTES + 2 * count;
+        int count = PackedMessageLayout.count(bytes, offset, order);
+        int headers = PackedMessageLayout.FIXED_BYTES + 2 * count;
         if (part.length() < headers) {
-            part.blankFrom(PackedLayout.FIXED_BYTES);
+            part.blankFrom(PackedMessageLayout.FIXED_BYTES);
             return null;
         }
         int[] bounds = new int[count + 1];
         bounds[0] = headers;
         for (int i = 0; i < count; i++) {
-            bounds[i + 1] = bounds[i] + PackedLayout.partLength(bytes, offset, i, order);
+            bounds[i + 1] = bounds[i] + PackedMessageLayout.partLength(bytes, offset, i, order);
         }
         if (bounds[count] != part.length()) {
             part.blankFrom(headers);
@@ -75,7 +75,7 @@ final class MessagePacket {
         return sum == other.sum && Arrays.equals(bounds, other.bounds);
     }
 
-    void addCopy(Places.Part part) {
+    void addCopy(MessageByteLocations.Part part) {
         copies.add(part);
     }
 

@@ -7,8 +7,8 @@ import org.quorate.base.wire.Endian;
 import org.quorate.services.cpg.CpgPayload;
 import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.ServiceId;
-import org.quorate.totem.Group;
-import org.quorate.totem.PackedLayout;
+import org.quorate.totem.PackedMessageLayout;
+import org.quorate.totem.TotemGroup;
 
 /** One service message, which spans one or more packets (spec 20 §7.2, spec 30 §1.3). */
 final class PackedMessage {
@@ -54,22 +54,22 @@ final class PackedMessage {
     /** Zeroes the application payload of the message, which must be complete. */
     void blankPayload(Endian order) {
         byte[] start = length < head.length ? Arrays.copyOf(head, length) : head;
-        int count = start.length < PackedLayout.GROUP_COUNT_BYTES ? 0 : order.getU16(start, 0);
-        int at = PackedLayout.GROUP_COUNT_BYTES + 2 * count;
-        if (count == 0 || count > PackedLayout.MAX_GROUPS || at > start.length) {
+        int count = start.length < PackedMessageLayout.GROUP_COUNT_BYTES ? 0 : order.getU16(start, 0);
+        int at = PackedMessageLayout.GROUP_COUNT_BYTES + 2 * count;
+        if (count == 0 || count > PackedMessageLayout.MAX_GROUPS || at > start.length) {
             blankAll();
             return;
         }
         boolean services = false;
         boolean sync = false;
         for (int i = 0; i < count; i++) {
-            int nameLength = order.getU16(start, PackedLayout.GROUP_COUNT_BYTES + 2 * i);
+            int nameLength = order.getU16(start, PackedMessageLayout.GROUP_COUNT_BYTES + 2 * i);
             if (nameLength > start.length - at) {
                 blankAll();
                 return;
             }
-            services |= PackedLayout.isName(Group.SERVICES, start, at, nameLength);
-            sync |= PackedLayout.isName(Group.SYNC, start, at, nameLength);
+            services |= PackedMessageLayout.isName(TotemGroup.SERVICES, start, at, nameLength);
+            sync |= PackedMessageLayout.isName(TotemGroup.SYNC, start, at, nameLength);
             at += nameLength;
         }
         if (start.length - at < ServiceHeader.BYTES || !(services || sync)) {

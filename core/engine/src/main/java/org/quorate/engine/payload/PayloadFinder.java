@@ -6,7 +6,7 @@ import org.quorate.knet.packet.DataPacket;
 import org.quorate.knet.packet.PacketHeader;
 import org.quorate.knet.packet.PingPacket;
 import org.quorate.knet.packet.PmtudPacket;
-import org.quorate.totem.wire.Header;
+import org.quorate.totem.wire.TotemHeader;
 
 /**
  * Finds application payloads in the packets that a node received: in whole, packed and fragmented messages, in
@@ -20,11 +20,11 @@ public final class PayloadFinder {
      */
     private static final int MAGIC_BYTES = 2;
 
-    private final Map<Long, Blanks> datagrams = new HashMap<>();
-    private final Map<Long, Map<Integer, Blanks>> decompressed = new HashMap<>();
-    private final OrderedPackets ordered = new OrderedPackets();
-    private final RingMessages ring = new RingMessages(ordered);
-    private final FragmentedPackets fragments = new FragmentedPackets(ring);
+    private final Map<Long, RedactedRanges> datagrams = new HashMap<>();
+    private final Map<Long, Map<Integer, RedactedRanges>> decompressed = new HashMap<>();
+    private final SenderPacketSorter ordered = new SenderPacketSorter();
+    private final TotemPayloadScanner ring = new TotemPayloadScanner(ordered);
+    private final KnetFragmentTracker fragments = new KnetFragmentTracker(ring);
     private final DataPacket data = new DataPacket();
     private final PingPacket ping = new PingPacket();
 
@@ -35,57 +35,60 @@ public final class PayloadFinder {
      * @param content the decrypted packet, or the datagram if it could not be decrypted
      */
     public void datagram(long input, byte[] content) {
-        Blanks blanks = new Blanks();
-        boolean isOpen = look(content, blanks);
+        RedactedRanges redactedRanges = new RedactedRanges();
+        boolean isOpen = look(content, redactedRanges);
         // Most datagrams are tokens and pings, which need no entry.
-        if (isOpen || !blanks.isEmpty()) {
-            datagrams.put(input, blanks);
+        if (isOpen || !redactedRanges.isEmpty()) {
+            datagrams.put(input, redactedRanges);
         }
     }
 
     /** Examines a packet, and returns whether its ranges can still change before {@link #finish}. */
-    private boolean look(byte[] content, Blanks blanks) {
-        if (content.length >= Header.BYTES && Header.byteOrder(content, 0) != null) {
-            return ring.message(content, 0, Places.of(blanks, 0, content.length));
+    private boolean look(byte[] content, RedactedRanges redactedRanges) {
+        if (content.length >= TotemHeader.BYTES && TotemHeader.byteOrder(content, 0) != null) {
+            return ring.message(content, 0, MessageByteLocations.of(redactedRanges, 0, content.length));
         }
         if (content.length < PacketHeader.MIN_PACKET || PacketHeader.version(content, 0) != PacketHeader.VERSION) {
-            blanks.add(MAGIC_BYTES, content.length);
+            redactedRanges.add(MAGIC_BYTES, content.length);
             return false;
         }
         int type = PacketHeader.type(content, 0);
         if (type == PacketHeader.DATA) {
-            return data(content, blanks);
+            return data(content, redactedRanges);
         }
-        control(type, content, blanks);
+        control(type, content, redactedRanges);
         return false;
     }
 
-    private void control(int type, byte[] packet, Blanks blanks) {
+    private void control(int type, byte[] packet, RedactedRanges redactedRanges) {
         switch (type) {
             case PacketHeader.PING -> {
-                blanks.add(PingPacket.BYTES, packet.length);
+                redactedRanges.add(PingPacket.BYTES, packet.length);
                 if (ping.decode(packet, 0, packet.length) && ping.isTimed() && ping.seq() == 0) {
                     fragments.forget(ping.node());
                 }
             }
-            case PacketHeader.PONG -> blanks.add(PingPacket.BYTES, packet.length);
-            case PacketHeader.PMTUD, PacketHeader.PMTUD_REPLY -> blanks.add(PmtudPacket.HEADER_BYTES, packet.length);
-            default -> blanks.add(PacketHeader.LINK_OFFSET + 1, packet.length);
+            case PacketHeader.PONG -> redactedRanges.add(PingPacket.BYTES, packet.length);
+            case PacketHeader.PMTUD, PacketHeader.PMTUD_REPLY ->
+                redactedRanges.add(PmtudPacket.HEADER_BYTES, packet.length);
+            default -> redactedRanges.add(PacketHeader.LINK_OFFSET + 1, packet.length);
         }
     }
 
-    private boolean data(byte[] packet, Blanks blanks) {
+    private boolean data(byte[] packet, RedactedRanges redactedRanges) {
         boolean whole = data.decode(packet, 0, packet.length);
         if (!whole || data.channel() != 0 || data.compress() != 0) {
-            blanks.add(DataPacket.HEADER_BYTES, packet.length);
+            redactedRanges.add(DataPacket.HEADER_BYTES, packet.length);
             return false;
         }
         if (data.fragments() > 1) {
-            fragments.add(data, packet, blanks);
+            fragments.add(data, packet, redactedRanges);
             return true;
         }
         return ring.message(
-                packet, data.payloadOffset(), Places.of(blanks, data.payloadOffset(), data.payloadLength()));
+                packet,
+                data.payloadOffset(),
+                MessageByteLocations.of(redactedRanges, data.payloadOffset(), data.payloadLength()));
     }
 
     /**
@@ -95,9 +98,9 @@ public final class PayloadFinder {
      * @param index distinguishes several messages in one input
      */
     public void decompressed(long input, int index, byte[] message) {
-        Blanks blanks = new Blanks();
-        decompressed.computeIfAbsent(input, number -> new HashMap<>()).put(index, blanks);
-        boolean _ = ring.message(message, 0, Places.of(blanks, 0, message.length));
+        RedactedRanges redactedRanges = new RedactedRanges();
+        decompressed.computeIfAbsent(input, number -> new HashMap<>()).put(index, redactedRanges);
+        boolean _ = ring.message(message, 0, MessageByteLocations.of(redactedRanges, 0, message.length));
     }
 
     /** Completes the analysis after all packets have been passed in. */
@@ -107,12 +110,12 @@ public final class PayloadFinder {
     }
 
     /** Returns the ranges to zero in this datagram. */
-    public Blanks ofDatagram(long input) {
-        return datagrams.getOrDefault(input, Blanks.NONE);
+    public RedactedRanges ofDatagram(long input) {
+        return datagrams.getOrDefault(input, RedactedRanges.NONE);
     }
 
     /** Returns the ranges to zero in this decompressed message. */
-    public Blanks ofDecompressed(long input, int index) {
-        return decompressed.getOrDefault(input, Map.of()).getOrDefault(index, Blanks.NONE);
+    public RedactedRanges ofDecompressed(long input, int index) {
+        return decompressed.getOrDefault(input, Map.of()).getOrDefault(index, RedactedRanges.NONE);
     }
 }

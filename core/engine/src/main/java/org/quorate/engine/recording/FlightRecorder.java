@@ -7,12 +7,12 @@ import org.quorate.base.StatusCode;
 import org.quorate.config.CryptoParameters;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
-import org.quorate.engine.Behavior;
 import org.quorate.engine.InputRecorder;
 import org.quorate.engine.LocalClient;
+import org.quorate.engine.NodeDependencies;
 import org.quorate.engine.NodeInput;
-import org.quorate.engine.NodeSurroundings;
-import org.quorate.engine.StoredState;
+import org.quorate.engine.PersistentNodeState;
+import org.quorate.engine.ReplayCompatibility;
 import org.quorate.knet.crypto.PacketProtection;
 
 /**
@@ -24,9 +24,9 @@ public final class FlightRecorder implements InputRecorder {
     private static final int NO_INPUT = 0;
     private static final String KEY = "totem.key";
 
-    private final Origin origin;
+    private final RecordingHeader recordingHeader;
     private final HostRecorder host;
-    private final SegmentRing ring;
+    private final RecordingRingBuffer ring;
     private final OutputDigest digest = new OutputDigest();
     /** The details of the current input. Details that arise before the first input are also collected here. */
     private final ByteSink circumstances = new ByteSink(new byte[256]);
@@ -57,20 +57,27 @@ public final class FlightRecorder implements InputRecorder {
             String product,
             int nodeId,
             String configurationFile,
-            StoredState stored,
+            PersistentNodeState stored,
             HostRecorder host,
             long capacity,
             long epochMillis,
             long nanos) {
         this.host = host;
-        this.origin = new Origin(
-                product, nodeId, epochMillis, nanos, configurationFile, stored, host.take(), Behavior.CURRENT);
-        this.ring = new SegmentRing(capacity);
+        this.recordingHeader = new RecordingHeader(
+                product,
+                nodeId,
+                epochMillis,
+                nanos,
+                configurationFile,
+                stored,
+                host.take(),
+                ReplayCompatibility.CURRENT);
+        this.ring = new RecordingRingBuffer(capacity);
     }
 
     /** Wraps a node's dependencies so that the node is recorded. */
-    public NodeSurroundings around(NodeSurroundings plain) {
-        return new NodeSurroundings(
+    public NodeDependencies around(NodeDependencies plain) {
+        return new NodeDependencies(
                 new RecordedRandom(plain.random()),
                 new RecordedOutputs(plain.outputs(), digest, host, this::note),
                 (parameters, random) -> {
@@ -87,7 +94,7 @@ public final class FlightRecorder implements InputRecorder {
      * @param reason why the snapshot is taken
      */
     public Recording snapshot(String reason) {
-        return new Recording(origin, true, ring.snapshot(), reason);
+        return new Recording(recordingHeader, true, ring.snapshot(), reason);
     }
 
     /** Returns the memory in use for inputs, in bytes. */
@@ -175,12 +182,12 @@ public final class FlightRecorder implements InputRecorder {
 
     @Override
     public void clientClosedInside(LocalClient client) {
-        note(new Circumstance.ClientEnded(client));
+        note(new RecordedDetail.ClientEnded(client));
     }
 
     @Override
     public boolean fact(boolean now) {
-        note(new Circumstance.Fact(now));
+        note(new RecordedDetail.ExternalCondition(now));
         return now;
     }
 
@@ -192,13 +199,13 @@ public final class FlightRecorder implements InputRecorder {
         content(datagram, offset, length);
         kind = NO_INPUT;
         record.raw(circumstances.buffer(), 0, circumstances.size());
-        record.u8(CircumstanceCodec.END);
+        record.u8(RecordedDetailCodec.END);
         record.u32(digest.value());
         circumstances.clear();
     }
 
-    private void note(Circumstance circumstance) {
-        CircumstanceCodec.write(circumstance, circumstances);
+    private void note(RecordedDetail recordedDetail) {
+        RecordedDetailCodec.write(recordedDetail, circumstances);
     }
 
     // ---- Wrappers around the node's dependencies
@@ -213,7 +220,7 @@ public final class FlightRecorder implements InputRecorder {
         @Override
         public long nextLong() {
             long value = random.nextLong();
-            note(new Circumstance.Drawn(value));
+            note(new RecordedDetail.RandomValue(value));
             return value;
         }
 
@@ -242,7 +249,7 @@ public final class FlightRecorder implements InputRecorder {
         @Override
         public int open(byte[] wire, int at, int bytes, byte[] clear) {
             int result = protection.open(wire, at, bytes, clear);
-            CircumstanceCodec.opened(circumstances, result);
+            RecordedDetailCodec.opened(circumstances, result);
             if (result > 0) {
                 content(clear, clearOffset, result);
             }

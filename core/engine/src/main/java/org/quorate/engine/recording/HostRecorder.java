@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
-import org.quorate.config.host.Account;
-import org.quorate.config.host.FileRead;
+import org.quorate.config.host.AccountLookupResult;
+import org.quorate.config.host.FileReadResult;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.host.SystemError;
 
@@ -25,7 +25,7 @@ public final class HostRecorder implements HostEnvironment {
     private final String configurationFile;
     private final String uidGidDirectory;
     private final List<byte[]> keys = new ArrayList<>();
-    private List<HostAnswer> answers = new ArrayList<>();
+    private List<RecordedHostQuery> answers = new ArrayList<>();
 
     /**
      * Wraps a host.
@@ -41,32 +41,32 @@ public final class HostRecorder implements HostEnvironment {
     }
 
     /** Returns the queries since the last call. */
-    List<HostAnswer> take() {
-        List<HostAnswer> taken = answers;
+    List<RecordedHostQuery> take() {
+        List<RecordedHostQuery> taken = answers;
         answers = new ArrayList<>();
         return taken;
     }
 
     private void keep(String question, ByteSink answer) {
-        answers.add(new HostAnswer(question, answer.toBytes()));
+        answers.add(new RecordedHostQuery(question, answer.toBytes()));
     }
 
     // ---- files
 
     @Override
-    public FileRead read(String path) {
-        FileRead result = host.read(path);
+    public FileReadResult read(String path) {
+        FileReadResult result = host.read(path);
         ByteSink answer = new ByteSink();
         switch (result) {
-            case FileRead.Content content -> {
+            case FileReadResult.Content content -> {
                 answer.u8(0);
                 answer.block(withoutKeys(path, content.bytes()));
             }
-            case FileRead.NotOpened failed -> {
+            case FileReadResult.NotOpened failed -> {
                 answer.u8(1);
                 error(answer, failed.error());
             }
-            case FileRead.NotRead failed -> {
+            case FileReadResult.NotRead failed -> {
                 answer.u8(2);
                 error(answer, failed.error());
             }
@@ -184,24 +184,24 @@ public final class HostRecorder implements HostEnvironment {
     }
 
     @Override
-    public Account user(String name) {
+    public AccountLookupResult user(String name) {
         return keepAccount("user " + name, host.user(name));
     }
 
     @Override
-    public Account group(String name) {
+    public AccountLookupResult group(String name) {
         return keepAccount("group " + name, host.group(name));
     }
 
-    private Account keepAccount(String question, Account account) {
+    private AccountLookupResult keepAccount(String question, AccountLookupResult account) {
         ByteSink answer = new ByteSink();
         switch (account) {
-            case Account.Found found -> {
+            case AccountLookupResult.Found found -> {
                 answer.u8(0);
                 answer.signed(found.id());
             }
-            case Account.Unknown _ -> answer.u8(1);
-            case Account.Failed failed -> {
+            case AccountLookupResult.Unknown _ -> answer.u8(1);
+            case AccountLookupResult.Failed failed -> {
                 answer.u8(2);
                 error(answer, failed.error());
             }

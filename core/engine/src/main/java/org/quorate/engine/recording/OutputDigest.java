@@ -46,7 +46,7 @@ final class OutputDigest {
     private static final int CLIENT = 19;
 
     private final CRC32C sum = new CRC32C();
-    private final @Nullable OutputShape shape;
+    private final @Nullable PayloadFreeOutputDigest shape;
     private final byte[] numbers = new byte[5 * Long.BYTES];
     /** Arrays that hold encrypted bytes since this input began. */
     private final List<byte[]> sealed = new ArrayList<>();
@@ -56,7 +56,7 @@ final class OutputDigest {
     }
 
     /** @param shape summed up as well, if wanted */
-    OutputDigest(@Nullable OutputShape shape) {
+    OutputDigest(@Nullable PayloadFreeOutputDigest shape) {
         this.shape = shape;
     }
 

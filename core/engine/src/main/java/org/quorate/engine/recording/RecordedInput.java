@@ -11,7 +11,7 @@ import org.quorate.engine.NodeInput;
  * @param nanos the time on the node's clock
  * @param digest the checksum of all outputs up to the end of this input
  */
-public record RecordedInput(long number, long nanos, NodeInput input, List<Circumstance> circumstances, int digest) {
+public record RecordedInput(long number, long nanos, NodeInput input, List<RecordedDetail> circumstances, int digest) {
     public RecordedInput {
         circumstances = List.copyOf(circumstances);
     }
@@ -19,9 +19,10 @@ public record RecordedInput(long number, long nanos, NodeInput input, List<Circu
     /** Returns the log lines of level notice and above, and the events for subscribers, in order. */
     public List<String> notes() {
         return circumstances.stream()
-                .flatMap(circumstance -> switch (circumstance) {
-                    case Circumstance.Logged logged -> Stream.of(logged.level().word() + ": " + logged.text());
-                    case Circumstance.Happened happened -> Stream.of(happened.text());
+                .flatMap(recordedDetail -> switch (recordedDetail) {
+                    case RecordedDetail.Logged logged ->
+                        Stream.of(logged.level().word() + ": " + logged.text());
+                    case RecordedDetail.EventEmitted eventEmitted -> Stream.of(eventEmitted.text());
                     default -> Stream.<String>empty();
                 })
                 .toList();

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
 import org.quorate.engine.NodeOutputs;
-import org.quorate.engine.ReloadAnswer;
+import org.quorate.engine.ReloadReadResult;
 import org.quorate.knet.PreparedDatagram;
 import org.quorate.services.framework.ServiceId;
 
@@ -18,9 +18,10 @@ final class RecordedOutputs implements NodeOutputs {
     private final NodeOutputs outputs;
     private final OutputDigest digest;
     private final HostRecorder host;
-    private final Consumer<Circumstance> circumstances;
+    private final Consumer<RecordedDetail> circumstances;
 
-    RecordedOutputs(NodeOutputs outputs, OutputDigest digest, HostRecorder host, Consumer<Circumstance> circumstances) {
+    RecordedOutputs(
+            NodeOutputs outputs, OutputDigest digest, HostRecorder host, Consumer<RecordedDetail> circumstances) {
         this.outputs = outputs;
         this.digest = digest;
         this.host = host;
@@ -53,7 +54,7 @@ final class RecordedOutputs implements NodeOutputs {
     private void noteFailure(Throwable failure) {
         StackTraceElement[] trace = failure.getStackTrace();
         String file = trace.length == 0 ? null : trace[0].getFileName();
-        circumstances.accept(new Circumstance.OutputFailed(
+        circumstances.accept(new RecordedDetail.OutputFailed(
                 digest.value(),
                 failure.toString(),
                 file == null ? "unknown" : file,
@@ -72,7 +73,7 @@ final class RecordedOutputs implements NodeOutputs {
     }
 
     @Override
-    public boolean isLogEnabled(Subsystem subsystem, Level level) {
+    public boolean isLogEnabled(LogSubsystem subsystem, Level level) {
         return OutputDigest.counts(level) || outputs.isLogEnabled(subsystem, level);
     }
 
@@ -82,7 +83,7 @@ final class RecordedOutputs implements NodeOutputs {
             digest.log(event);
         }
         if (event.level().isShownAt(Level.NOTICE)) {
-            circumstances.accept(new Circumstance.Logged(event.level(), event.text()));
+            circumstances.accept(new RecordedDetail.Logged(event.level(), event.text()));
         }
         if (outputs.isLogEnabled(event.subsystem(), event.level())) {
             outputs.log(event);
@@ -125,12 +126,12 @@ final class RecordedOutputs implements NodeOutputs {
     }
 
     @Override
-    public ReloadAnswer readConfiguration() {
+    public ReloadReadResult readConfiguration() {
         digest.readConfiguration();
-        ReloadAnswer answer = outputs.readConfiguration();
-        host.take().forEach(asked -> circumstances.accept(new Circumstance.Asked(asked)));
-        if (answer instanceof ReloadAnswer.Refused refused) {
-            circumstances.accept(new Circumstance.ReloadRefused(refused.reason()));
+        ReloadReadResult answer = outputs.readConfiguration();
+        host.take().forEach(asked -> circumstances.accept(new RecordedDetail.HostQueried(asked)));
+        if (answer instanceof ReloadReadResult.Refused refused) {
+            circumstances.accept(new RecordedDetail.ReloadRefused(refused.reason()));
         }
         return answer;
     }
@@ -151,7 +152,7 @@ final class RecordedOutputs implements NodeOutputs {
     public void event(NodeEvent event) {
         digest.event(event);
         if (!(event instanceof NodeEvent.VotesCounted)) {
-            circumstances.accept(new Circumstance.Happened(event.toString()));
+            circumstances.accept(new RecordedDetail.EventEmitted(event.toString()));
         }
         try {
             outputs.event(event);

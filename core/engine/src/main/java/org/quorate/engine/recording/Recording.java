@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
-import org.quorate.engine.Behavior;
+import org.quorate.engine.ReplayCompatibility;
 
 /**
  * A snapshot of a flight recorder.
@@ -15,7 +15,7 @@ import org.quorate.engine.Behavior;
  * <p>A file starts with a magic line, followed by blocks that each have a type, a length, a checksum and content. The
  * first block is the origin, then come the segments, and then the end block, without which the file is truncated.
  * Layout 1 is like layout 2, but lacks the byte before the origin that says whether payloads are included. Layouts 3 to
- * 7 have the same format as 2, but their nodes have a different {@link Behavior}.
+ * 7 have the same format as 2, but their nodes have a different {@link ReplayCompatibility}.
  */
 public final class Recording {
     /** The first bytes of every file, which include the layout version. */
@@ -35,32 +35,32 @@ public final class Recording {
     private static final int END = 3;
     private static final int BLOCK_HEAD = 9;
 
-    private final Origin origin;
-    private final List<Segment> segments;
+    private final RecordingHeader recordingHeader;
+    private final List<RecordingSegment> segments;
     private final String reason;
     private final boolean payloads;
 
-    Recording(Origin origin, boolean payloads, List<Segment> segments, String reason) {
-        this.origin = origin;
+    Recording(RecordingHeader recordingHeader, boolean payloads, List<RecordingSegment> segments, String reason) {
+        this.recordingHeader = recordingHeader;
         this.payloads = payloads;
         this.segments = List.copyOf(segments);
         this.reason = reason;
     }
 
-    Origin origin() {
-        return origin;
+    RecordingHeader origin() {
+        return recordingHeader;
     }
 
     // ---- Metadata
 
     /** Returns the version of the program that was recorded. */
     public String product() {
-        return origin.product();
+        return recordingHeader.product();
     }
 
     /** Returns the unsigned id of the recorded node. */
     public int nodeId() {
-        return origin.nodeId();
+        return recordingHeader.nodeId();
     }
 
     /** Returns why the recording was written. */
@@ -88,12 +88,12 @@ public final class Recording {
 
     /** Returns the number of inputs in the recording. */
     public long inputs() {
-        return segments.stream().mapToLong(Segment::inputs).sum();
+        return segments.stream().mapToLong(RecordingSegment::inputs).sum();
     }
 
     /** Returns the wall-clock time at which the node started, in ms since 1970. */
     public long startEpochMillis() {
-        return origin.epochMillis();
+        return recordingHeader.epochMillis();
     }
 
     /** Returns the time from the first input to the last, in ns. */
@@ -107,7 +107,7 @@ public final class Recording {
      * Converts a time on the node's clock to ms since 1970, using the wall clock as it was set when the node started.
      */
     public long epochMillis(long nanos) {
-        return origin.epochMillis() + Math.floorDiv(nanos - origin.nanos(), 1_000_000L);
+        return recordingHeader.epochMillis() + Math.floorDiv(nanos - recordingHeader.nanos(), 1_000_000L);
     }
 
     /** Receives the inputs in order. */
@@ -123,7 +123,7 @@ public final class Recording {
 
     /** Passes all inputs to the visitor, in order. */
     public void visit(Visitor visitor) throws DamagedRecordingException {
-        for (Segment segment : segments) {
+        for (RecordingSegment segment : segments) {
             ByteSource in = segment.plain();
             long nanos = segment.firstNanos();
             for (int i = 0; i < segment.inputs(); i++) {
@@ -133,7 +133,7 @@ public final class Recording {
                         segment.firstInput() + i,
                         nanos,
                         InputCodec.read(kind, in),
-                        CircumstanceCodec.read(in),
+                        RecordedDetailCodec.read(in),
                         in.u32());
                 if (!visitor.visit(input)) {
                     return;
@@ -150,7 +150,7 @@ public final class Recording {
     /** Writes the file's content, compressed. */
     public void writeTo(OutputStream out) throws IOException {
         byte[] magic = MAGIC.clone();
-        magic[VERSION_AT] = switch (origin.behavior()) {
+        magic[VERSION_AT] = switch (recordingHeader.behavior()) {
             case LAYOUT_2 -> TIMEOUTS_LAYOUT;
             case LAYOUT_3 -> ICMP_LAYOUT;
             case LAYOUT_4 -> FIRST_LEASE_LAYOUT;
@@ -161,9 +161,9 @@ public final class Recording {
         out.write(magic);
         ByteSink block = new ByteSink();
         block.u8(payloads ? PAYLOADS : 0);
-        origin.write(block);
+        recordingHeader.write(block);
         write(out, ORIGIN, block);
-        for (Segment segment : segments) {
+        for (RecordingSegment segment : segments) {
             block.clear();
             segment.compressed().write(block);
             write(out, SEGMENT, block);
@@ -196,9 +196,9 @@ public final class Recording {
      */
     public static Recording read(byte[] file) throws DamagedRecordingException {
         char layout = layout(file);
-        Origin origin = null;
+        RecordingHeader recordingHeader = null;
         boolean payloads = true;
-        List<Segment> segments = new ArrayList<>();
+        List<RecordingSegment> segments = new ArrayList<>();
         int at = MAGIC.length;
         while (true) {
             if (file.length - at < BLOCK_HEAD) {
@@ -209,7 +209,7 @@ public final class Recording {
             int length = head.u32();
             int expected = head.u32();
             int body = at + BLOCK_HEAD;
-            if (type < ORIGIN || type > END || length < 0 || (type == ORIGIN) != (origin == null)) {
+            if (type < ORIGIN || type > END || length < 0 || (type == ORIGIN) != (recordingHeader == null)) {
                 throw new DamagedRecordingException(
                         "the recording is damaged at byte " + at + ": no block begins here");
             }
@@ -224,24 +224,24 @@ public final class Recording {
             at = body + length;
             if (type == ORIGIN) {
                 payloads = layout == FIRST_LAYOUT || in.u8() == PAYLOADS;
-                origin = Origin.read(in, behavior(layout));
+                recordingHeader = RecordingHeader.read(in, behavior(layout));
             } else if (type == SEGMENT) {
-                segments.add(next(segments, Segment.read(in)));
-            } else if (origin != null) {
+                segments.add(next(segments, RecordingSegment.read(in)));
+            } else if (recordingHeader != null) {
                 ByteSource last = new ByteSource(file, body, length, "the last block");
-                return end(last, origin, payloads, segments, file.length - at);
+                return end(last, recordingHeader, payloads, segments, file.length - at);
             }
         }
     }
 
-    private static Behavior behavior(char layout) {
+    private static ReplayCompatibility behavior(char layout) {
         return switch (layout) {
-            case FIRST_LAYOUT, TIMEOUTS_LAYOUT -> Behavior.LAYOUT_2;
-            case ICMP_LAYOUT -> Behavior.LAYOUT_3;
-            case FIRST_LEASE_LAYOUT -> Behavior.LAYOUT_4;
-            case DROPPED_JOINS_LAYOUT -> Behavior.LAYOUT_5;
-            case MINORITY_TIMEOUT_LAYOUT -> Behavior.LAYOUT_6;
-            default -> Behavior.CURRENT;
+            case FIRST_LAYOUT, TIMEOUTS_LAYOUT -> ReplayCompatibility.LAYOUT_2;
+            case ICMP_LAYOUT -> ReplayCompatibility.LAYOUT_3;
+            case FIRST_LEASE_LAYOUT -> ReplayCompatibility.LAYOUT_4;
+            case DROPPED_JOINS_LAYOUT -> ReplayCompatibility.LAYOUT_5;
+            case MINORITY_TIMEOUT_LAYOUT -> ReplayCompatibility.LAYOUT_6;
+            default -> ReplayCompatibility.CURRENT;
         };
     }
 
@@ -262,9 +262,10 @@ public final class Recording {
         return layout;
     }
 
-    private static Segment next(List<Segment> before, Segment segment) throws DamagedRecordingException {
+    private static RecordingSegment next(List<RecordingSegment> before, RecordingSegment segment)
+            throws DamagedRecordingException {
         if (!before.isEmpty()) {
-            Segment last = before.getLast();
+            RecordingSegment last = before.getLast();
             if (segment.firstInput() != last.firstInput() + last.inputs()) {
                 throw new DamagedRecordingException("the recording is damaged: " + segment.name() + " follows "
                         + last.name() + ", and the inputs between them are missing");
@@ -273,10 +274,15 @@ public final class Recording {
         return segment;
     }
 
-    private static Recording end(ByteSource in, Origin origin, boolean payloads, List<Segment> segments, int behind)
+    private static Recording end(
+            ByteSource in,
+            RecordingHeader recordingHeader,
+            boolean payloads,
+            List<RecordingSegment> segments,
+            int behind)
             throws DamagedRecordingException {
         long inputs = in.number();
-        Recording recording = new Recording(origin, payloads, segments, in.text());
+        Recording recording = new Recording(recordingHeader, payloads, segments, in.text());
         if (recording.inputs() != inputs) {
             throw new DamagedRecordingException(
                     "the recording is damaged: it should have " + inputs + " inputs and has " + recording.inputs());
@@ -287,13 +293,13 @@ public final class Recording {
         return recording;
     }
 
-    private static DamagedRecordingException cutOff(byte[] file, List<Segment> segments) {
+    private static DamagedRecordingException cutOff(byte[] file, List<RecordingSegment> segments) {
         return new DamagedRecordingException(
                 "the recording is truncated: it ends after " + file.length + " bytes; " + intact(segments));
     }
 
-    private static String intact(List<Segment> segments) {
-        long inputs = segments.stream().mapToLong(Segment::inputs).sum();
+    private static String intact(List<RecordingSegment> segments) {
+        long inputs = segments.stream().mapToLong(RecordingSegment::inputs).sum();
         return inputs + " inputs before that are intact";
     }
 }

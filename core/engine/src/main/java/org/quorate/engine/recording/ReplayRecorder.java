@@ -16,11 +16,11 @@ import org.quorate.engine.NodeInput;
 final class ReplayRecorder implements InputRecorder {
     private final OutputDigest digest;
     private final ReplayWatcher watcher;
-    private final Divergences divergences;
+    private final ReplayDivergenceTracker divergences;
     private final Deque<Boolean> facts = new ArrayDeque<>();
     private boolean taken;
 
-    ReplayRecorder(OutputDigest digest, ReplayWatcher watcher, Divergences divergences) {
+    ReplayRecorder(OutputDigest digest, ReplayWatcher watcher, ReplayDivergenceTracker divergences) {
         this.divergences = divergences;
         this.digest = digest;
         this.watcher = watcher;

@@ -7,13 +7,13 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.quorate.knet.compress.MessageCodec;
+import org.quorate.knet.compress.CompressionCodec;
 
 /**
  * Provides compression during a replay. If the payloads are zeroed, compression would give different results than it
  * originally did, so it is skipped and the lengths and results come from the recording.
  */
-final class ReplayedCodecs implements MessageCodec.Factory {
+final class ReplayedCodecs implements CompressionCodec.Factory {
     /** The source of the results. */
     enum Source {
         /** The results are computed. */
@@ -26,18 +26,18 @@ final class ReplayedCodecs implements MessageCodec.Factory {
 
     private final Source source;
     private final OutputDigest digest;
-    private final Divergences divergences;
-    private final Deque<Circumstance> recorded = new ArrayDeque<>();
-    private final List<Circumstance> calls = new ArrayList<>();
+    private final ReplayDivergenceTracker divergences;
+    private final Deque<RecordedDetail> recorded = new ArrayDeque<>();
+    private final List<RecordedDetail> calls = new ArrayList<>();
 
-    ReplayedCodecs(Source source, OutputDigest digest, Divergences divergences) {
+    ReplayedCodecs(Source source, OutputDigest digest, ReplayDivergenceTracker divergences) {
         this.source = source;
         this.digest = digest;
         this.divergences = divergences;
     }
 
     /** Sets the recorded results for the next input. */
-    void expect(List<Circumstance> results) {
+    void expect(List<RecordedDetail> results) {
         recorded.clear();
         recorded.addAll(results);
         calls.clear();
@@ -48,30 +48,30 @@ final class ReplayedCodecs implements MessageCodec.Factory {
     }
 
     /** Returns the results during this input, if the source is {@link Source#OBSERVED}. */
-    List<Circumstance> calls() {
+    List<RecordedDetail> calls() {
         return List.copyOf(calls);
     }
 
     @Override
-    public MessageCodec create(int modelId, int level) {
+    public CompressionCodec create(int modelId, int level) {
         return switch (source) {
-            case REAL -> MessageCodec.COMPRESSING.create(modelId, level);
-            case OBSERVED -> new Observed(MessageCodec.COMPRESSING.create(modelId, level));
+            case REAL -> CompressionCodec.COMPRESSING.create(modelId, level);
+            case OBSERVED -> new Observed(CompressionCodec.COMPRESSING.create(modelId, level));
             case RECORDED -> new Recorded();
         };
     }
 
-    private final class Observed implements MessageCodec {
-        private final MessageCodec codec;
+    private final class Observed implements CompressionCodec {
+        private final CompressionCodec codec;
 
-        Observed(MessageCodec codec) {
+        Observed(CompressionCodec codec) {
             this.codec = codec;
         }
 
         @Override
         public int compress(byte[] message, int offset, int length, byte[] target) throws IOException {
             int result = codec.compress(message, offset, length, target);
-            calls.add(new Circumstance.Compressed(result));
+            calls.add(new RecordedDetail.Compressed(result));
             return result;
         }
 
@@ -79,23 +79,23 @@ final class ReplayedCodecs implements MessageCodec.Factory {
         public int decompress(byte[] packed, int offset, int length, byte[] target) throws IOException {
             try {
                 int result = codec.decompress(packed, offset, length, target);
-                calls.add(new Circumstance.Decompressed(Arrays.copyOf(target, result)));
+                calls.add(new RecordedDetail.Decompressed(Arrays.copyOf(target, result)));
                 return result;
             } catch (IOException | RuntimeException malformed) {
-                calls.add(new Circumstance.Decompressed(null));
+                calls.add(new RecordedDetail.Decompressed(null));
                 throw malformed;
             }
         }
     }
 
-    private final class Recorded implements MessageCodec {
+    private final class Recorded implements CompressionCodec {
         @Override
         public int compress(byte[] message, int offset, int length, byte[] target) {
             digest.compressing(message, offset, length);
-            if (!(recorded.poll() instanceof Circumstance.Compressed compressed)
+            if (!(recorded.poll() instanceof RecordedDetail.Compressed compressed)
                     || compressed.length() > target.length) {
                 divergences.note("the node compresses " + length + " bytes, which the recorded node did not");
-                return Circumstance.Compressed.TOO_LONG;
+                return RecordedDetail.Compressed.TOO_LONG;
             }
             Arrays.fill(target, 0, Math.max(0, compressed.length()), (byte) 0);
             return compressed.length();
@@ -103,7 +103,7 @@ final class ReplayedCodecs implements MessageCodec.Factory {
 
         @Override
         public int decompress(byte[] packed, int offset, int length, byte[] target) throws IOException {
-            if (!(recorded.poll() instanceof Circumstance.Decompressed decompressed)) {
+            if (!(recorded.poll() instanceof RecordedDetail.Decompressed decompressed)) {
                 throw diverged("the node decompresses a message, which the recorded node did not");
             }
             if (!isEmpty(packed, offset, length)) {

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
-import org.quorate.config.host.Account;
-import org.quorate.config.host.FileRead;
+import org.quorate.config.host.AccountLookupResult;
+import org.quorate.config.host.FileReadResult;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.host.SystemError;
 
@@ -19,14 +19,14 @@ import org.quorate.config.host.SystemError;
  * divergence.
  */
 final class ReplayedHost implements HostEnvironment {
-    private final Deque<HostAnswer> answers = new ArrayDeque<>();
-    private final Divergences divergences;
+    private final Deque<RecordedHostQuery> answers = new ArrayDeque<>();
+    private final ReplayDivergenceTracker divergences;
 
-    ReplayedHost(Divergences divergences) {
+    ReplayedHost(ReplayDivergenceTracker divergences) {
         this.divergences = divergences;
     }
 
-    void expect(Collection<HostAnswer> next) {
+    void expect(Collection<RecordedHostQuery> next) {
         answers.clear();
         answers.addAll(next);
     }
@@ -41,7 +41,7 @@ final class ReplayedHost implements HostEnvironment {
     }
 
     private <T> T answer(String question, Decoder<T> decoder, Supplier<T> otherwise) {
-        HostAnswer next = answers.peek();
+        RecordedHostQuery next = answers.peek();
         if (next == null || !next.question().equals(question)) {
             divergences.note("the node queries the host for \"" + question + "\", but the recording has "
                     + (next == null ? "no such query" : "\"" + next.question() + "\""));
@@ -65,15 +65,15 @@ final class ReplayedHost implements HostEnvironment {
     }
 
     @Override
-    public FileRead read(String path) {
+    public FileReadResult read(String path) {
         return answer(
                 "read " + path,
                 in -> switch (in.u8()) {
-                    case 0 -> new FileRead.Content(in.block());
-                    case 1 -> new FileRead.NotOpened(error(in));
-                    default -> new FileRead.NotRead(error(in));
+                    case 0 -> new FileReadResult.Content(in.block());
+                    case 1 -> new FileReadResult.NotOpened(error(in));
+                    default -> new FileReadResult.NotRead(error(in));
                 },
-                () -> new FileRead.NotOpened(unknown()));
+                () -> new FileReadResult.NotOpened(unknown()));
     }
 
     @Override
@@ -137,20 +137,20 @@ final class ReplayedHost implements HostEnvironment {
     }
 
     @Override
-    public Account user(String name) {
-        return answer("user " + name, ReplayedHost::account, Account.Unknown::new);
+    public AccountLookupResult user(String name) {
+        return answer("user " + name, ReplayedHost::account, AccountLookupResult.Unknown::new);
     }
 
     @Override
-    public Account group(String name) {
-        return answer("group " + name, ReplayedHost::account, Account.Unknown::new);
+    public AccountLookupResult group(String name) {
+        return answer("group " + name, ReplayedHost::account, AccountLookupResult.Unknown::new);
     }
 
-    private static Account account(ByteSource in) throws DamagedRecordingException {
+    private static AccountLookupResult account(ByteSource in) throws DamagedRecordingException {
         return switch (in.u8()) {
-            case 0 -> new Account.Found((int) in.signed());
-            case 1 -> new Account.Unknown();
-            default -> new Account.Failed(error(in));
+            case 0 -> new AccountLookupResult.Found((int) in.signed());
+            case 1 -> new AccountLookupResult.Unknown();
+            default -> new AccountLookupResult.Failed(error(in));
         };
     }
 }

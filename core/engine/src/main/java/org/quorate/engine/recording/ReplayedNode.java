@@ -13,8 +13,8 @@ import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.engine.LocalClient;
 import org.quorate.engine.Node;
+import org.quorate.engine.NodeDependencies;
 import org.quorate.engine.NodeInput;
-import org.quorate.engine.NodeSurroundings;
 import org.quorate.knet.crypto.PacketProtection;
 
 /**
@@ -32,7 +32,7 @@ final class ReplayedNode {
     }
 
     private final OutputDigest digest;
-    private final Divergences divergences = new Divergences();
+    private final ReplayDivergenceTracker divergences = new ReplayDivergenceTracker();
     private final ReplayedHost host = new ReplayedHost(divergences);
     private final ReplayedCodecs codecs;
     private final ReplayRecorder recorder;
@@ -64,55 +64,55 @@ final class ReplayedNode {
             throw new ImpossibleReplayException("the recording begins with input " + recording.firstInput()
                     + ": a replay must begin at the node's start, which is no longer in the recording");
         }
-        Origin origin = recording.origin();
-        Divergences whileReading = new Divergences();
+        RecordingHeader recordingHeader = recording.origin();
+        ReplayDivergenceTracker whileReading = new ReplayDivergenceTracker();
         ReplayedHost machine = new ReplayedHost(whileReading);
-        machine.expect(origin.host());
-        ConfigurationResult result = ConfigurationReader.read(origin.configurationFile(), machine);
+        machine.expect(recordingHeader.host());
+        ConfigurationResult result = ConfigurationReader.read(recordingHeader.configurationFile(), machine);
         String other = whileReading.first();
         if (other != null) {
             throw new ImpossibleReplayException("this version of the program reads the configuration differently than "
-                    + origin.product() + " did: " + other);
+                    + recordingHeader.product() + " did: " + other);
         }
         return switch (result) {
             case ConfigurationResult.Refused refused ->
                 throw new ImpossibleReplayException(
                         "this version of the program refuses the configuration: " + refused.text());
             case ConfigurationResult.Accepted accepted ->
-                new ReplayedNode(origin, accepted, source, clients, watcher, logText);
+                new ReplayedNode(recordingHeader, accepted, source, clients, watcher, logText);
         };
     }
 
     private ReplayedNode(
-            Origin origin,
+            RecordingHeader recordingHeader,
             ConfigurationResult.Accepted accepted,
             ReplayedCodecs.Source source,
             ClientReplay.Factory factory,
             ReplayWatcher watcher,
             Replay.LogText logText) {
         this.logText = logText;
-        digest = new OutputDigest(source == ReplayedCodecs.Source.REAL ? null : new OutputShape());
+        digest = new OutputDigest(source == ReplayedCodecs.Source.REAL ? null : new PayloadFreeOutputDigest());
         codecs = new ReplayedCodecs(source, digest, divergences);
         recorder = new ReplayRecorder(digest, watcher, divergences);
         outputs = new ReplayedOutputs(
                 digest,
                 watcher,
                 host,
-                origin.configurationFile(),
+                recordingHeader.configurationFile(),
                 accepted.map(),
                 accepted.configuration(),
                 divergences);
         node = new Node(
                 accepted.configuration().cluster(),
                 accepted.map(),
-                origin.stored(),
-                new NodeSurroundings(
+                recordingHeader.stored(),
+                new NodeDependencies(
                         new ReplayedRandom(),
                         outputs,
                         (parameters, random) -> new ReplayedProtection(parameters),
                         codecs,
                         recorder,
-                        origin.behavior()));
+                        recordingHeader.behavior()));
         clients = factory.create(node, () -> nanos);
         outputs.connect(clients::end);
     }
@@ -128,7 +128,7 @@ final class ReplayedNode {
     }
 
     /** Returns the results of compression and decompression during the last input, if they are being observed. */
-    List<Circumstance> codecCalls() {
+    List<RecordedDetail> codecCalls() {
         return codecs.calls();
     }
 
@@ -176,33 +176,33 @@ final class ReplayedNode {
         return divergences.first();
     }
 
-    private void expect(List<Circumstance> circumstances) {
+    private void expect(List<RecordedDetail> circumstances) {
         draws.clear();
         openings.clear();
         Deque<LocalClient> endings = new ArrayDeque<>();
-        List<HostAnswer> answers = new ArrayList<>();
+        List<RecordedHostQuery> answers = new ArrayList<>();
         List<Boolean> facts = new ArrayList<>();
-        List<Circumstance> codecCalls = new ArrayList<>();
+        List<RecordedDetail> codecCalls = new ArrayList<>();
         List<String> texts = new ArrayList<>();
-        Circumstance.OutputFailed failure = null;
+        RecordedDetail.OutputFailed failure = null;
         String refusal = null;
-        for (Circumstance circumstance : circumstances) {
-            switch (circumstance) {
-                case Circumstance.Drawn drawn -> draws.add(drawn.value());
-                case Circumstance.Opened opened -> openings.add(opened.result());
-                case Circumstance.Asked asked -> answers.add(asked.answer());
-                case Circumstance.ClientEnded ended -> endings.add(ended.client());
-                case Circumstance.Fact fact -> facts.add(fact.value());
-                case Circumstance.OutputFailed failed -> failure = failed;
-                case Circumstance.ReloadRefused refused -> refusal = refused.reason();
-                case Circumstance.Compressed _ -> codecCalls.add(circumstance);
-                case Circumstance.Decompressed _ -> codecCalls.add(circumstance);
-                case Circumstance.Logged logged -> {
+        for (RecordedDetail recordedDetail : circumstances) {
+            switch (recordedDetail) {
+                case RecordedDetail.RandomValue randomValue -> draws.add(randomValue.value());
+                case RecordedDetail.Decrypted decrypted -> openings.add(decrypted.result());
+                case RecordedDetail.HostQueried hostQueried -> answers.add(hostQueried.answer());
+                case RecordedDetail.ClientEnded ended -> endings.add(ended.client());
+                case RecordedDetail.ExternalCondition condition -> facts.add(condition.value());
+                case RecordedDetail.OutputFailed failed -> failure = failed;
+                case RecordedDetail.ReloadRefused refused -> refusal = refused.reason();
+                case RecordedDetail.Compressed _ -> codecCalls.add(recordedDetail);
+                case RecordedDetail.Decompressed _ -> codecCalls.add(recordedDetail);
+                case RecordedDetail.Logged logged -> {
                     if (logText == Replay.LogText.IGNORED && OutputDigest.counts(logged.level())) {
                         texts.add(logged.text());
                     }
                 }
-                case Circumstance.Happened _ -> {}
+                case RecordedDetail.EventEmitted _ -> {}
             }
         }
         host.expect(answers);

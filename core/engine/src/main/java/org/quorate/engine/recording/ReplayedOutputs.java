@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.reading.ConfigurationReload;
@@ -17,7 +17,7 @@ import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.LocalClient;
 import org.quorate.engine.NodeEvent;
 import org.quorate.engine.NodeOutputs;
-import org.quorate.engine.ReloadAnswer;
+import org.quorate.engine.ReloadReadResult;
 import org.quorate.services.framework.ServiceId;
 
 /** Receives the outputs of a replayed node: adds them to the checksum, and returns the recorded results. */
@@ -27,13 +27,13 @@ final class ReplayedOutputs implements NodeOutputs {
     private final ReplayedHost host;
     private final String configurationFile;
     private final Cmap cmap;
-    private final Divergences divergences;
+    private final ReplayDivergenceTracker divergences;
     private RunningConfiguration running;
 
     private final Deque<LocalClient> endings = new ArrayDeque<>();
     private final Deque<String> recordedTexts = new ArrayDeque<>();
     private @Nullable Consumer<LocalClient> onEnd;
-    private Circumstance.@Nullable OutputFailed failure;
+    private RecordedDetail.@Nullable OutputFailed failure;
     private @Nullable String refusal;
     /** The number of outputs during this input that can fail. */
     private int outputs;
@@ -56,7 +56,7 @@ final class ReplayedOutputs implements NodeOutputs {
             String configurationFile,
             Cmap cmap,
             RunningConfiguration running,
-            Divergences divergences) {
+            ReplayDivergenceTracker divergences) {
         this.digest = digest;
         this.watcher = watcher;
         this.host = host;
@@ -69,7 +69,7 @@ final class ReplayedOutputs implements NodeOutputs {
     /** Sets the recorded results for the next input. */
     void expect(
             Deque<LocalClient> nextEndings,
-            Circumstance.@Nullable OutputFailed nextFailure,
+            RecordedDetail.@Nullable OutputFailed nextFailure,
             @Nullable String nextRefusal) {
         endings.clear();
         endings.addAll(nextEndings);
@@ -150,7 +150,7 @@ final class ReplayedOutputs implements NodeOutputs {
     }
 
     @Override
-    public boolean isLogEnabled(Subsystem subsystem, Level level) {
+    public boolean isLogEnabled(LogSubsystem subsystem, Level level) {
         return OutputDigest.counts(level) || watcher.isLogEnabled(level);
     }
 
@@ -190,10 +190,10 @@ final class ReplayedOutputs implements NodeOutputs {
     }
 
     @Override
-    public ReloadAnswer readConfiguration() {
+    public ReloadReadResult readConfiguration() {
         digest.readConfiguration();
         if (refusal != null) {
-            return new ReloadAnswer.Refused(refusal);
+            return new ReloadReadResult.Refused(refusal);
         }
         ReloadResult result = ConfigurationReload.prepare(configurationFile, host, cmap, running);
         if (result instanceof ReloadResult.Ready ready) {
@@ -202,7 +202,7 @@ final class ReplayedOutputs implements NodeOutputs {
         if (host.unasked() > 0) {
             divergences.note("the reload makes fewer host queries than the recorded one");
         }
-        return new ReloadAnswer.Judged(result);
+        return new ReloadReadResult.Validated(result);
     }
 
     @Override

@@ -28,7 +28,7 @@ import org.quorate.base.StatusCode;
 import org.quorate.base.log.EventCode;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
@@ -40,12 +40,12 @@ import org.quorate.config.reading.RunningConfiguration;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.MemoryHost;
 import org.quorate.engine.Node;
+import org.quorate.engine.NodeDependencies;
 import org.quorate.engine.NodeEvent;
 import org.quorate.engine.NodeInput;
 import org.quorate.engine.NodeOutputs;
-import org.quorate.engine.NodeSurroundings;
-import org.quorate.engine.ReloadAnswer;
-import org.quorate.engine.StoredState;
+import org.quorate.engine.PersistentNodeState;
+import org.quorate.engine.ReloadReadResult;
 
 /** Records a single node that has a key, and tests the content of the file and the results of replays. */
 final class ReplayTest {
@@ -55,7 +55,7 @@ final class ReplayTest {
 
     private final MemoryHost machine = new MemoryHost("node1", List.of(IpAddress.of("10.20.0.1")));
     private final HostRecorder host = new HostRecorder(machine, CONF);
-    private final World world = new World();
+    private final DiscardingOutputs discardingOutputs = new DiscardingOutputs();
     private final FlightRecorder recorder;
     private final Node node;
     private long nanos;
@@ -68,18 +68,18 @@ final class ReplayTest {
         if (!(ConfigurationReader.read(CONF, host) instanceof ConfigurationResult.Accepted accepted)) {
             throw new AssertionError("the configuration is refused");
         }
-        world.cmap = accepted.map();
-        world.running = accepted.configuration();
-        recorder = new FlightRecorder("test", 1, CONF, StoredState.NEW, host, capacity, 1_700_000_000_000L, 0);
+        discardingOutputs.cmap = accepted.map();
+        discardingOutputs.running = accepted.configuration();
+        recorder = new FlightRecorder("test", 1, CONF, PersistentNodeState.NEW, host, capacity, 1_700_000_000_000L, 0);
         node = new Node(
                 accepted.configuration().cluster(),
                 accepted.map(),
-                StoredState.NEW,
-                rewordable(recorder.around(NodeSurroundings.of(RandomSource.seeded(7), world))));
+                PersistentNodeState.NEW,
+                rewordable(recorder.around(NodeDependencies.of(RandomSource.seeded(7), discardingOutputs))));
     }
 
     /** Changes the lines on their way from the node to the recorder. */
-    private NodeSurroundings rewordable(NodeSurroundings recorded) {
+    private NodeDependencies rewordable(NodeDependencies recorded) {
         InvocationHandler handler = (_, method, arguments) -> {
             if (method.getName().equals("log") && arguments[0] instanceof LogEvent event) {
                 otherBuild.apply(event).forEach(recorded.outputs()::log);
@@ -93,7 +93,7 @@ final class ReplayTest {
         };
         NodeOutputs outputs = (NodeOutputs)
                 Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {NodeOutputs.class}, handler);
-        return new NodeSurroundings(
+        return new NodeDependencies(
                 recorded.random(), outputs, recorded.protection(), recorded.codecs(), recorded.recorder());
     }
 
@@ -106,7 +106,7 @@ final class ReplayTest {
     }
 
     /** Discards the node's outputs. */
-    private final class World implements NodeOutputs {
+    private final class DiscardingOutputs implements NodeOutputs {
         private Cmap cmap = new Cmap();
         private @Nullable RunningConfiguration running;
         private boolean diskFails;
@@ -126,7 +126,7 @@ final class ReplayTest {
         public void storeExpectedVotesTracking(int barrier) {}
 
         @Override
-        public boolean isLogEnabled(Subsystem subsystem, Level level) {
+        public boolean isLogEnabled(LogSubsystem subsystem, Level level) {
             return false;
         }
 
@@ -140,12 +140,12 @@ final class ReplayTest {
         public void ready() {}
 
         @Override
-        public ReloadAnswer readConfiguration() {
+        public ReloadReadResult readConfiguration() {
             ReloadResult result = ConfigurationReload.prepare(CONF, host, cmap, Objects.requireNonNull(running));
             if (result instanceof ReloadResult.Ready ready) {
                 running = ready.configuration();
             }
-            return new ReloadAnswer.Judged(result);
+            return new ReloadReadResult.Validated(result);
         }
 
         @Override
@@ -207,11 +207,11 @@ final class ReplayTest {
     }
 
     /** A recording of these inputs, whatever their numbers. */
-    private static Recording of(Origin origin, List<RecordedInput> inputs) {
-        return of(origin, true, inputs);
+    private static Recording of(RecordingHeader recordingHeader, List<RecordedInput> inputs) {
+        return of(recordingHeader, true, inputs);
     }
 
-    private static Recording of(Origin origin, boolean payloads, List<RecordedInput> inputs) {
+    private static Recording of(RecordingHeader recordingHeader, boolean payloads, List<RecordedInput> inputs) {
         ByteSink out = new ByteSink();
         long last = inputs.getFirst().nanos();
         for (RecordedInput input : inputs) {
@@ -219,13 +219,13 @@ final class ReplayTest {
             last = input.nanos();
             out.u8(InputCodec.kind(input.input()));
             InputCodec.write(input.input(), out);
-            input.circumstances().forEach(circumstance -> CircumstanceCodec.write(circumstance, out));
-            out.u8(CircumstanceCodec.END);
+            input.circumstances().forEach(recordedDetail -> RecordedDetailCodec.write(recordedDetail, out));
+            out.u8(RecordedDetailCodec.END);
             out.u32(input.digest());
         }
-        Segment segment = new Segment(
+        RecordingSegment segment = new RecordingSegment(
                 0, inputs.size(), inputs.getFirst().nanos(), last, out.size(), false, out.toBytes(), out.size());
-        return new Recording(origin, payloads, List.of(segment), "made by a test");
+        return new Recording(recordingHeader, payloads, List.of(segment), "made by a test");
     }
 
     private static Replay.Outcome replayIgnoringLogText(Recording recording) throws DamagedRecordingException {
@@ -240,8 +240,8 @@ final class ReplayTest {
 
         assertThat(replay(recording)).isInstanceOf(Replay.Outcome.Different.class);
         assertThat(replayIgnoringLogText(recording)).isEqualTo(identical);
-        WithoutPayloads.Result.Copy copy = (WithoutPayloads.Result.Copy)
-                WithoutPayloads.of(recording, ClientReplay.Factory.NONE, Replay.LogText.IGNORED);
+        RecordingRedactor.Result.Copy copy = (RecordingRedactor.Result.Copy)
+                RecordingRedactor.of(recording, ClientReplay.Factory.NONE, Replay.LogText.IGNORED);
         assertThat(replayIgnoringLogText(copy.recording())).isEqualTo(identical);
     }
 
@@ -275,7 +275,7 @@ final class ReplayTest {
         });
         assertThat(inputs(recording))
                 .anySatisfy(input ->
-                        assertThat(input.circumstances()).hasAtLeastOneElementOfType(Circumstance.Asked.class));
+                        assertThat(input.circumstances()).hasAtLeastOneElementOfType(RecordedDetail.HostQueried.class));
     }
 
     @Test
@@ -285,7 +285,7 @@ final class ReplayTest {
         recording.origin().write(all);
         inputs(of(recording.origin(), inputs(recording))).forEach(input -> {
             InputCodec.write(input.input(), all);
-            input.circumstances().forEach(circumstance -> CircumstanceCodec.write(circumstance, all));
+            input.circumstances().forEach(recordedDetail -> RecordedDetailCodec.write(recordedDetail, all));
         });
         String bytes = new String(all.toBytes(), StandardCharsets.ISO_8859_1);
         assertThat(bytes).doesNotContain("correct-horse").contains("key: 1***").contains("what the members say");
@@ -293,10 +293,10 @@ final class ReplayTest {
 
     @Test
     void aDiskThatFailedFailsAgain() throws DamagedRecordingException {
-        world.diskFails = true;
+        discardingOutputs.diskFails = true;
         node.start(nanos);
         runFor(10);
-        assertThat(world.exitStatus).isEqualTo(15);
+        assertThat(discardingOutputs.exitStatus).isEqualTo(15);
         Recording recording = recorder.snapshot("a test");
         assertThat(replay(recording)).isEqualTo(new Replay.Outcome.Identical(recording.inputs()));
     }
@@ -336,8 +336,8 @@ final class ReplayTest {
         Recording recording = live();
         List<RecordedInput> inputs = new ArrayList<>(inputs(recording));
         RecordedInput first = inputs.getFirst();
-        List<Circumstance> more = new ArrayList<>(first.circumstances());
-        more.add(new Circumstance.Drawn(4));
+        List<RecordedDetail> more = new ArrayList<>(first.circumstances());
+        more.add(new RecordedDetail.RandomValue(4));
         inputs.set(0, new RecordedInput(0, first.nanos(), first.input(), more, first.digest()));
         assertThat(replay(of(recording.origin(), inputs)))
                 .isInstanceOfSatisfying(
@@ -399,8 +399,8 @@ final class ReplayTest {
     }
 
     private static Recording withoutPayloads(Recording recording) throws DamagedRecordingException {
-        WithoutPayloads.Result result = WithoutPayloads.of(recording, ClientReplay.Factory.NONE);
-        if (!(result instanceof WithoutPayloads.Result.Copy copy)) {
+        RecordingRedactor.Result result = RecordingRedactor.of(recording, ClientReplay.Factory.NONE);
+        if (!(result instanceof RecordingRedactor.Result.Copy copy)) {
             throw new AssertionError(result);
         }
         return copy.recording();
@@ -431,8 +431,8 @@ final class ReplayTest {
         assertThat(((NodeInput.CpgSend) sent(after).input()).message())
                 .containsOnly(0)
                 .hasSize(20);
-        assertThat(WithoutPayloads.of(copy, ClientReplay.Factory.NONE))
-                .isEqualTo(new WithoutPayloads.Result.Refused("its payloads have already been removed"));
+        assertThat(RecordingRedactor.of(copy, ClientReplay.Factory.NONE))
+                .isEqualTo(new RecordingRedactor.Result.Refused("its payloads have already been removed"));
     }
 
     @Test
@@ -458,7 +458,7 @@ final class ReplayTest {
 
     @Test
     void aDiskThatFailedFailsAgainWithoutPayloads() throws DamagedRecordingException {
-        world.diskFails = true;
+        discardingOutputs.diskFails = true;
         node.start(nanos);
         runFor(10);
         Recording recording = recorder.snapshot("a test");
@@ -471,9 +471,9 @@ final class ReplayTest {
         List<RecordedInput> inputs = new ArrayList<>(inputs(recording));
         RecordedInput tenth = inputs.get(10);
         inputs.set(10, new RecordedInput(10, tenth.nanos(), tenth.input(), tenth.circumstances(), 4711));
-        assertThat(WithoutPayloads.of(of(recording.origin(), inputs), ClientReplay.Factory.NONE))
+        assertThat(RecordingRedactor.of(of(recording.origin(), inputs), ClientReplay.Factory.NONE))
                 .isInstanceOfSatisfying(
-                        WithoutPayloads.Result.Refused.class,
+                        RecordingRedactor.Result.Refused.class,
                         refused -> assertThat(refused.reason()).contains("at input 10:"));
     }
 

@@ -7,7 +7,7 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 
 /** Handles bzip2 streams. */
-final class Bzip2Codec extends StreamCodec {
+final class Bzip2Codec extends StreamCompressionCodec {
     private final int blockSize;
 
     /**

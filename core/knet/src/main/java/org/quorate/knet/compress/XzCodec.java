@@ -13,7 +13,7 @@ import org.tukaani.xz.XZOutputStream;
  * Handles .xz containers with check type NONE. Decompression skips the container and reads its single LZMA2 stream
  * directly. A container may ask for a dictionary of gigabytes, but no message needs one larger than its own length.
  */
-final class XzCodec extends StreamCodec {
+final class XzCodec extends StreamCompressionCodec {
     private static final int DICTIONARY = 1 << 17;
     private static final int STREAM_HEADER = 12;
     private static final int MORE_FILTERS = 0x03;

@@ -6,7 +6,7 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /** Handles zlib streams (RFC 1950). */
-final class ZlibCodec implements MessageCodec {
+final class ZlibCodec implements CompressionCodec {
     private final Deflater deflater;
     private final Inflater inflater = new Inflater();
 

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.CryptoParameters;
-import org.quorate.knet.packet.Protocol;
+import org.quorate.knet.packet.KnetConstants;
 
 /**
  * Holds the two crypto configurations of spec 10 §4.7. One is used for sending and both are accepted for receiving, so
@@ -28,7 +28,7 @@ public final class CryptoSlots {
     private static final int NONE = 0;
 
     /** A loaded crypto configuration. */
-    private record Slot(CryptoParameters parameters, PacketSizes sizes, PacketProtection protection) {
+    private record Slot(CryptoParameters parameters, CryptoOverhead sizes, PacketProtection protection) {
         /** Returns the log prefix of the configured model: {@code nsscrypto} or {@code opensslcrypto}. */
         String subsystem() {
             return parameters.model() + "crypto";
@@ -39,7 +39,7 @@ public final class CryptoSlots {
     private final RandomSource random;
     private final Log log;
     private final @Nullable Slot[] slots = new @Nullable Slot[3];
-    private final byte[] clear = new byte[Protocol.MAX_PACKET + 256];
+    private final byte[] clear = new byte[KnetConstants.MAX_PACKET + 256];
     private CryptoParameters current = CryptoParameters.NONE;
     private int index = 1;
     private int inUse = NONE;
@@ -123,9 +123,9 @@ public final class CryptoSlots {
     }
 
     /** Returns the size overhead of outgoing packets. */
-    public PacketSizes sizes() {
+    public CryptoOverhead sizes() {
         Slot sending = slots[inUse];
-        return sending == null ? PacketSizes.CLEAR : sending.sizes();
+        return sending == null ? CryptoOverhead.CLEAR : sending.sizes();
     }
 
     /**
@@ -161,7 +161,7 @@ public final class CryptoSlots {
 
     private int tryOpen(int slot, byte[] datagram, int offset, int length) {
         Slot loaded = slots[slot];
-        if (loaded == null || length > Protocol.MAX_PACKET + 128) {
+        if (loaded == null || length > KnetConstants.MAX_PACKET + 128) {
             return REFUSED;
         }
         int opened = loaded.protection().open(datagram, offset, length, clear);
@@ -211,7 +211,7 @@ public final class CryptoSlots {
             return;
         }
         knet(Level.DEBUG, "crypto: Initializing crypto module [%s]", parameters);
-        Slot loaded = new Slot(parameters, PacketSizes.of(parameters), factory.create(parameters, random));
+        Slot loaded = new Slot(parameters, CryptoOverhead.of(parameters), factory.create(parameters, random));
         knet(
                 Level.DEBUG,
                 "%s: Initializing %s crypto module [%s/%s]",
@@ -232,10 +232,10 @@ public final class CryptoSlots {
     }
 
     private void knet(Level level, String template, Object... arguments) {
-        log.log(Subsystem.KNET, level, template, arguments);
+        log.log(LogSubsystem.KNET, level, template, arguments);
     }
 
     private void totem(Level level, String template, Object... arguments) {
-        log.log(Subsystem.TOTEM, level, template, arguments);
+        log.log(LogSubsystem.TOTEM, level, template, arguments);
     }
 }

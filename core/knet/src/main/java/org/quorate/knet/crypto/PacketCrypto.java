@@ -35,11 +35,11 @@ public final class PacketCrypto implements PacketProtection {
     public static final int TOO_SHORT = -3;
     public static final int BAD_PADDING = -4;
 
-    private static final int BLOCK = PacketSizes.BLOCK;
+    private static final int BLOCK = CryptoOverhead.BLOCK;
     private static final int MAX_AUTHENTICATED = 65536;
 
     private final CryptoParameters parameters;
-    private final PacketSizes sizes;
+    private final CryptoOverhead sizes;
     private final Mac mac;
     private final @Nullable Cipher encryption;
     private final @Nullable Cipher decryption;
@@ -60,7 +60,7 @@ public final class PacketCrypto implements PacketProtection {
                     + parameters.cipher().keyBytes() + " bytes");
         }
         this.parameters = parameters;
-        this.sizes = PacketSizes.of(parameters);
+        this.sizes = CryptoOverhead.of(parameters);
         this.digest = new byte[sizes.hashBytes()];
         random.nextBytes(nonce, 0, BLOCK);
         try {
@@ -85,7 +85,7 @@ public final class PacketCrypto implements PacketProtection {
         return cipher;
     }
 
-    public PacketSizes sizes() {
+    public CryptoOverhead sizes() {
         return sizes;
     }
 

@@ -29,12 +29,12 @@ public interface PacketProtection {
 
     /** Returns the offset at which {@link #open} puts the packet. */
     static int clearOffset(CryptoParameters parameters) {
-        return PacketSizes.of(parameters).saltBytes();
+        return CryptoOverhead.of(parameters).saltBytes();
     }
 
     /** Returns the size of the UDP payload for a packet of {@code clearLength} bytes. */
     static int wireLength(CryptoParameters parameters, int clearLength) {
-        return PacketSizes.of(parameters).wire(clearLength);
+        return CryptoOverhead.of(parameters).wire(clearLength);
     }
 
     /** Creates the protection for one crypto configuration. */

@@ -83,7 +83,7 @@ public final class DataPacket {
                 && fragmentInRange
                 && seq != 0
                 && channel >= 0
-                && channel <= Protocol.MAX_CHANNEL
+                && channel <= KnetConstants.MAX_CHANNEL
                 && payloadLength > 0;
     }
 

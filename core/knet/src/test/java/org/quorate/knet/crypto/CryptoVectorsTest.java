@@ -19,9 +19,9 @@ import org.quorate.base.RandomSource;
 import org.quorate.config.CryptoParameters;
 import org.quorate.config.CryptoParameters.Cipher;
 import org.quorate.config.CryptoParameters.Hash;
+import org.quorate.knet.KnetTestVectors;
+import org.quorate.knet.KnetTestVectors.Vector;
 import org.quorate.knet.Pcap;
-import org.quorate.knet.Vectors;
-import org.quorate.knet.Vectors.Vector;
 import org.quorate.knet.packet.PacketHeader;
 
 /** Captured packets of nine cipher, hash and library combinations (spec 10 §4). */
@@ -29,7 +29,7 @@ final class CryptoVectorsTest {
     private static final int MARGIN = 16;
 
     static List<Vector> packets() {
-        return Vectors.packets("crypto");
+        return KnetTestVectors.packets("crypto");
     }
 
     static CryptoParameters parameters(String cipher, String hash, String keyFile) {
@@ -37,7 +37,7 @@ final class CryptoVectorsTest {
                 "openssl",
                 Cipher.valueOf(cipher.toUpperCase(Locale.ROOT)),
                 Hash.valueOf(hash.toUpperCase(Locale.ROOT)),
-                Vectors.bytes("crypto/" + keyFile));
+                KnetTestVectors.bytes("crypto/" + keyFile));
     }
 
     private static PacketCrypto crypto(CryptoParameters parameters) {
@@ -120,7 +120,7 @@ final class CryptoVectorsTest {
         "aes256, md5, 1413, 437, 64, 48",
     })
     void sizesAreThoseOfTheTable(String cipher, String hash, int mtu, int minimum, int ping, int reply) {
-        PacketSizes sizes = PacketSizes.of(parameters(cipher, hash, "authkey-256.bin"));
+        CryptoOverhead sizes = CryptoOverhead.of(parameters(cipher, hash, "authkey-256.bin"));
         assertThat(sizes.maxUserData(1472)).isEqualTo(mtu);
         assertThat(sizes.minimumDataMtu()).isEqualTo(minimum);
         assertThat(sizes.wire(26)).isEqualTo(ping);
@@ -131,7 +131,7 @@ final class CryptoVectorsTest {
     void whatWasChangedIsRefusedAndTheStreamStaysIntact() {
         CryptoParameters parameters = parameters("aes256", "sha256", "authkey-256.bin");
         PacketCrypto crypto = crypto(parameters);
-        byte[] wire = Vectors.bytes("crypto/ossl_aes256_sha256.ping.bin");
+        byte[] wire = KnetTestVectors.bytes("crypto/ossl_aes256_sha256.ping.bin");
         byte[] clear = new byte[256];
         for (int i = 0; i < wire.length; i++) {
             byte[] changed = wire.clone();

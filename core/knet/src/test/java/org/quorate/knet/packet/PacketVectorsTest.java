@@ -8,13 +8,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.knet.Vectors;
-import org.quorate.knet.Vectors.Vector;
+import org.quorate.knet.KnetTestVectors;
+import org.quorate.knet.KnetTestVectors.Vector;
 
 /** Every captured clear packet decodes to what was sent and encodes to the same bytes (spec 10 §2). */
 final class PacketVectorsTest {
     static List<Vector> packets() {
-        return Vectors.packets("clear");
+        return KnetTestVectors.packets("clear");
     }
 
     @ParameterizedTest
@@ -94,15 +94,15 @@ final class PacketVectorsTest {
     void fragmentsConcatenateToTheRecordedMessage() {
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
         for (int i = 1; i <= 4; i++) {
-            byte[] fragment = Vectors.bytes("clear/big-frag" + i + "of4.bin");
+            byte[] fragment = KnetTestVectors.bytes("clear/big-frag" + i + "of4.bin");
             whole.write(fragment, DataPacket.HEADER_BYTES, fragment.length - DataPacket.HEADER_BYTES);
         }
-        assertThat(whole.toByteArray()).isEqualTo(Vectors.bytes("clear/big-reassembled.bin"));
+        assertThat(whole.toByteArray()).isEqualTo(KnetTestVectors.bytes("clear/big-reassembled.bin"));
     }
 
     @Test
     void truncatedAndContradictoryDataIsRefused() {
-        byte[] packet = Vectors.bytes("clear/data-frag1of2.bin");
+        byte[] packet = KnetTestVectors.bytes("clear/data-frag1of2.bin");
         DataPacket data = new DataPacket();
         for (int length = 0; length <= DataPacket.HEADER_BYTES; length++) {
             assertThat(data.decode(packet, 0, length)).as("%d bytes", length).isFalse();

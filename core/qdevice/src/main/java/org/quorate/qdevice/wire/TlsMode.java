@@ -1,7 +1,7 @@
 package org.quorate.qdevice.wire;
 
 /** The level of TLS support that one end announces (spec 80 §3.2). */
-public enum TlsMode implements Coded {
+public enum TlsMode implements WireCodedEnum {
     UNSUPPORTED(0, "Unsupported"),
     SUPPORTED(1, "Supported"),
     REQUIRED(2, "Required");

@@ -11,13 +11,13 @@ import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.time.Timers;
 import org.quorate.base.wire.Endian;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
-import org.quorate.services.framework.AddressBook;
 import org.quorate.services.framework.MessageSource;
+import org.quorate.services.framework.NodeAddressLookup;
 import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.ServiceEngine;
 import org.quorate.services.framework.ServiceHost;
@@ -37,12 +37,12 @@ public final class CfgService implements ServiceEngine {
 
     private final int localNodeId;
     private final Cmap cmap;
-    private final AddressBook addresses;
+    private final NodeAddressLookup addresses;
     private final Log log;
     private final ServiceChannel channel;
     private final ServiceHost host;
     private final ShutdownNegotiation negotiation;
-    private final CryptoChange cryptoChange = new CryptoChange();
+    private final CryptoChangeTracker cryptoChange = new CryptoChangeTracker();
     private final ArrayDeque<WaitingReload> waitingReloads = new ArrayDeque<>();
     private long reloads;
 
@@ -51,7 +51,7 @@ public final class CfgService implements ServiceEngine {
     public CfgService(
             int localNodeId,
             Cmap cmap,
-            AddressBook addresses,
+            NodeAddressLookup addresses,
             Timers timers,
             Log log,
             ServiceChannel channel,
@@ -84,8 +84,8 @@ public final class CfgService implements ServiceEngine {
             case CfgMessages.RING_REENABLE -> {
                 // This message is no longer sent, and it never had an effect here.
             }
-            case KillNode.FUNCTION -> {
-                KillNode kill = KillNode.decode(order, buffer, offset, length);
+            case KillNodeMessage.FUNCTION -> {
+                KillNodeMessage kill = KillNodeMessage.decode(order, buffer, offset, length);
                 if (kill == null) {
                     return false;
                 }
@@ -111,7 +111,7 @@ public final class CfgService implements ServiceEngine {
         return true;
     }
 
-    private void onKill(int senderNodeId, KillNode kill) {
+    private void onKill(int senderNodeId, KillNodeMessage kill) {
         log(
                 Level.DEBUG,
                 "request to kill node %s (us=%s)",
@@ -120,7 +120,7 @@ public final class CfgService implements ServiceEngine {
         if (kill.nodeId() == localNodeId) {
             log.log(
                     EventData.of(EventCode.KILLED).withNode(senderNodeId),
-                    Subsystem.CFG,
+                    LogSubsystem.CFG,
                     Level.NOTICE,
                     "Killed by node %s : %s",
                     Integer.toUnsignedString(senderNodeId),
@@ -143,7 +143,7 @@ public final class CfgService implements ServiceEngine {
     private void onReload(int senderNodeId, MessageSource source) {
         log.log(
                 EventData.of(EventCode.RELOAD_REQUESTED).withNode(senderNodeId),
-                Subsystem.CFG,
+                LogSubsystem.CFG,
                 Level.NOTICE,
                 "Config reload requested by node %s",
                 Integer.toUnsignedString(senderNodeId));
@@ -262,7 +262,7 @@ public final class CfgService implements ServiceEngine {
         if (status == null || !status.equals("joined")) {
             return StatusCode.NOT_EXIST;
         }
-        channel.send(ServiceId.CFG, KillNode.FUNCTION, new KillNode(nodeId, reason).encode());
+        channel.send(ServiceId.CFG, KillNodeMessage.FUNCTION, new KillNodeMessage(nodeId, reason).encode());
         return StatusCode.OK;
     }
 
@@ -329,6 +329,6 @@ public final class CfgService implements ServiceEngine {
     }
 
     private void log(Level level, String template, Object... arguments) {
-        log.log(Subsystem.CFG, level, template, arguments);
+        log.log(LogSubsystem.CFG, level, template, arguments);
     }
 }

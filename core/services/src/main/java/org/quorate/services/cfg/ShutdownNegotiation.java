@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 import org.quorate.config.cmap.Cmap;
@@ -155,7 +155,7 @@ public final class ShutdownNegotiation {
             return;
         }
         log.log(
-                Subsystem.CFG,
+                LogSubsystem.CFG,
                 Level.DEBUG,
                 "shutdown decision is: (yes count: %d, no count: %d) flags=%x",
                 yes,

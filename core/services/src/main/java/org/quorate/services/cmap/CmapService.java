@@ -7,7 +7,7 @@ import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.wire.Endian;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
@@ -72,7 +72,7 @@ public final class CmapService implements ServiceEngine, SyncParticipant {
             return;
         }
         cmap.set(FORCE_GATHER, CmapValue.string(IDLE));
-        log.log(Subsystem.MAIN, Level.ERROR, "Forcing into GATHER state");
+        log.log(LogSubsystem.MAIN, Level.ERROR, "Forcing into GATHER state");
         host.forceGather();
     }
 
@@ -113,7 +113,7 @@ public final class CmapService implements ServiceEngine, SyncParticipant {
             return false;
         }
         if (message.reason() > CmapMulticast.REASON_NEW_VERSION) {
-            log.log(Subsystem.CMAP, Level.TRACE, "Received mcast with unknown reason %d", message.reason());
+            log.log(LogSubsystem.CMAP, Level.TRACE, "Received mcast with unknown reason %d", message.reason());
             return true;
         }
         for (CmapMulticast.Item item : message.items()) {
@@ -126,7 +126,7 @@ public final class CmapService implements ServiceEngine, SyncParticipant {
 
     private void onVersion(int senderNodeId, long version) {
         log.log(
-                Subsystem.CMAP,
+                LogSubsystem.CMAP,
                 Level.TRACE,
                 "Received config version %s from node %s",
                 Long.toUnsignedString(version),
@@ -168,7 +168,7 @@ public final class CmapService implements ServiceEngine, SyncParticipant {
             debug("My config version is 0 -> no action");
         } else if (highestVersion != ownVersion) {
             log.log(
-                    Subsystem.CMAP,
+                    LogSubsystem.CMAP,
                     Level.ERROR,
                     "Received config version (%s) is different than my config version (%s)! Exiting",
                     Long.toUnsignedString(highestVersion),
@@ -218,6 +218,6 @@ public final class CmapService implements ServiceEngine, SyncParticipant {
     }
 
     private void debug(String text) {
-        log.log(Subsystem.CMAP, Level.DEBUG, text);
+        log.log(LogSubsystem.CMAP, Level.DEBUG, text);
     }
 }

@@ -22,7 +22,7 @@ public final class CpgConnection {
 
     final long number;
     final CpgListener listener;
-    final byte[] messageHeader = new byte[GroupMessage.WHOLE_HEADER_BYTES];
+    final byte[] messageHeader = new byte[CpgMulticastMessage.WHOLE_HEADER_BYTES];
     State state = State.UNJOINED;
 
     @Nullable

@@ -24,7 +24,7 @@ public final class CpgIteration {
      * Takes the snapshot. A process whose group is already listed is inserted right after the first entry of that
      * group, and a process of a new group at the very front.
      */
-    static CpgIteration over(ProcessTable processes, int type, @Nullable GroupName group) {
+    static CpgIteration over(CpgProcessTable processes, int type, @Nullable GroupName group) {
         List<CpgProcess> entries = new ArrayList<>();
         for (CpgProcess process : processes.all()) {
             if (type == ONE_GROUP && !process.group().equals(group)) {

@@ -2,7 +2,7 @@ package org.quorate.services.cpg;
 
 import java.util.List;
 import org.quorate.base.RingId;
-import org.quorate.base.wire.FragmentAssembly;
+import org.quorate.base.wire.CpgMessageReassembler;
 
 /**
  * Receives the events of one cpg client, in the one order that all members of a group share (spec 30 §3.5). A listener
@@ -13,7 +13,7 @@ public interface CpgListener {
     void onMessage(GroupName group, int nodeId, int pid, byte[] buffer, int offset, int length);
 
     /**
-     * Delivers a fragment of a large message, which {@link FragmentAssembly} can reassemble.
+     * Delivers a fragment of a large message, which {@link CpgMessageReassembler} can reassemble.
      *
      * @param totalLength the length of the whole message, in bytes
      * @param type 1 first, 2 continued, 3 last

@@ -15,8 +15,8 @@ public final class CpgPayload {
      */
     public static int begin(int function) {
         return switch (function) {
-            case GroupMessage.WHOLE_FUNCTION -> GroupMessage.WHOLE_HEADER_BYTES;
-            case GroupMessage.FRAGMENT_FUNCTION -> GroupMessage.FRAGMENT_HEADER_BYTES;
+            case CpgMulticastMessage.WHOLE_FUNCTION -> CpgMulticastMessage.WHOLE_HEADER_BYTES;
+            case CpgMulticastMessage.FRAGMENT_FUNCTION -> CpgMulticastMessage.FRAGMENT_HEADER_BYTES;
             default -> NONE;
         };
     }

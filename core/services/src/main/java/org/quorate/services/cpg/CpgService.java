@@ -1,6 +1,6 @@
 package org.quorate.services.cpg;
 
-import static org.quorate.base.BrokenInvariant.require;
+import static org.quorate.base.BrokenInvariantException.require;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,11 +16,11 @@ import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.wire.Endian;
-import org.quorate.services.framework.AddressBook;
 import org.quorate.services.framework.MessageSource;
-import org.quorate.services.framework.NodeLists;
+import org.quorate.services.framework.NodeAddressLookup;
+import org.quorate.services.framework.NodeIdArrays;
 import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.ServiceEngine;
 import org.quorate.services.framework.ServiceId;
@@ -41,16 +41,16 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     private static final int[] NOBODY = {};
 
     private final int localNodeId;
-    private final AddressBook addresses;
+    private final NodeAddressLookup addresses;
     private final Log log;
     private final ServiceChannel channel;
 
-    private final ProcessTable processes = new ProcessTable();
+    private final CpgProcessTable processes = new CpgProcessTable();
     /** The clients, newest first. Notifications are sent in this order. */
     private final List<CpgConnection> connections = new ArrayList<>();
 
-    private final GroupMessage received = new GroupMessage();
-    private final byte[] fragmentHeader = new byte[GroupMessage.FRAGMENT_HEADER_BYTES];
+    private final CpgMulticastMessage received = new CpgMulticastMessage();
+    private final byte[] fragmentHeader = new byte[CpgMulticastMessage.FRAGMENT_HEADER_BYTES];
     private long connectionsEver;
 
     private int[] oldMembers = NOBODY;
@@ -71,7 +71,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
 
     private boolean synchronizing;
 
-    public CpgService(int localNodeId, AddressBook addresses, Log log, ServiceChannel channel) {
+    public CpgService(int localNodeId, NodeAddressLookup addresses, Log log, ServiceChannel channel) {
         this.localNodeId = localNodeId;
         this.addresses = addresses;
         this.log = log;
@@ -119,14 +119,15 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         GroupName group = connection.group;
         if (group != null && connection.state != CpgConnection.State.LEAVE_STARTED) {
             connection.state = CpgConnection.State.LEAVE_STARTED;
-            sendEnd(group, connection.pid);
+            sendProcessDown(group, connection.pid);
         }
     }
 
-    private void sendEnd(GroupName group, int pid) {
+    private void sendProcessDown(GroupName group, int pid) {
         send(
-                ProcessMessage.LEAVE_FUNCTION,
-                new ProcessMessage(group, pid, Reason.PROCESS_DOWN).encode(ProcessMessage.LEAVE_FUNCTION));
+                CpgJoinLeaveMessage.LEAVE_FUNCTION,
+                new CpgJoinLeaveMessage(group, pid, CpgChangeReason.PROCESS_DOWN)
+                        .encode(CpgJoinLeaveMessage.LEAVE_FUNCTION));
     }
 
     /**
@@ -152,8 +153,9 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
                 connection.pid = pid;
                 connection.wantsTotemConfiguration = (flags & INITIAL_TOTEM_CONF) != 0;
                 send(
-                        ProcessMessage.JOIN_FUNCTION,
-                        new ProcessMessage(group, pid, Reason.JOIN).encode(ProcessMessage.JOIN_FUNCTION));
+                        CpgJoinLeaveMessage.JOIN_FUNCTION,
+                        new CpgJoinLeaveMessage(group, pid, CpgChangeReason.JOIN)
+                                .encode(CpgJoinLeaveMessage.JOIN_FUNCTION));
                 yield StatusCode.OK;
             }
             case LEAVE_STARTED -> StatusCode.BUSY;
@@ -174,8 +176,9 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
                 }
                 connection.state = CpgConnection.State.LEAVE_STARTED;
                 send(
-                        ProcessMessage.LEAVE_FUNCTION,
-                        new ProcessMessage(group, connection.pid, Reason.LEAVE).encode(ProcessMessage.LEAVE_FUNCTION));
+                        CpgJoinLeaveMessage.LEAVE_FUNCTION,
+                        new CpgJoinLeaveMessage(group, connection.pid, CpgChangeReason.LEAVE)
+                                .encode(CpgJoinLeaveMessage.LEAVE_FUNCTION));
                 yield StatusCode.OK;
             }
         };
@@ -204,10 +207,12 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
             return StatusCode.TOO_BIG;
         }
         byte[] header = connection.messageHeader;
-        GroupMessage.putWhole(header, group, connection.pid, new MessageSource(localNodeId, connection.number), length);
-        boolean sent = channel.trySend(ServiceId.CPG, GroupMessage.WHOLE_FUNCTION, header, payload, offset, length);
+        CpgMulticastMessage.putWhole(
+                header, group, connection.pid, new MessageSource(localNodeId, connection.number), length);
+        boolean sent =
+                channel.trySend(ServiceId.CPG, CpgMulticastMessage.WHOLE_FUNCTION, header, payload, offset, length);
         if (sent && group.isPmxcfsDatabase()) {
-            DatabaseMessages.queued(payload, offset, length).ifPresent(channel::onCommitStep);
+            PmxcfsMessageClassifier.queued(payload, offset, length).ifPresent(channel::onCommitStep);
         }
         return afterSending(group, sent);
     }
@@ -237,18 +242,18 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         }
         if (length > MAX_WHOLE_MESSAGE
                 || totalLength < length
-                || type < GroupMessage.FIRST
-                || type > GroupMessage.LAST) {
+                || type < CpgMulticastMessage.FIRST
+                || type > CpgMulticastMessage.LAST) {
             return StatusCode.INVALID_PARAM;
         }
         debug("Sending fragmented message size = %d bytes", length);
-        if (type == GroupMessage.FIRST) {
+        if (type == CpgMulticastMessage.FIRST) {
             connection.transitionsAtFirstFragment = connection.transitions;
         }
         if (connection.transitions != connection.transitionsAtFirstFragment) {
             return StatusCode.INTERRUPT;
         }
-        GroupMessage.putFragment(
+        CpgMulticastMessage.putFragment(
                 fragmentHeader,
                 group,
                 connection.pid,
@@ -256,8 +261,8 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
                 type,
                 totalLength,
                 length);
-        boolean sent =
-                channel.trySend(ServiceId.CPG, GroupMessage.FRAGMENT_FUNCTION, fragmentHeader, payload, offset, length);
+        boolean sent = channel.trySend(
+                ServiceId.CPG, CpgMulticastMessage.FRAGMENT_FUNCTION, fragmentHeader, payload, offset, length);
         Arrays.fill(fragmentHeader, (byte) 0);
         return afterSending(group, sent);
     }
@@ -294,23 +299,25 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     @Override
     public boolean onMessage(int function, int senderNodeId, Endian order, byte[] buffer, int offset, int length) {
         return switch (function) {
-            case ProcessMessage.JOIN_FUNCTION ->
-                onJoin(senderNodeId, ProcessMessage.decode(order, buffer, offset, length));
-            case ProcessMessage.LEAVE_FUNCTION ->
-                onLeave(senderNodeId, ProcessMessage.decode(order, buffer, offset, length));
-            case JoinList.FUNCTION -> onJoinList(senderNodeId, JoinList.decode(order, buffer, offset, length));
-            case DownList.FUNCTION -> onDownList(senderNodeId, DownList.decode(order, buffer, offset, length));
-            case DownList.OLD_FUNCTION -> {
+            case CpgJoinLeaveMessage.JOIN_FUNCTION ->
+                onJoin(senderNodeId, CpgJoinLeaveMessage.decode(order, buffer, offset, length));
+            case CpgJoinLeaveMessage.LEAVE_FUNCTION ->
+                onLeave(senderNodeId, CpgJoinLeaveMessage.decode(order, buffer, offset, length));
+            case CpgJoinListMessage.FUNCTION ->
+                onJoinList(senderNodeId, CpgJoinListMessage.decode(order, buffer, offset, length));
+            case CpgDownListMessage.FUNCTION ->
+                onDownList(senderNodeId, CpgDownListMessage.decode(order, buffer, offset, length));
+            case CpgDownListMessage.OLD_FUNCTION -> {
                 debug("downlist OLD from node %s", unsigned(senderNodeId));
                 yield true;
             }
-            case GroupMessage.WHOLE_FUNCTION, GroupMessage.FRAGMENT_FUNCTION ->
+            case CpgMulticastMessage.WHOLE_FUNCTION, CpgMulticastMessage.FRAGMENT_FUNCTION ->
                 onGroupMessage(function, senderNodeId, order, buffer, offset, length);
             default -> false;
         };
     }
 
-    private boolean onJoin(int senderNodeId, @Nullable ProcessMessage message) {
+    private boolean onJoin(int senderNodeId, @Nullable CpgJoinLeaveMessage message) {
         if (message == null) {
             return false;
         }
@@ -318,12 +325,12 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         CpgProcess process = new CpgProcess(senderNodeId, message.pid(), message.group());
         ended.remove(process);
         if (processes.add(process)) {
-            notifyGroup(message.group(), List.of(), List.of(process.asMember(Reason.JOIN)));
+            notifyGroup(message.group(), List.of(), List.of(process.asMember(CpgChangeReason.JOIN)));
         }
         if (senderNodeId == localNodeId && !hasClient(process)) {
             // The client exited while its join was queued behind a synchronisation, and the leave, sent during that
             // synchronisation, overtook the join.
-            sendEnd(message.group(), message.pid());
+            sendProcessDown(message.group(), message.pid());
         }
         return true;
     }
@@ -343,14 +350,14 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
                         connection.pid == process.pid() && process.group().equals(connection.group));
     }
 
-    private boolean onLeave(int senderNodeId, @Nullable ProcessMessage message) {
+    private boolean onLeave(int senderNodeId, @Nullable CpgJoinLeaveMessage message) {
         if (message == null) {
             return false;
         }
         logProcess("procleave", senderNodeId, message.pid());
         CpgProcess process = new CpgProcess(senderNodeId, message.pid(), message.group());
         removeProcess(process, message.reason());
-        if (synchronizing && ended.size() < ProcessTable.MAX_PROCESSES) {
+        if (synchronizing && ended.size() < CpgProcessTable.MAX_PROCESSES) {
             ended.add(process);
         }
         return true;
@@ -366,7 +373,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         if (!received.wrap(function, order, buffer, offset, length)) {
             return false;
         }
-        boolean whole = function == GroupMessage.WHOLE_FUNCTION;
+        boolean whole = function == CpgMulticastMessage.WHOLE_FUNCTION;
         if (!whole) {
             debug(
                     "Got fragmented message from node %s, size = %d bytes",
@@ -376,10 +383,12 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         for (int i = 0; i < connections.size(); i++) {
             CpgConnection connection = connections.get(i);
             GroupName group = connection.group;
-            if (group == null || !connection.isReceiving() || !group.isAt(order, buffer, offset + GroupMessage.GROUP)) {
+            if (group == null
+                    || !connection.isReceiving()
+                    || !group.isAt(order, buffer, offset + CpgMulticastMessage.GROUP)) {
                 continue;
             }
-            if (!senderKnown && !processes.hasSender(senderNodeId, order, buffer, offset + GroupMessage.GROUP)) {
+            if (!senderKnown && !processes.hasSender(senderNodeId, order, buffer, offset + CpgMulticastMessage.GROUP)) {
                 log(Level.WARNING, "Unknown node -> we will not deliver message");
                 return true;
             }
@@ -392,7 +401,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     private void deliver(CpgConnection connection, GroupName group, boolean whole, int senderNodeId, byte[] buffer) {
         if (whole) {
             if (group.isPmxcfsDatabase()) {
-                DatabaseMessages.delivered(
+                PmxcfsMessageClassifier.delivered(
                                 buffer, received.payloadOffset(), received.payloadLength(), senderNodeId == localNodeId)
                         .ifPresent(channel::onCommitStep);
             }
@@ -416,7 +425,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
      * discarded: it was still queued when the ring changed, and may name processes that have exited and would never be
      * removed.
      */
-    private boolean onDownList(int senderNodeId, @Nullable DownList list) {
+    private boolean onDownList(int senderNodeId, @Nullable CpgDownListMessage list) {
         if (list == null) {
             return false;
         }
@@ -425,13 +434,13 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         return true;
     }
 
-    private boolean onJoinList(int senderNodeId, @Nullable JoinList list) {
+    private boolean onJoinList(int senderNodeId, @Nullable CpgJoinListMessage list) {
         if (list == null) {
             return false;
         }
         debug("got joinlist message from node %s", unsigned(senderNodeId));
-        for (JoinList.Entry entry : list.entries()) {
-            if (collected.size() < ProcessTable.MAX_PROCESSES) {
+        for (CpgJoinListMessage.Entry entry : list.entries()) {
+            if (collected.size() < CpgProcessTable.MAX_PROCESSES) {
                 collected.addFirst(new CpgProcess(senderNodeId, entry.pid(), entry.group()));
             }
         }
@@ -453,33 +462,33 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         synchronizing = true;
         left = without(oldMembers, transitional);
         together = Arrays.stream(together)
-                .filter(node -> NodeLists.contains(transitional, node))
+                .filter(node -> NodeIdArrays.contains(transitional, node))
                 .toArray();
     }
 
     private static int[] without(int[] nodes, int[] others) {
         return Arrays.stream(nodes)
-                .filter(node -> !NodeLists.contains(others, node))
+                .filter(node -> !NodeIdArrays.contains(others, node))
                 .toArray();
     }
 
     @Override
     public SyncProgress syncProcess() {
         if (!downListSent) {
-            byte[] downList = new DownList(oldMembers.length, left).encode();
-            if (!channel.trySend(ServiceId.CPG, DownList.FUNCTION, downList)) {
+            byte[] downList = new CpgDownListMessage(oldMembers.length, left).encode();
+            if (!channel.trySend(ServiceId.CPG, CpgDownListMessage.FUNCTION, downList)) {
                 return SyncProgress.UNSENT;
             }
             downListSent = true;
         }
-        List<JoinList.Entry> local = new ArrayList<>();
+        List<CpgJoinListMessage.Entry> local = new ArrayList<>();
         for (CpgProcess process : processes.all()) {
             if (process.nodeId() == localNodeId) {
-                local.add(new JoinList.Entry(process.pid(), process.group()));
+                local.add(new CpgJoinListMessage.Entry(process.pid(), process.group()));
             }
         }
-        boolean sent =
-                local.isEmpty() || channel.trySend(ServiceId.CPG, JoinList.FUNCTION, new JoinList(local).encode());
+        boolean sent = local.isEmpty()
+                || channel.trySend(ServiceId.CPG, CpgJoinListMessage.FUNCTION, new CpgJoinListMessage(local).encode());
         return sent ? SyncProgress.DONE : SyncProgress.UNSENT;
     }
 
@@ -490,7 +499,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         oldMembers = members;
         together = members;
         debug("my downlist: members(old:%d left:%d)", oldCount, left.length);
-        takeOutEnded();
+        removeExited();
         removeNodes(lost);
         addCollected();
         removeZombies();
@@ -516,12 +525,12 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
      * join lists (spec 30 §3.4), and any corosync nodes in this ring do so. Each node therefore announces the exit of
      * its own processes again, now that all lists have been delivered.
      */
-    private void takeOutEnded() {
+    private void removeExited() {
         for (CpgProcess process : List.copyOf(collected)) {
             if (ended.contains(process)) {
                 collected.remove(process);
                 if (process.nodeId() == localNodeId && !isWanted(process)) {
-                    sendEnd(process.group(), process.pid());
+                    sendProcessDown(process.group(), process.pid());
                 }
             }
         }
@@ -533,10 +542,11 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
      * clients have been notified of a change.
      */
     private void removeNodes(int[] lost) {
-        List<CpgProcess> removed = processes.removeIf(process -> NodeLists.contains(lost, process.nodeId()));
+        List<CpgProcess> removed = processes.removeIf(process -> NodeIdArrays.contains(lost, process.nodeId()));
         Map<GroupName, List<CpgMember>> groups = new TreeMap<>(GroupName::compareAsText);
         for (CpgProcess process : removed) {
-            groups.computeIfAbsent(process.group(), group -> new ArrayList<>()).add(process.asMember(Reason.NODE_DOWN));
+            groups.computeIfAbsent(process.group(), group -> new ArrayList<>())
+                    .add(process.asMember(CpgChangeReason.NODE_DOWN));
         }
         groups.forEach((group, gone) -> {
             debug("left_list_entries:%d", gone.size());
@@ -555,7 +565,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
             logEntry("joinlist_messages", index++, process.group(), process.nodeId(), process.pid());
             if (process.nodeId() != localNodeId && processes.add(process)) {
                 groups.computeIfAbsent(process.group(), group -> new ArrayList<>())
-                        .add(process.asMember(Reason.NODE_UP));
+                        .add(process.asMember(CpgChangeReason.NODE_UP));
             }
         }
         groups.forEach((group, joined) -> notifyGroup(group, List.of(), joined));
@@ -569,7 +579,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         Set<CpgProcess> alive = new HashSet<>(collected);
         for (CpgProcess process : List.copyOf(processes.all())) {
             if (process.nodeId() != localNodeId && !alive.contains(process)) {
-                removeProcess(process, Reason.PROCESS_DOWN);
+                removeProcess(process, CpgChangeReason.PROCESS_DOWN);
             }
         }
     }
@@ -613,7 +623,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         List<CpgMember> found = new ArrayList<>();
         for (CpgProcess process : processes.all()) {
             if (process.group().equals(group) && !isIn(gone, process)) {
-                found.add(process.asMember(Reason.UNDEFINED));
+                found.add(process.asMember(CpgChangeReason.UNDEFINED));
             }
         }
         return List.copyOf(found);
@@ -641,7 +651,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         if (!synchronizing && Arrays.equals(members, oldMembers)) {
             for (CpgProcess process : processes.all()) {
                 require(
-                        NodeLists.contains(members, process.nodeId()),
+                        NodeIdArrays.contains(members, process.nodeId()),
                         "members of groups are on nodes of the ring",
                         process);
             }
@@ -685,6 +695,6 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     }
 
     private void log(Level level, String template, Object... arguments) {
-        log.log(Subsystem.CPG, level, template, arguments);
+        log.log(LogSubsystem.CPG, level, template, arguments);
     }
 }

@@ -2,8 +2,8 @@ package org.quorate.services.framework;
 
 import java.util.ArrayDeque;
 import org.quorate.totem.CommitStep;
-import org.quorate.totem.Group;
 import org.quorate.totem.OrderedSender;
+import org.quorate.totem.TotemGroup;
 
 /**
  * Sends the services' messages to the ring. A service whose message must not be lost uses {@link #send}: if the ring's
@@ -30,7 +30,7 @@ public final class ServiceChannel {
     /** Sends one complete message now, or queues it to be sent later in order. */
     public void send(ServiceId service, int function, byte[] message) {
         counters.countSent(service, function);
-        if (waiting.isEmpty() && sender.send(Group.SERVICES, message)) {
+        if (waiting.isEmpty() && sender.send(TotemGroup.SERVICES, message)) {
             return;
         }
         if (waiting.size() == MAX_WAITING) {
@@ -50,7 +50,7 @@ public final class ServiceChannel {
     public boolean trySend(
             ServiceId service, int function, byte[] header, byte[] payload, int payloadOffset, int payloadLength) {
         counters.countSent(service, function);
-        return waiting.isEmpty() && sender.send(Group.SERVICES, header, payload, payloadOffset, payloadLength);
+        return waiting.isEmpty() && sender.send(TotemGroup.SERVICES, header, payload, payloadOffset, payloadLength);
     }
 
     /** Applies {@link OrderedSender#excludeFromLinger} to the messages that {@link #trySend} has accepted so far. */
@@ -65,7 +65,7 @@ public final class ServiceChannel {
 
     /** Sends as many waiting messages as there is room for, after the token has been passed on. */
     public void onTokenSent() {
-        while (!waiting.isEmpty() && sender.send(Group.SERVICES, waiting.element())) {
+        while (!waiting.isEmpty() && sender.send(TotemGroup.SERVICES, waiting.element())) {
             waiting.remove();
         }
         if (!waiting.isEmpty()) {

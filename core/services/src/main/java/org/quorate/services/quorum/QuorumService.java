@@ -10,9 +10,9 @@ import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.wire.Endian;
-import org.quorate.services.framework.NodeLists;
+import org.quorate.services.framework.NodeIdArrays;
 import org.quorate.services.framework.ServiceEngine;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.services.framework.SyncParticipant;
@@ -23,7 +23,7 @@ import org.quorate.services.framework.TrackFlags;
  * Tracks whether this node is quorate and which nodes are members, and notifies clients (spec 30 §5). The decision
  * comes from the provider, votequorum; without a provider, a node is always quorate.
  */
-public final class QuorumService implements ServiceEngine, SyncParticipant, QuorumDecision {
+public final class QuorumService implements ServiceEngine, SyncParticipant, QuorumDecisionListener {
     /** The quorum type if there is no provider, so that every partition is quorate. */
     public static final int TYPE_FREE = 0;
     /** The quorum type if a provider decides. */
@@ -34,7 +34,7 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
     private static final int LINE_LENGTH = 63;
 
     private final Log log;
-    private final List<QuorumDecision> internalListeners = new ArrayList<>();
+    private final List<QuorumDecisionListener> internalListeners = new ArrayList<>();
     private final List<QuorumConnection> trackers = new ArrayList<>();
 
     private int type = TYPE_FREE;
@@ -76,10 +76,10 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
     @Override
     public void syncInit(int[] transitional, int[] newMembers, RingId ringId) {
         left = Arrays.stream(oldMembers)
-                .filter(node -> !NodeLists.contains(transitional, node) || !NodeLists.contains(newMembers, node))
+                .filter(node -> !NodeIdArrays.contains(transitional, node) || !NodeIdArrays.contains(newMembers, node))
                 .toArray();
         joined = Arrays.stream(newMembers)
-                .filter(node -> !NodeLists.contains(oldMembers, node) || NodeLists.contains(left, node))
+                .filter(node -> !NodeIdArrays.contains(oldMembers, node) || NodeIdArrays.contains(left, node))
                 .toArray();
         members = newMembers;
         syncRingId = ringId;
@@ -118,7 +118,7 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
         if (quorate != nowQuorate) {
             log.log(
                     EventData.of(nowQuorate ? EventCode.QUORATE : EventCode.NOT_QUORATE),
-                    Subsystem.QUORUM,
+                    LogSubsystem.QUORUM,
                     Level.NOTICE,
                     nowQuorate
                             ? "This node is within the primary component and will provide service."
@@ -128,7 +128,7 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
         view = newView;
         viewRingId = ringId;
         logNodes("Members", view);
-        for (QuorumDecision listener : internalListeners) {
+        for (QuorumDecisionListener listener : internalListeners) {
             listener.onQuorum(view.clone(), quorate, viewRingId);
         }
         logQuorumSent(null);
@@ -141,7 +141,7 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
     // ------------------------------------------------------------------------------------------------
 
     /** Adds a part of the node that must learn of quorum changes before clients do, for example flow control. */
-    public void addInternalListener(QuorumDecision listener) {
+    public void addInternalListener(QuorumDecisionListener listener) {
         internalListeners.add(listener);
     }
 
@@ -170,7 +170,7 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
     public StatusCode setModel(QuorumConnection connection, int model) {
         if (model < 0 || model > 1) {
             log.log(
-                    Subsystem.QUORUM,
+                    LogSubsystem.QUORUM,
                     Level.ERROR,
                     "quorum_model_type request for unsupported model %s",
                     Integer.toUnsignedString(model));
@@ -242,19 +242,19 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
                 int room = LINE_LENGTH - line.length();
                 log.log(
                         EventData.of(EventCode.MEMBER_LIST),
-                        Subsystem.QUORUM,
+                        LogSubsystem.QUORUM,
                         Level.NOTICE,
                         prefix + line + id.substring(0, room) + '\\');
                 line.setLength(0);
             }
             line.append(id);
         }
-        log.log(EventData.of(EventCode.MEMBER_LIST), Subsystem.QUORUM, Level.NOTICE, prefix + line);
+        log.log(EventData.of(EventCode.MEMBER_LIST), LogSubsystem.QUORUM, Level.NOTICE, prefix + line);
     }
 
     private void logNodeListSent(@Nullable QuorumConnection to, int nodes) {
         log.log(
-                Subsystem.QUORUM,
+                LogSubsystem.QUORUM,
                 Level.DEBUG,
                 "sending nodelist notification to %s, length = %d",
                 pointer(to),
@@ -263,7 +263,7 @@ public final class QuorumService implements ServiceEngine, SyncParticipant, Quor
 
     private void logQuorumSent(@Nullable QuorumConnection to) {
         log.log(
-                Subsystem.QUORUM,
+                LogSubsystem.QUORUM,
                 Level.DEBUG,
                 "sending quorum notification to %s, length = %d/%d",
                 pointer(to),

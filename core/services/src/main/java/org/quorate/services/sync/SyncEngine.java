@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.wire.Endian;
 import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.ServiceHeader;
 import org.quorate.services.framework.SyncParticipant;
 import org.quorate.services.framework.SyncPrecondition;
 import org.quorate.services.framework.SyncProgress;
-import org.quorate.totem.Group;
 import org.quorate.totem.OrderedSender;
+import org.quorate.totem.TotemGroup;
 
 /**
  * Synchronises the services after every regular configuration (spec 30 §2). All members step through the same services
@@ -112,7 +112,7 @@ public final class SyncEngine {
         int[] numbers = services.stream().mapToInt(Entry::number).toArray();
         state = State.SERVICE_LIST_BUILD;
         debug("call init for locally known services");
-        heldBack = new ServiceBuild(ringId, numbers).encode();
+        heldBack = new SyncServiceListMessage(ringId, numbers).encode();
         precondition.onRing(members.clone());
         sendHeldBack();
         transitional = Arrays.stream(transitional).filter(this::isMember).toArray();
@@ -156,14 +156,14 @@ public final class SyncEngine {
             return;
         }
         switch (ServiceHeader.id(order, buffer, offset)) {
-            case ServiceBuild.ID -> {
-                ServiceBuild build = ServiceBuild.decode(order, buffer, offset, length);
+            case SyncServiceListMessage.ID -> {
+                SyncServiceListMessage build = SyncServiceListMessage.decode(order, buffer, offset, length);
                 if (build != null) {
                     onServiceBuild(senderNodeId, build);
                 }
             }
-            case Barrier.ID -> {
-                Barrier barrier = Barrier.decode(order, buffer, offset, length);
+            case SyncBarrierMessage.ID -> {
+                SyncBarrierMessage barrier = SyncBarrierMessage.decode(order, buffer, offset, length);
                 if (barrier != null) {
                     onBarrier(senderNodeId, barrier);
                 }
@@ -174,7 +174,7 @@ public final class SyncEngine {
         }
     }
 
-    private void onServiceBuild(int senderNodeId, ServiceBuild build) {
+    private void onServiceBuild(int senderNodeId, SyncServiceListMessage build) {
         if (isOfOldRing(build.ringId())) {
             debug("service build for old ring - discarding");
             return;
@@ -193,7 +193,7 @@ public final class SyncEngine {
     }
 
     private void addUnknown(int number) {
-        if (services.size() == ServiceBuild.MAX_SERVICES
+        if (services.size() == SyncServiceListMessage.MAX_SERVICES
                 || services.stream().anyMatch(entry -> entry.number == number)) {
             return;
         }
@@ -231,7 +231,7 @@ public final class SyncEngine {
         switch (progress) {
             case DONE -> {
                 state = State.BARRIER;
-                multicast(new Barrier(ringId).encode());
+                multicast(new SyncBarrierMessage(ringId).encode());
             }
             case UNSENT -> channel.requestToken();
             case WAITING -> {
@@ -240,7 +240,7 @@ public final class SyncEngine {
         }
     }
 
-    private void onBarrier(int senderNodeId, Barrier barrier) {
+    private void onBarrier(int senderNodeId, SyncBarrierMessage barrier) {
         if (isOfOldRing(barrier.ringId())) {
             debug("barrier for old ring - discarding");
             return;
@@ -295,7 +295,7 @@ public final class SyncEngine {
     private void multicast(byte[] message) {
         // The message must not overtake a service's own queued messages, because a barrier guarantees that all of them
         // have been sent.
-        if (!channel.isBacklogged() && sender.send(Group.SYNC, message)) {
+        if (!channel.isBacklogged() && sender.send(TotemGroup.SYNC, message)) {
             unsent = null;
         } else {
             unsent = message;
@@ -304,6 +304,6 @@ public final class SyncEngine {
     }
 
     private void debug(String template, Object... arguments) {
-        log.log(Subsystem.SYNC, Level.DEBUG, template, arguments);
+        log.log(LogSubsystem.SYNC, Level.DEBUG, template, arguments);
     }
 }

@@ -19,11 +19,11 @@ public final class QuorumDevice {
     private static final long NANOS_PER_MS = 1_000_000;
 
     private final QuorumSettings settings;
-    private final Electorate electorate;
-    private final VoteSender sender;
+    private final NodeVoteTable nodeVoteTable;
+    private final VotequorumMessageSender sender;
     private final ServiceChannel channel;
     private final Cmap cmap;
-    private final VoteLog log;
+    private final VotequorumLog log;
     private final Timer timer;
 
     private String name = "";
@@ -34,14 +34,14 @@ public final class QuorumDevice {
 
     QuorumDevice(
             QuorumSettings settings,
-            Electorate electorate,
-            VoteSender sender,
+            NodeVoteTable nodeVoteTable,
+            VotequorumMessageSender sender,
             ServiceChannel channel,
             Cmap cmap,
             Timers timers,
-            VoteLog log) {
+            VotequorumLog log) {
         this.settings = settings;
-        this.electorate = electorate;
+        this.nodeVoteTable = nodeVoteTable;
         this.sender = sender;
         this.channel = channel;
         this.cmap = cmap;
@@ -62,7 +62,7 @@ public final class QuorumDevice {
     }
 
     private boolean isRegistered() {
-        return electorate.us.has(NodeFlag.QDEVICE_REGISTERED);
+        return nodeVoteTable.us.has(VotequorumNodeFlags.QDEVICE_REGISTERED);
     }
 
     // ---- requests of the device
@@ -107,7 +107,7 @@ public final class QuorumDevice {
      * {@link StatusCode#INVALID_PARAM}.
      */
     public StatusCode unregister(String registeredName) {
-        Voter us = electorate.us;
+        NodeVotes us = nodeVoteTable.us;
         if (!isRegistered()) {
             return StatusCode.NOT_EXIST;
         }
@@ -115,10 +115,10 @@ public final class QuorumDevice {
             return StatusCode.INVALID_PARAM;
         }
         timer.cancel();
-        us.set(NodeFlag.QDEVICE_REGISTERED, false);
-        us.set(NodeFlag.QDEVICE_ALIVE, false);
-        us.set(NodeFlag.QDEVICE_CAST_VOTE, false);
-        us.set(NodeFlag.QDEVICE_MASTER_WINS, false);
+        us.set(VotequorumNodeFlags.QDEVICE_REGISTERED, false);
+        us.set(VotequorumNodeFlags.QDEVICE_ALIVE, false);
+        us.set(VotequorumNodeFlags.QDEVICE_CAST_VOTE, false);
+        us.set(VotequorumNodeFlags.QDEVICE_MASTER_WINS, false);
         sender.nodeInfo();
         sender.registration(false, registeredName);
         endPollWait();
@@ -162,10 +162,10 @@ public final class QuorumDevice {
         if (!registeredName.equals(name)) {
             return StatusCode.INVALID_PARAM;
         }
-        Voter us = electorate.us;
+        NodeVotes us = nodeVoteTable.us;
         int oldFlags = us.flags;
-        us.set(NodeFlag.QDEVICE_ALIVE, true);
-        us.set(NodeFlag.QDEVICE_CAST_VOTE, castVote);
+        us.set(VotequorumNodeFlags.QDEVICE_ALIVE, true);
+        us.set(VotequorumNodeFlags.QDEVICE_CAST_VOTE, castVote);
         if (us.flags != oldFlags) {
             sender.nodeInfo();
         }
@@ -189,9 +189,9 @@ public final class QuorumDevice {
         if (!registeredName.equals(name)) {
             return StatusCode.INVALID_PARAM;
         }
-        Voter us = electorate.us;
+        NodeVotes us = nodeVoteTable.us;
         int oldFlags = us.flags;
-        us.set(NodeFlag.QDEVICE_MASTER_WINS, allow);
+        us.set(VotequorumNodeFlags.QDEVICE_MASTER_WINS, allow);
         if (us.flags != oldFlags) {
             sender.nodeInfo();
         }
@@ -208,17 +208,18 @@ public final class QuorumDevice {
 
     // ---- messages
 
-    void onRegistration(int senderNodeId, QdeviceRegistration message) {
+    void onRegistration(int senderNodeId, QdeviceRegistrationMessage message) {
         log.debug(
                 "Received qdevice op %d req from node %s [%s]",
-                message.register() ? 1 : 0, VoteLog.unsigned(senderNodeId), message.name());
+                message.register() ? 1 : 0, VotequorumLog.unsigned(senderNodeId), message.name());
         if (!message.register()) {
-            boolean used = electorate.voters().stream()
-                    .anyMatch(voter -> voter.isMember() && voter.has(NodeFlag.QDEVICE_REGISTERED));
+            boolean used = nodeVoteTable.voters().stream()
+                    .anyMatch(
+                            nodeVotes -> nodeVotes.isMember() && nodeVotes.has(VotequorumNodeFlags.QDEVICE_REGISTERED));
             if (!used) {
                 name = "";
             }
-        } else if (senderNodeId != electorate.us.nodeId) {
+        } else if (senderNodeId != nodeVoteTable.us.nodeId) {
             if (name.isEmpty()) {
                 name = message.name();
                 log.debug("Remote qdevice name recorded");
@@ -247,16 +248,16 @@ public final class QuorumDevice {
             reply.accept(StatusCode.EXIST);
             return;
         }
-        electorate.us.set(NodeFlag.QDEVICE_REGISTERED, true);
+        nodeVoteTable.us.set(VotequorumNodeFlags.QDEVICE_REGISTERED, true);
         sender.deviceInfo();
         sender.nodeInfo();
         reply.accept(StatusCode.OK);
     }
 
-    void onRename(int senderNodeId, QdeviceRename message) {
+    void onRename(int senderNodeId, QdeviceRenameMessage message) {
         log.debug(
                 "Received qdevice name change req from node %s [from: %s to: %s]",
-                VoteLog.unsigned(senderNodeId), message.oldName(), message.newName());
+                VotequorumLog.unsigned(senderNodeId), message.oldName(), message.newName());
         if (message.oldName().equals(name) && !name.isEmpty()) {
             log.debug("Allowing qdevice rename");
             name = message.newName();
@@ -270,7 +271,7 @@ public final class QuorumDevice {
      */
     void syncInit(RingId newRingId) {
         ringId = newRingId;
-        waitingForPoll = isRegistered() && electorate.us.has(NodeFlag.QDEVICE_ALIVE);
+        waitingForPoll = isRegistered() && nodeVoteTable.us.has(VotequorumNodeFlags.QDEVICE_ALIVE);
         if (waitingForPoll) {
             timer.start(settings.deviceSyncTimeoutMs * NANOS_PER_MS);
             log.log(
@@ -293,10 +294,10 @@ public final class QuorumDevice {
     }
 
     private void onTimeout() {
-        Voter us = electorate.us;
-        if (us.has(NodeFlag.QDEVICE_ALIVE)) {
-            us.set(NodeFlag.QDEVICE_ALIVE, false);
-            us.set(NodeFlag.QDEVICE_CAST_VOTE, false);
+        NodeVotes us = nodeVoteTable.us;
+        if (us.has(VotequorumNodeFlags.QDEVICE_ALIVE)) {
+            us.set(VotequorumNodeFlags.QDEVICE_ALIVE, false);
+            us.set(VotequorumNodeFlags.QDEVICE_CAST_VOTE, false);
             log.log(Level.INFO, "lost contact with quorum device %s", name);
             sender.nodeInfo();
         }

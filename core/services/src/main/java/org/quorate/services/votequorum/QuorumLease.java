@@ -7,7 +7,7 @@ import org.quorate.base.log.Level;
 import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 import org.quorate.services.framework.MemberLeases;
-import org.quorate.services.framework.NodeLists;
+import org.quorate.services.framework.NodeIdArrays;
 import org.quorate.services.framework.ServiceChannel;
 
 /**
@@ -19,10 +19,10 @@ public final class QuorumLease {
     private record Member(int nodeId, int votes) {}
 
     private final MemberLeases leases;
-    private final Electorate electorate;
+    private final NodeVoteTable nodeVoteTable;
     private final Timers timers;
     private final ServiceChannel channel;
-    private final VoteLog log;
+    private final VotequorumLog log;
     private final Runnable announceLoss;
     private final Timer expiry;
     private final Timer isolation;
@@ -43,13 +43,13 @@ public final class QuorumLease {
      */
     QuorumLease(
             MemberLeases leases,
-            Electorate electorate,
+            NodeVoteTable nodeVoteTable,
             Timers timers,
             ServiceChannel channel,
-            VoteLog log,
+            VotequorumLog log,
             Runnable announceLoss) {
         this.leases = leases;
-        this.electorate = electorate;
+        this.nodeVoteTable = nodeVoteTable;
         this.timers = timers;
         this.channel = channel;
         this.log = log;
@@ -88,14 +88,14 @@ public final class QuorumLease {
     /** Records a quorum decision before it is reported to clients. {@link #hasExpired} may be true afterwards. */
     void cover(int[] partition, boolean isQuorate) {
         List<Member> voters = new ArrayList<>();
-        for (Voter voter : electorate.voters()) {
-            if (isQuorate && !hasExpired && NodeLists.contains(partition, voter.nodeId)) {
-                voters.add(new Member(voter.nodeId, voter.votes));
+        for (NodeVotes nodeVotes : nodeVoteTable.voters()) {
+            if (isQuorate && !hasExpired && NodeIdArrays.contains(partition, nodeVotes.nodeId)) {
+                voters.add(new Member(nodeVotes.nodeId, nodeVotes.votes));
             }
         }
         members = voters;
-        expectedVotes = electorate.expectedVotesWithDevice();
-        absentVotes = Math.max(0, expectedVotes - electorate.deviceVotes - electorate.memberVotes());
+        expectedVotes = nodeVoteTable.expectedVotesWithDevice();
+        absentVotes = Math.max(0, expectedVotes - nodeVoteTable.deviceVotes - nodeVoteTable.memberVotes());
         boolean _ = expiresNow();
     }
 
@@ -154,7 +154,8 @@ public final class QuorumLease {
     public void onSilenceAgreed(int[] silent) {
         long remainingVotes = 0;
         for (Member member : members) {
-            boolean remains = electorate.isMember(member.nodeId()) && !NodeLists.contains(silent, member.nodeId());
+            boolean remains =
+                    nodeVoteTable.isMember(member.nodeId()) && !NodeIdArrays.contains(silent, member.nodeId());
             remainingVotes += remains ? member.votes() : 0;
         }
         if (isMajority(remainingVotes)) {
@@ -167,10 +168,10 @@ public final class QuorumLease {
      * the quorum device. A node that has never been a member counts as one vote.
      */
     public boolean wouldLoseMajority(int[] remaining) {
-        long votes = electorate.deviceVotes;
+        long votes = nodeVoteTable.deviceVotes;
         for (int nodeId : remaining) {
-            Voter voter = electorate.find(nodeId);
-            votes += voter == null ? 1 : voter.votes;
+            NodeVotes nodeVotes = nodeVoteTable.find(nodeId);
+            votes += nodeVotes == null ? 1 : nodeVotes.votes;
         }
         return !members.isEmpty() && !isMajority(votes);
     }

@@ -1,11 +1,11 @@
 package org.quorate.services.votequorum;
 
-import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.ConfigKeyValues;
 import org.quorate.config.key.QuorumKeys;
 
 /**
  * The effective settings of the quorum section (spec 30 §4.4). {@link VotequorumService} owns them, and
- * {@link QuorumConfiguration} fills them in.
+ * {@link QuorumConfigurationReader} fills them in.
  */
 final class QuorumSettings {
 
@@ -19,13 +19,13 @@ final class QuorumSettings {
     TieBreaker tieBreakerAtStart = TieBreaker.NONE;
 
     boolean lastManStanding;
-    int lastManStandingWindowMs = KeyValues.defaults().integer(QuorumKeys.LAST_MAN_STANDING_WINDOW_MS);
+    int lastManStandingWindowMs = ConfigKeyValues.defaults().integer(QuorumKeys.LAST_MAN_STANDING_WINDOW_MS);
     boolean allowDownscale;
     boolean expectedVotesTracking;
 
     /** Whether a quorum device may register. */
     boolean deviceAllowed = true;
 
-    int deviceTimeoutMs = KeyValues.defaults().integer(QuorumKeys.DEVICE_TIMEOUT_MS);
-    int deviceSyncTimeoutMs = KeyValues.defaults().integer(QuorumKeys.DEVICE_SYNC_TIMEOUT_MS);
+    int deviceTimeoutMs = ConfigKeyValues.defaults().integer(QuorumKeys.DEVICE_TIMEOUT_MS);
+    int deviceSyncTimeoutMs = ConfigKeyValues.defaults().integer(QuorumKeys.DEVICE_SYNC_TIMEOUT_MS);
 }

@@ -16,18 +16,18 @@ record VoteCount(int totalVotes, int quorum) {
      * @param evBarrier the lower bound for allow_downscale
      */
     static VoteCount of(
-            Electorate electorate,
+            NodeVoteTable nodeVoteTable,
             QuorumSettings settings,
             boolean allowDecrease,
             boolean allowDownscale,
             int maxExpected,
             int evBarrier,
             int currentQuorum) {
-        long expected = electorate.highestExpectedVotes();
-        long votes = electorate.memberVotes();
-        int members = electorate.memberCount();
-        if (electorate.us.has(NodeFlag.QDEVICE_CAST_VOTE)) {
-            votes += electorate.deviceVotes;
+        long expected = nodeVoteTable.highestExpectedVotes();
+        long votes = nodeVoteTable.memberVotes();
+        int members = nodeVoteTable.memberCount();
+        if (nodeVoteTable.us.has(VotequorumNodeFlags.QDEVICE_CAST_VOTE)) {
+            votes += nodeVoteTable.deviceVotes;
             members++;
         }
         if (maxExpected > 0) {
@@ -41,6 +41,6 @@ record VoteCount(int totalVotes, int quorum) {
         if (settings.twoNode && members <= 2) {
             quorum = 1;
         }
-        return new VoteCount(Electorate.saturated(votes), Electorate.saturated(quorum));
+        return new VoteCount(NodeVoteTable.saturated(votes), NodeVoteTable.saturated(quorum));
     }
 }

@@ -10,7 +10,7 @@ public interface VotequorumListener {
     /**
      * Reports the quorum state after each synchronisation, and whenever quorum or the device's registration changes.
      */
-    void onQuorum(long context, QuorumState state);
+    void onQuorum(long context, VotequorumNotification state);
 
     /**
      * Reports the members during each synchronisation, before the quorum notification. The listener may keep the array.

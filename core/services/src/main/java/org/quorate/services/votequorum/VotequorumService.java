@@ -14,7 +14,7 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.error.ConfigurationError;
-import org.quorate.services.framework.NodeLists;
+import org.quorate.services.framework.NodeIdArrays;
 import org.quorate.services.framework.ServiceChannel;
 import org.quorate.services.framework.ServiceEngine;
 import org.quorate.services.framework.ServiceHost;
@@ -23,7 +23,7 @@ import org.quorate.services.framework.SyncParticipant;
 import org.quorate.services.framework.SyncPrecondition;
 import org.quorate.services.framework.SyncProgress;
 import org.quorate.services.framework.TrackFlags;
-import org.quorate.services.quorum.QuorumDecision;
+import org.quorate.services.quorum.QuorumDecisionListener;
 
 /**
  * Counts the members' votes and decides whether this partition is quorate (spec 30 §4). A mistake here causes split
@@ -45,20 +45,20 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
 
     private final int localNodeId;
     private final Cmap cmap;
-    private final VoteLog log;
-    private final VoteSender sender;
-    private final QuorumDecision decision;
+    private final VotequorumLog log;
+    private final VotequorumMessageSender sender;
+    private final QuorumDecisionListener decision;
 
-    private final QuorumConfiguration configuration;
+    private final QuorumConfigurationReader configuration;
     private final QuorumSettings settings = new QuorumSettings();
-    private final Electorate electorate;
+    private final NodeVoteTable nodeVoteTable;
     private final VotequorumTrackers trackers;
     private final ExpectedVotesBarriers barriers;
-    private final TieDecision tie;
-    private final Tally tally;
+    private final AutoTieBreakerResolver tie;
+    private final QuorumCalculator quorumCalculator;
     private final QuorumDevice device;
     private final QuorumLease lease;
-    private final LeaseWait leaseWait;
+    private final LeaseExpiryPrecondition precondition;
     private final List<Cmap.Tracking> cmapTrackings = new ArrayList<>();
     private final Timer lastManStandingTimer;
 
@@ -85,24 +85,26 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
             ServiceChannel channel,
             ServiceHost host,
             boolean allowUnsafe,
-            QuorumDecision decision) {
+            QuorumDecisionListener decision) {
         this.localNodeId = localNodeId;
         this.cmap = cmap;
-        this.log = new VoteLog(log);
+        this.log = new VotequorumLog(log);
         this.decision = decision;
-        this.configuration = new QuorumConfiguration(cmap, log, allowUnsafe);
-        this.electorate = new Electorate(localNodeId);
+        this.configuration = new QuorumConfigurationReader(cmap, log, allowUnsafe);
+        this.nodeVoteTable = new NodeVoteTable(localNodeId);
         this.trackers = new VotequorumTrackers(log);
         this.barriers = new ExpectedVotesBarriers(cmap, host);
-        this.tie = new TieDecision(settings, electorate, cmap, this.log);
-        this.tally = new Tally(settings, electorate, barriers, tie, trackers, cmap, this.log, this::onQuorumChanged);
-        this.sender = new VoteSender(electorate, channel, this.log);
-        this.device = new QuorumDevice(settings, electorate, sender, channel, cmap, timers, this.log);
+        this.tie = new AutoTieBreakerResolver(settings, nodeVoteTable, cmap, this.log);
+        this.quorumCalculator = new QuorumCalculator(
+                settings, nodeVoteTable, barriers, tie, trackers, cmap, this.log, this::onQuorumChanged);
+        this.sender = new VotequorumMessageSender(nodeVoteTable, channel, this.log);
+        this.device = new QuorumDevice(settings, nodeVoteTable, sender, channel, cmap, timers, this.log);
         this.lastManStandingTimer = timers.create("last man standing window", this::onLastManStandingExpired);
-        this.lease = new QuorumLease(host.leases(), electorate, timers, channel, this.log, this::announceLeaseExpiry);
-        this.leaseWait = new LeaseWait(
-                host.leases(), timers, channel, () -> 2L * electorate.us.votes > electorate.us.expectedVotes);
-        tally.addCountListener(this::onCounted);
+        this.lease =
+                new QuorumLease(host.leases(), nodeVoteTable, timers, channel, this.log, this::announceLeaseExpiry);
+        this.precondition = new LeaseExpiryPrecondition(
+                host.leases(), timers, channel, () -> 2L * nodeVoteTable.us.votes > nodeVoteTable.us.expectedVotes);
+        quorumCalculator.addCountListener(this::onCounted);
     }
 
     @Override
@@ -115,7 +117,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
      * even if neither has changed. It must not call into the service.
      */
     public void addCountListener(Runnable listener) {
-        tally.addCountListener(listener);
+        quorumCalculator.addCountListener(listener);
     }
 
     // --- start, stop, configuration
@@ -127,13 +129,13 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
      * @return why the service cannot start, or {@code null}
      */
     public @Nullable ConfigurationError start() {
-        QuorumConfiguration.Reading reading =
-                configuration.read(settings, new QuorumConfiguration.Situation(false, false, 0), barriers::loadTracked);
-        if (reading.error() != null) {
-            return reading.error();
+        QuorumConfigurationReader.ReadResult readResult = configuration.read(
+                settings, new QuorumConfigurationReader.RuntimeState(false, false, 0), barriers::loadTracked);
+        if (readResult.error() != null) {
+            return readResult.error();
         }
-        electorate.us.set(NodeFlag.FIRST, true);
-        take(reading, false);
+        nodeVoteTable.us.set(VotequorumNodeFlags.FIRST, true);
+        take(readResult, false);
         cmap.set("runtime.votequorum.this_node_id", CmapValue.u32(localNodeId));
         START_ONLY.forEach(cmap::setReadOnly);
         cmapTrackings.add(cmap.track("nodelist.", true, (event, key, now, old) -> onConfigurationKey()));
@@ -151,28 +153,28 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         device.stop();
         lease.stop();
         if (settings.allowDownscale) {
-            electorate.us.set(NodeFlag.LEAVING, true);
+            nodeVoteTable.us.set(VotequorumNodeFlags.LEAVING, true);
             sender.nodeInfo();
         }
     }
 
     /** Applies the votes from the configuration (§4.4, steps 15 to 17). */
-    private void take(QuorumConfiguration.Reading reading, boolean runtime) {
-        Voter us = electorate.us;
-        us.votes = reading.ownVotes();
-        electorate.listedVotes = reading.listedVotes();
-        if (reading.hasExpectedVotes()) {
-            us.expectedVotes = reading.expectedVotes();
+    private void take(QuorumConfigurationReader.ReadResult readResult, boolean runtime) {
+        NodeVotes us = nodeVoteTable.us;
+        us.votes = readResult.ownVotes();
+        nodeVoteTable.listedVotes = readResult.listedVotes();
+        if (readResult.hasExpectedVotes()) {
+            us.expectedVotes = readResult.expectedVotes();
         }
-        if (reading.hasDeviceVotes()) {
-            electorate.deviceVotes = reading.deviceVotes();
+        if (readResult.hasDeviceVotes()) {
+            nodeVoteTable.deviceVotes = readResult.deviceVotes();
         }
         barriers.setConfigured(us.expectedVotes);
         cmap.set("runtime.votequorum.two_node", CmapValue.u8(settings.twoNode ? 1 : 0));
         if (!runtime) {
-            tally.setWaitingForAll(settings.waitForAll);
-        } else if (settings.waitForAllFollowsTwoNode && tally.isWaitingForAll()) {
-            tally.setWaitingForAll(false);
+            quorumCalculator.setWaitingForAll(settings.waitForAll);
+        } else if (settings.waitForAllFollowsTwoNode && quorumCalculator.isWaitingForAll()) {
+            quorumCalculator.setWaitingForAll(false);
         }
     }
 
@@ -183,7 +185,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         }
         if (key.equals(CANCEL_WAIT_FOR_ALL) && value != null && value.type() == CmapType.U8 && value.asLong() >= 1) {
             cmap.set(CANCEL_WAIT_FOR_ALL, CmapValue.u8(0));
-            sender.reconfigure(localNodeId, 0, Reconfigure.CANCEL_WAIT_FOR_ALL);
+            sender.reconfigure(localNodeId, 0, VotequorumReconfigureMessage.CANCEL_WAIT_FOR_ALL);
             return;
         }
         onConfigurationKey();
@@ -204,22 +206,22 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
 
     /** Rereads the configuration after a change at run time (end of §4.10). Every node does this on its own. */
     private void reread() {
-        Voter us = electorate.us;
+        NodeVotes us = nodeVoteTable.us;
         int oldVotes = us.votes;
         int oldExpected = us.expectedVotes;
-        QuorumConfiguration.Situation situation =
-                new QuorumConfiguration.Situation(true, us.has(NodeFlag.QDEVICE_REGISTERED), barriers.tracked());
-        QuorumConfiguration.Reading reading = configuration.read(settings, situation, barriers::tracked);
-        if (reading.usable()) {
-            take(reading, true);
+        QuorumConfigurationReader.RuntimeState runtimeState = new QuorumConfigurationReader.RuntimeState(
+                true, us.has(VotequorumNodeFlags.QDEVICE_REGISTERED), barriers.tracked());
+        QuorumConfigurationReader.ReadResult readResult = configuration.read(settings, runtimeState, barriers::tracked);
+        if (readResult.usable()) {
+            take(readResult, true);
         }
         sender.nodeInfo();
         sender.deviceInfo();
         if (us.votes != oldVotes) {
-            sender.reconfigure(localNodeId, us.votes, Reconfigure.VOTES);
+            sender.reconfigure(localNodeId, us.votes, VotequorumReconfigureMessage.VOTES);
         }
         if (us.expectedVotes != oldExpected) {
-            sender.reconfigure(localNodeId, us.expectedVotes, Reconfigure.EXPECTED_VOTES);
+            sender.reconfigure(localNodeId, us.expectedVotes, VotequorumReconfigureMessage.EXPECTED_VOTES);
         }
     }
 
@@ -235,7 +237,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     /** Updates the lease, which depends on the votes. They can change without a change in the quorum decision. */
     private void onCounted() {
         if (!inSync && !lease.hasExpired()) {
-            lease.cover(tally.members(), tally.isQuorate());
+            lease.cover(quorumCalculator.members(), quorumCalculator.isQuorate());
             if (lease.hasExpired()) {
                 announceLeaseExpiry();
             }
@@ -243,19 +245,19 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     }
 
     private void onLastManStandingExpired() {
-        if (tally.isQuorate()) {
+        if (quorumCalculator.isQuorate()) {
             recalculate(true, true);
         }
     }
 
     /** Checks the cheap invariants of the votes. */
     public void check() {
-        tally.check();
+        quorumCalculator.check();
     }
 
     /** Checks the remaining invariants. */
     public void audit() {
-        tally.audit();
+        quorumCalculator.audit();
     }
 
     // --- messages (§4.6, §4.7)
@@ -264,31 +266,34 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     @Override
     public boolean onMessage(int function, int senderNodeId, Endian order, byte[] buffer, int offset, int length) {
         switch (function) {
-            case NodeInfo.FUNCTION -> {
-                NodeInfo info = NodeInfo.decode(order, buffer, offset, length);
+            case VotequorumNodeInfoMessage.FUNCTION -> {
+                VotequorumNodeInfoMessage info = VotequorumNodeInfoMessage.decode(order, buffer, offset, length);
                 // A node may report only on itself and on the device. Anything else would let one member vote for
                 // others.
-                if (info == null || (info.nodeId() != senderNodeId && info.nodeId() != NodeInfo.DEVICE)) {
+                if (info == null
+                        || (info.nodeId() != senderNodeId && info.nodeId() != VotequorumNodeInfoMessage.DEVICE)) {
                     return false;
                 }
                 onNodeInfo(senderNodeId, info);
             }
-            case Reconfigure.FUNCTION -> {
-                Reconfigure reconfigure = Reconfigure.decode(order, buffer, offset, length);
+            case VotequorumReconfigureMessage.FUNCTION -> {
+                VotequorumReconfigureMessage reconfigure =
+                        VotequorumReconfigureMessage.decode(order, buffer, offset, length);
                 if (reconfigure == null) {
                     return false;
                 }
                 onReconfigure(senderNodeId, reconfigure);
             }
-            case QdeviceRegistration.FUNCTION -> {
-                QdeviceRegistration registration = QdeviceRegistration.decode(order, buffer, offset, length);
+            case QdeviceRegistrationMessage.FUNCTION -> {
+                QdeviceRegistrationMessage registration =
+                        QdeviceRegistrationMessage.decode(order, buffer, offset, length);
                 if (registration == null) {
                     return false;
                 }
                 device.onRegistration(senderNodeId, registration);
             }
-            case QdeviceRename.FUNCTION -> {
-                QdeviceRename rename = QdeviceRename.decode(buffer, offset, length);
+            case QdeviceRenameMessage.FUNCTION -> {
+                QdeviceRenameMessage rename = QdeviceRenameMessage.decode(buffer, offset, length);
                 if (rename == null) {
                     return false;
                 }
@@ -301,29 +306,29 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         return true;
     }
 
-    private void onNodeInfo(int senderNodeId, NodeInfo info) {
-        log.debug("got nodeinfo message from cluster node %s", VoteLog.unsigned(senderNodeId));
+    private void onNodeInfo(int senderNodeId, VotequorumNodeInfoMessage info) {
+        log.debug("got nodeinfo message from cluster node %s", VotequorumLog.unsigned(senderNodeId));
         log.debug(
                 "nodeinfo message[%s]: votes: %d, expected: %d flags: %d",
-                VoteLog.unsigned(info.nodeId()), info.votes(), info.expectedVotes(), info.flags());
-        if (info.nodeId() == NodeInfo.DEVICE) {
+                VotequorumLog.unsigned(info.nodeId()), info.votes(), info.expectedVotes(), info.flags());
+        if (info.nodeId() == VotequorumNodeInfoMessage.DEVICE) {
             onDeviceInfo(senderNodeId, info.votes());
             return;
         }
         log.flags(info.flags());
-        Voter node = electorate.find(info.nodeId());
+        NodeVotes node = nodeVoteTable.find(info.nodeId());
         boolean isNew = node == null;
         if (node == null) {
-            node = electorate.add(info.nodeId());
+            node = nodeVoteTable.add(info.nodeId());
         }
         int oldVotes = node.votes;
         int oldExpected = node.expectedVotes;
         int oldFlags = node.flags;
         NodeState oldState = node.state;
-        boolean senderQuorate = (info.flags() & NodeFlag.QUORATE) != 0;
+        boolean senderQuorate = (info.flags() & VotequorumNodeFlags.QUORATE) != 0;
         // This is evaluated before a leave is counted. If the leave costs quorum, the leaving node's expected votes
         // must not be adopted because of that.
-        boolean adopt = !tally.isQuorate() && senderQuorate;
+        boolean adopt = !quorumCalculator.isQuorate() && senderQuorate;
 
         // This node's own flags are more recent than those in its message, because the device may have withdrawn its
         // vote since.
@@ -332,41 +337,41 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         }
         node.votes = info.votes();
         node.state = NodeState.MEMBER;
-        if (node.has(NodeFlag.LEAVING)) {
+        if (node.has(VotequorumNodeFlags.LEAVING)) {
             node.state = NodeState.LEAVING;
             recalculate(true, true);
         }
         if (adopt) {
-            electorate.us.expectedVotes = info.expectedVotes();
+            nodeVoteTable.us.expectedVotes = info.expectedVotes();
         }
         boolean ownExpectation = senderQuorate || settings.expectedVotesTracking;
-        node.expectedVotes = ownExpectation ? info.expectedVotes() : electorate.us.expectedVotes;
+        node.expectedVotes = ownExpectation ? info.expectedVotes() : nodeVoteTable.us.expectedVotes;
         disableLastManStandingUnlessSingleVotes(node);
         if (isNew
                 || node.nodeId == localNodeId
-                || node.has(NodeFlag.FIRST)
+                || node.has(VotequorumNodeFlags.FIRST)
                 || oldVotes != node.votes
                 || oldExpected != node.expectedVotes
                 || oldFlags != node.flags
                 || oldState != node.state) {
             recalculate(adopt, false);
         }
-        if (settings.waitForAll && senderQuorate && !node.has(NodeFlag.WAIT_FOR_ALL_STATUS)) {
-            tally.setWaitingForAll(false);
+        if (settings.waitForAll && senderQuorate && !node.has(VotequorumNodeFlags.WAIT_FOR_ALL_STATUS)) {
+            quorumCalculator.setWaitingForAll(false);
         }
     }
 
     private void onDeviceInfo(int senderNodeId, int votes) {
-        Voter teller = electorate.find(senderNodeId);
-        boolean adopt = teller != null && !tally.isQuorate() && teller.has(NodeFlag.QUORATE);
-        int oldVotes = electorate.deviceVotes;
-        electorate.deviceVotes = adopt ? votes : Math.max(oldVotes, votes);
-        if (electorate.deviceVotes != oldVotes) {
+        NodeVotes teller = nodeVoteTable.find(senderNodeId);
+        boolean adopt = teller != null && !quorumCalculator.isQuorate() && teller.has(VotequorumNodeFlags.QUORATE);
+        int oldVotes = nodeVoteTable.deviceVotes;
+        nodeVoteTable.deviceVotes = adopt ? votes : Math.max(oldVotes, votes);
+        if (nodeVoteTable.deviceVotes != oldVotes) {
             recalculate(false, false);
         }
     }
 
-    private void disableLastManStandingUnlessSingleVotes(Voter node) {
+    private void disableLastManStandingUnlessSingleVotes(NodeVotes node) {
         if (settings.lastManStanding && node.votes > 1) {
             log.log(
                     Level.WARNING,
@@ -376,25 +381,25 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         }
     }
 
-    private void onReconfigure(int senderNodeId, Reconfigure message) {
+    private void onReconfigure(int senderNodeId, VotequorumReconfigureMessage message) {
         log.debug(
                 "got reconfigure message from cluster node %s for %s",
-                VoteLog.unsigned(senderNodeId), VoteLog.unsigned(message.nodeId()));
+                VotequorumLog.unsigned(senderNodeId), VotequorumLog.unsigned(message.nodeId()));
         switch (message.parameter()) {
-            case Reconfigure.EXPECTED_VOTES -> onExpectedVotesSet(message.value());
-            case Reconfigure.VOTES -> {
-                Voter node = electorate.find(message.nodeId());
+            case VotequorumReconfigureMessage.EXPECTED_VOTES -> onExpectedVotesSet(message.value());
+            case VotequorumReconfigureMessage.VOTES -> {
+                NodeVotes node = nodeVoteTable.find(message.nodeId());
                 if (node != null) {
                     node.votes = message.value();
                     recalculate(true, false);
                 }
             }
             default -> {
-                tally.setWaitingForAll(false);
+                quorumCalculator.setWaitingForAll(false);
                 log.log(
                         Level.INFO,
                         "wait_for_all_status reset by user on node %s.",
-                        VoteLog.unsigned(message.nodeId()));
+                        VotequorumLog.unsigned(message.nodeId()));
                 recalculate(false, false);
             }
         }
@@ -402,12 +407,12 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
 
     private void onExpectedVotesSet(int value) {
         if (value != 0) {
-            electorate.expectOfMembers(value);
+            nodeVoteTable.expectOfMembers(value);
         }
         trackers.notifyExpectedVotes(value);
         barriers.setConfigured(value);
         if (settings.expectedVotesTracking) {
-            electorate.us.expectedVotes = Math.max(electorate.us.expectedVotes, barriers.tracked());
+            nodeVoteTable.us.expectedVotes = Math.max(nodeVoteTable.us.expectedVotes, barriers.tracked());
         }
         recalculate(true, false);
     }
@@ -417,17 +422,17 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
 
     @Override
     public void syncInit(int[] transitional, int[] newMembers, RingId newRingId) {
-        Voter us = electorate.us;
+        NodeVotes us = nodeVoteTable.us;
         inSync = true;
         syncSent = false;
         if (newMembers.length > 1) {
-            us.set(NodeFlag.FIRST, false);
+            us.set(VotequorumNodeFlags.FIRST, false);
         }
         boolean someLeft = false;
-        for (int nodeId : tally.members()) {
-            if (!NodeLists.contains(newMembers, nodeId)) {
+        for (int nodeId : quorumCalculator.members()) {
+            if (!NodeIdArrays.contains(newMembers, nodeId)) {
                 someLeft = true;
-                Voter gone = electorate.find(nodeId);
+                NodeVotes gone = nodeVoteTable.find(nodeId);
                 if (gone != null) {
                     gone.state = NodeState.DEAD;
                 }
@@ -436,7 +441,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         if (settings.lastManStanding && opensLastManStandingWindow(newMembers.length, someLeft)) {
             lastManStandingTimer.start(settings.lastManStandingWindowMs * NANOS_PER_MS);
         }
-        tally.setMembers(newMembers);
+        quorumCalculator.setMembers(newMembers);
         tie.syncInit(newMembers);
         ringId = newRingId;
         device.syncInit(newRingId);
@@ -444,7 +449,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
 
     /** Returns whether this membership change starts the last_man_standing window (§4.8.1). */
     private boolean opensLastManStandingWindow(int newMembers, boolean someLeft) {
-        int quorum = tally.quorum();
+        int quorum = quorumCalculator.quorum();
         return (newMembers >= quorum && someLeft) || (newMembers <= quorum && tie.lowestIsHere());
     }
 
@@ -455,7 +460,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
             sender.nodeInfo();
             sender.deviceInfo();
             device.sendName();
-            trackers.notifyNodeList(ringId, tally.members());
+            trackers.notifyNodeList(ringId, quorumCalculator.members());
             lease.renew();
         }
         return lease.awaitsGrants() || device.isWaitingForPoll() ? SyncProgress.WAITING : SyncProgress.DONE;
@@ -475,8 +480,8 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     }
 
     private void announce() {
-        lease.cover(tally.members(), tally.isQuorate());
-        announcedMembers = tally.members();
+        lease.cover(quorumCalculator.members(), quorumCalculator.isQuorate());
+        announcedMembers = quorumCalculator.members();
         announcedRingId = ringId;
         decision.onQuorum(announcedMembers.clone(), isQuorate(), ringId);
         trackers.notifyQuorum(quorumState());
@@ -498,14 +503,14 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
      * service is unloaded.
      */
     public SyncPrecondition leaseWait() {
-        return leaseWait;
+        return precondition;
     }
 
     // --- client requests (§4.10)
     // ----------------------------------------------------------------------------------------
 
     public boolean isQuorate() {
-        return tally.isQuorate() && !lease.hasExpired();
+        return quorumCalculator.isQuorate() && !lease.hasExpired();
     }
 
     /** Returns the quorum device, whether or not it is registered. */
@@ -520,38 +525,38 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
      * @return {@code null} for a node that has never been seen ({@link StatusCode#NOT_EXIST})
      */
     public @Nullable VotequorumInfo getInfo(int nodeId) {
-        Voter node = electorate.find(nodeId == 0 ? localNodeId : nodeId);
+        NodeVotes node = nodeVoteTable.find(nodeId == 0 ? localNodeId : nodeId);
         if (node == null) {
             return null;
         }
-        int total = electorate.memberVotes();
-        if (node.has(NodeFlag.QDEVICE_CAST_VOTE)) {
-            total = Electorate.saturated((long) total + electorate.deviceVotes);
+        int total = nodeVoteTable.memberVotes();
+        if (node.has(VotequorumNodeFlags.QDEVICE_CAST_VOTE)) {
+            total = NodeVoteTable.saturated((long) total + nodeVoteTable.deviceVotes);
         }
         return new VotequorumInfo(
                 node.nodeId,
                 node.state,
                 node.votes,
                 node.expectedVotes,
-                electorate.highestExpectedVotes(),
+                nodeVoteTable.highestExpectedVotes(),
                 total,
-                tally.quorum(),
+                quorumCalculator.quorum(),
                 clientFlags(node),
-                electorate.deviceVotes,
+                nodeVoteTable.deviceVotes,
                 device.name());
     }
 
-    private int clientFlags(Voter node) {
+    private int clientFlags(NodeVotes node) {
         return bit(settings.twoNode, VotequorumInfo.TWO_NODE)
                 | bit(isQuorate(), VotequorumInfo.QUORATE)
                 | bit(settings.waitForAll, VotequorumInfo.WAIT_FOR_ALL)
                 | bit(settings.lastManStanding, VotequorumInfo.LAST_MAN_STANDING)
                 | bit(settings.tieBreaker.isOn(), VotequorumInfo.AUTO_TIE_BREAKER)
                 | bit(settings.allowDownscale, VotequorumInfo.ALLOW_DOWNSCALE)
-                | bit(node.has(NodeFlag.QDEVICE_REGISTERED), VotequorumInfo.QDEVICE_REGISTERED)
-                | bit(node.has(NodeFlag.QDEVICE_ALIVE), VotequorumInfo.QDEVICE_ALIVE)
-                | bit(node.has(NodeFlag.QDEVICE_CAST_VOTE), VotequorumInfo.QDEVICE_CAST_VOTE)
-                | bit(node.has(NodeFlag.QDEVICE_MASTER_WINS), VotequorumInfo.QDEVICE_MASTER_WINS);
+                | bit(node.has(VotequorumNodeFlags.QDEVICE_REGISTERED), VotequorumInfo.QDEVICE_REGISTERED)
+                | bit(node.has(VotequorumNodeFlags.QDEVICE_ALIVE), VotequorumInfo.QDEVICE_ALIVE)
+                | bit(node.has(VotequorumNodeFlags.QDEVICE_CAST_VOTE), VotequorumInfo.QDEVICE_CAST_VOTE)
+                | bit(node.has(VotequorumNodeFlags.QDEVICE_MASTER_WINS), VotequorumInfo.QDEVICE_MASTER_WINS);
     }
 
     /**
@@ -562,12 +567,13 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         if (expectedVotes < 0) {
             return StatusCode.INVALID_PARAM;
         }
-        VoteCount count = tally.count(true, false, expectedVotes);
-        if (expectedVotes < count.totalVotes() || (tally.isQuorate() && count.quorum() > count.totalVotes())) {
+        VoteCount count = quorumCalculator.count(true, false, expectedVotes);
+        if (expectedVotes < count.totalVotes()
+                || (quorumCalculator.isQuorate() && count.quorum() > count.totalVotes())) {
             return StatusCode.INVALID_PARAM;
         }
-        electorate.expectOfMembers(expectedVotes);
-        sender.reconfigure(localNodeId, expectedVotes, Reconfigure.EXPECTED_VOTES);
+        nodeVoteTable.expectOfMembers(expectedVotes);
+        sender.reconfigure(localNodeId, expectedVotes, VotequorumReconfigureMessage.EXPECTED_VOTES);
         return StatusCode.OK;
     }
 
@@ -580,7 +586,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
      *     total votes or above all of them
      */
     public StatusCode setVotes(int nodeId, int votes) {
-        Voter node = electorate.find(nodeId == 0 ? localNodeId : nodeId);
+        NodeVotes node = nodeVoteTable.find(nodeId == 0 ? localNodeId : nodeId);
         if (node == null) {
             return StatusCode.NAME_NOT_FOUND;
         }
@@ -589,12 +595,12 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         }
         int oldVotes = node.votes;
         node.votes = votes;
-        VoteCount count = tally.count(true, settings.allowDownscale, 0);
+        VoteCount count = quorumCalculator.count(true, settings.allowDownscale, 0);
         if (count.quorum() < count.totalVotes() / 2 || count.quorum() > count.totalVotes()) {
             node.votes = oldVotes;
             return StatusCode.INVALID_PARAM;
         }
-        sender.reconfigure(node.nodeId, votes, Reconfigure.VOTES);
+        sender.reconfigure(node.nodeId, votes, VotequorumReconfigureMessage.VOTES);
         return StatusCode.OK;
     }
 
@@ -608,7 +614,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
      */
     public StatusCode trackStart(VotequorumListener listener, long context, int flags) {
         if (TrackFlags.wantsCurrent(flags)) {
-            trackers.sendNodeList(listener, context, ringId, tally.members());
+            trackers.sendNodeList(listener, context, ringId, quorumCalculator.members());
             trackers.sendQuorum(listener, context, quorumState());
         }
         return TrackFlags.wantsChanges(flags) ? trackers.add(listener, context) : StatusCode.OK;
@@ -622,17 +628,17 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     // --- helpers
     // --------------------------------------------------------------------------------------------------------
 
-    private QuorumState quorumState() {
-        List<QuorumState.Node> nodes = new ArrayList<>();
-        for (Voter voter : electorate.voters()) {
-            nodes.add(new QuorumState.Node(voter.nodeId, voter.state));
+    private VotequorumNotification quorumState() {
+        List<VotequorumNotification.Node> nodes = new ArrayList<>();
+        for (NodeVotes nodeVotes : nodeVoteTable.voters()) {
+            nodes.add(new VotequorumNotification.Node(nodeVotes.nodeId, nodeVotes.state));
         }
-        Voter us = electorate.us;
-        if (us.has(NodeFlag.QDEVICE_REGISTERED)) {
-            NodeState state = us.has(NodeFlag.QDEVICE_ALIVE) ? NodeState.MEMBER : NodeState.DEAD;
-            nodes.add(new QuorumState.Node(NodeInfo.DEVICE, state));
+        NodeVotes us = nodeVoteTable.us;
+        if (us.has(VotequorumNodeFlags.QDEVICE_REGISTERED)) {
+            NodeState state = us.has(VotequorumNodeFlags.QDEVICE_ALIVE) ? NodeState.MEMBER : NodeState.DEAD;
+            nodes.add(new VotequorumNotification.Node(VotequorumNodeInfoMessage.DEVICE, state));
         }
-        return new QuorumState(isQuorate(), nodes);
+        return new VotequorumNotification(isQuorate(), nodes);
     }
 
     private static int bit(boolean on, int flag) {
@@ -640,6 +646,6 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     }
 
     private void recalculate(boolean allowDecrease, boolean byCurrentNodes) {
-        tally.recalculate(allowDecrease, byCurrentNodes);
+        quorumCalculator.recalculate(allowDecrease, byCurrentNodes);
     }
 }

@@ -6,7 +6,7 @@ import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 
 /** Holds and notifies the clients that track votequorum, newest first. */
 final class VotequorumTrackers {
@@ -37,7 +37,7 @@ final class VotequorumTrackers {
         return trackers.removeIf(tracker -> tracker.listener == listener) ? StatusCode.OK : StatusCode.NOT_EXIST;
     }
 
-    void notifyQuorum(QuorumState state) {
+    void notifyQuorum(VotequorumNotification state) {
         debug("Sending quorum callback, quorate = %d", state.quorate() ? 1 : 0);
         for (Tracker tracker : List.copyOf(trackers)) {
             tracker.listener.onQuorum(tracker.context, state);
@@ -58,7 +58,7 @@ final class VotequorumTrackers {
         }
     }
 
-    void sendQuorum(VotequorumListener listener, long context, QuorumState state) {
+    void sendQuorum(VotequorumListener listener, long context, VotequorumNotification state) {
         debug("Sending quorum callback, quorate = %d", state.quorate() ? 1 : 0);
         listener.onQuorum(context, state);
     }
@@ -69,6 +69,6 @@ final class VotequorumTrackers {
     }
 
     private void debug(String template, Object... arguments) {
-        log.log(Subsystem.VOTEQ, Level.DEBUG, template, arguments);
+        log.log(LogSubsystem.VOTEQ, Level.DEBUG, template, arguments);
     }
 }

@@ -9,10 +9,10 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.quorate.base.RingId;
 import org.quorate.services.framework.TrackFlags;
-import org.quorate.services.virtual.ConfigurationLines;
+import org.quorate.services.virtual.TestCmapKeys;
 import org.quorate.services.virtual.VirtualCluster;
-import org.quorate.services.votequorum.QuorumState;
 import org.quorate.services.votequorum.VotequorumListener;
+import org.quorate.services.votequorum.VotequorumNotification;
 
 /**
  * Tests node ids on both sides of 2147483648, such as corosync generates from addresses. The expected results are those
@@ -29,7 +29,7 @@ class GeneratedNodeIdsTest {
 
     private void startAll(String... quorum) {
         for (int id : List.of(A, D, C, B)) {
-            cluster.configure(id, ConfigurationLines.keys(id, ALL, List.of(quorum), Map.of()));
+            cluster.configure(id, TestCmapKeys.keys(id, ALL, List.of(quorum), Map.of()));
             cluster.start(id);
         }
         cluster.settle();
@@ -78,7 +78,7 @@ class GeneratedNodeIdsTest {
                             }
 
                             @Override
-                            public void onQuorum(long context, QuorumState state) {
+                            public void onQuorum(long context, VotequorumNotification state) {
                                 state.nodes().forEach(node -> seen.add(node.nodeId()));
                             }
 

@@ -6,8 +6,8 @@ import org.quorate.services.framework.TrackFlags;
 import org.quorate.services.virtual.VirtualCluster;
 import org.quorate.services.virtual.VirtualNode;
 import org.quorate.services.votequorum.QuorumDevice;
-import org.quorate.services.votequorum.QuorumState;
 import org.quorate.services.votequorum.VotequorumListener;
+import org.quorate.services.votequorum.VotequorumNotification;
 
 /** Performs the {@code qd} operations of the recorded cases, and polls on behalf of a quorum device. */
 final class QdeviceClient implements VotequorumListener {
@@ -87,7 +87,7 @@ final class QdeviceClient implements VotequorumListener {
     }
 
     @Override
-    public void onQuorum(long context, QuorumState state) {
+    public void onQuorum(long context, VotequorumNotification state) {
         // The device decides by the node list.
     }
 

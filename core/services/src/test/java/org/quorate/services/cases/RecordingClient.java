@@ -9,8 +9,8 @@ import org.quorate.services.cpg.CpgListener;
 import org.quorate.services.cpg.CpgMember;
 import org.quorate.services.cpg.GroupName;
 import org.quorate.services.quorum.QuorumListener;
-import org.quorate.services.votequorum.QuorumState;
 import org.quorate.services.votequorum.VotequorumListener;
+import org.quorate.services.votequorum.VotequorumNotification;
 
 /** A client of cpg, quorum and votequorum that records each event as one short line. */
 final class RecordingClient implements CpgListener, QuorumListener, VotequorumListener {
@@ -69,7 +69,7 @@ final class RecordingClient implements CpgListener, QuorumListener, VotequorumLi
     }
 
     @Override
-    public void onQuorum(long context, QuorumState state) {
+    public void onQuorum(long context, VotequorumNotification state) {
         StringBuilder text = new StringBuilder("vq_quorum " + context + ' ' + state.quorate());
         state.nodes()
                 .forEach(node -> text.append(' ')

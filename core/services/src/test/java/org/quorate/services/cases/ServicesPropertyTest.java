@@ -20,10 +20,10 @@ import org.quorate.base.wire.Endian;
 import org.quorate.services.cpg.CpgConnection;
 import org.quorate.services.cpg.CpgMember;
 import org.quorate.services.cpg.GroupName;
-import org.quorate.services.virtual.ConfigurationLines;
+import org.quorate.services.virtual.TestCmapKeys;
 import org.quorate.services.virtual.VirtualCluster;
 import org.quorate.services.virtual.VirtualNode;
-import org.quorate.totem.Group;
+import org.quorate.totem.TotemGroup;
 
 class ServicesPropertyTest {
     /**
@@ -108,7 +108,7 @@ class ServicesPropertyTest {
             ids.add(id);
         }
         for (int id : ids) {
-            cluster.configure(id, ConfigurationLines.keys(id, ids, options, Map.of()));
+            cluster.configure(id, TestCmapKeys.keys(id, ids, options, Map.of()));
             cluster.start(id);
         }
         return cluster;
@@ -219,7 +219,7 @@ class ServicesPropertyTest {
             }
             if (!killsOrStops) {
                 int length = message.length;
-                Group group = random.nextInt(5) == 0 ? Group.SYNC : Group.SERVICES;
+                TotemGroup group = random.nextInt(5) == 0 ? TotemGroup.SYNC : TotemGroup.SERVICES;
                 node.services().onMessage(group, 1 + random.nextInt(3), order, message, 0, length);
             }
         }

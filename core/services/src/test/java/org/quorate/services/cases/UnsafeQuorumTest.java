@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.error.ErrorCode;
-import org.quorate.services.StartResult;
-import org.quorate.services.virtual.ConfigurationLines;
+import org.quorate.services.ServiceStartResult;
+import org.quorate.services.virtual.TestCmapKeys;
 import org.quorate.services.virtual.VirtualCluster;
 
 /**
@@ -17,23 +17,24 @@ import org.quorate.services.virtual.VirtualCluster;
  * (docs/operating/differences.md 1).
  */
 class UnsafeQuorumTest {
-    private static StartResult start(boolean allowUnsafe, List<Integer> nodes, List<String> quorum) {
+    private static ServiceStartResult start(boolean allowUnsafe, List<Integer> nodes, List<String> quorum) {
         VirtualCluster cluster = new VirtualCluster();
         cluster.setAllowUnsafe(allowUnsafe);
-        cluster.configure(1, ConfigurationLines.keys(1, nodes, quorum, Map.of()));
+        cluster.configure(1, TestCmapKeys.keys(1, nodes, quorum, Map.of()));
         return cluster.start(1).startResult();
     }
 
     @Test
     void twoNodeWithThreeNodes() {
         assertThat(start(false, List.of(1, 2, 3), List.of("two_node: 1")))
-                .isInstanceOfSatisfying(StartResult.Failed.class, failed -> {
+                .isInstanceOfSatisfying(ServiceStartResult.Failed.class, failed -> {
                     assertThat(failed.exitStatus()).isEqualTo(20);
                     assertThat(failed.error().code()).isEqualTo(ErrorCode.UNSAFE_TWO_NODE);
                     assertThat(failed.error().text()).contains("two_node").contains("3 nodes");
                 });
-        assertThat(start(true, List.of(1, 2, 3), List.of("two_node: 1"))).isInstanceOf(StartResult.Started.class);
-        assertThat(start(false, List.of(1, 2), List.of("two_node: 1"))).isInstanceOf(StartResult.Started.class);
+        assertThat(start(true, List.of(1, 2, 3), List.of("two_node: 1")))
+                .isInstanceOf(ServiceStartResult.Started.class);
+        assertThat(start(false, List.of(1, 2), List.of("two_node: 1"))).isInstanceOf(ServiceStartResult.Started.class);
     }
 
     @ParameterizedTest
@@ -41,7 +42,7 @@ class UnsafeQuorumTest {
     void aTieBreakerListNeedsWaitForAll(int waitForAll, boolean starts) {
         List<String> quorum =
                 List.of("auto_tie_breaker: 1", "auto_tie_breaker_node: 1 2", "wait_for_all: " + waitForAll);
-        assertThat(start(false, List.of(1, 2), quorum) instanceof StartResult.Started)
+        assertThat(start(false, List.of(1, 2), quorum) instanceof ServiceStartResult.Started)
                 .isEqualTo(starts);
     }
 }

@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.quorate.services.StartResult;
+import org.quorate.services.ServiceStartResult;
 import org.quorate.services.report.QuorumtoolReport;
-import org.quorate.services.virtual.ConfigurationLines;
+import org.quorate.services.virtual.TestCmapKeys;
 import org.quorate.services.virtual.VirtualCluster;
 import org.quorate.services.virtual.VirtualNode;
 
@@ -127,7 +127,7 @@ public final class VotequorumCases {
         // As in the recordings: token 400 ms and 650 ms more for each node beyond two, consensus 500 ms.
         cluster.setFailureDelayMs(400 + 650L * Math.max(0, nodes.size() - 2) + 500);
         for (int id : nodes) {
-            cluster.configure(id, ConfigurationLines.keys(id, hasNodeList ? nodes : List.of(), quorum, votes));
+            cluster.configure(id, TestCmapKeys.keys(id, hasNodeList ? nodes : List.of(), quorum, votes));
         }
     }
 
@@ -160,11 +160,13 @@ public final class VotequorumCases {
             case "tool" ->
                 compareTool(
                         event,
-                        ToolOutput.quorumtool(node(event), event.path("args").asText()));
+                        EmulatedToolOutput.quorumtool(
+                                node(event), event.path("args").asText()));
             case "cmap" ->
                 compareTool(
                         event,
-                        ToolOutput.cmapctl(node(event), event.path("args").asText()));
+                        EmulatedToolOutput.cmapctl(
+                                node(event), event.path("args").asText()));
             case "qd" -> {
                 QdeviceClient device = devices.computeIfAbsent(
                         event.path("node").asInt(), id -> new QdeviceClient(cluster, cluster.node(id)));
@@ -190,7 +192,7 @@ public final class VotequorumCases {
         }
         devices.remove(id);
         VirtualNode node = cluster.start(id);
-        if (node.startResult() instanceof StartResult.Failed failed) {
+        if (node.startResult() instanceof ServiceStartResult.Failed failed) {
             differences.add("node " + id + " does not start: " + failed);
         }
     }
@@ -211,7 +213,7 @@ public final class VotequorumCases {
         return cluster.node(event.path("node").asInt());
     }
 
-    private void compareTool(JsonNode event, ToolOutput actual) {
+    private void compareTool(JsonNode event, EmulatedToolOutput actual) {
         compare("rc", event.path("rc").asText(), Integer.toString(actual.exitStatus()));
         compare("output", event.path("output").asText(), actual.text());
         cluster.advanceMs(CALL_MS);
@@ -293,7 +295,7 @@ public final class VotequorumCases {
                         && START_SUBSYSTEMS.contains(line.substring(9, 15).strip()))
                 .toList();
         compare("lines", String.join("\n", expected), String.join("\n", actual));
-        int rc = node.startResult() instanceof StartResult.Failed failed ? failed.exitStatus() : 0;
+        int rc = node.startResult() instanceof ServiceStartResult.Failed failed ? failed.exitStatus() : 0;
         compare("rc", event.path("rc").asText(), Integer.toString(rc));
     }
 
@@ -311,7 +313,7 @@ public final class VotequorumCases {
                 differences.add("node " + id + " does not run");
                 return;
             }
-            QuorumtoolReport report = ToolOutput.status(node);
+            QuorumtoolReport report = EmulatedToolOutput.status(node);
             compare("node " + id + " rc", expected.path("rc").asText(), Integer.toString(report.exitStatus()));
             compare(
                     "node " + id + " nodes",

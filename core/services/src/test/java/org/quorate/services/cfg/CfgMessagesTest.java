@@ -14,8 +14,9 @@ class CfgMessagesTest {
     void killNode() {
         GoldenMessage golden = GoldenMessage.load("cfg-killnode");
         String reason = golden.decoded().path("reason").path("value").asText();
-        KillNode expected = new KillNode(golden.number("nodeid"), reason);
-        assertThat(KillNode.decode(Endian.LITTLE, golden.shifted(5), 5, 288)).isEqualTo(expected);
+        KillNodeMessage expected = new KillNodeMessage(golden.number("nodeid"), reason);
+        assertThat(KillNodeMessage.decode(Endian.LITTLE, golden.shifted(5), 5, 288))
+                .isEqualTo(expected);
         assertThat(expected.encode()).isEqualTo(golden.only(0, 4, 8, 12, 16, 20, 24, 26, 32, 32 + 27));
         assertThat(expected.printableReason()).isEqualTo("Killed by corosync-cfgtool");
     }

@@ -19,11 +19,11 @@ class CpgMessagesTest {
     @ValueSource(strings = {"cpg-procjoin", "cpg-procleave-leave", "cpg-procleave-procdown"})
     void processMessage(String name) {
         GoldenMessage golden = GoldenMessage.load(name);
-        ProcessMessage expected = new ProcessMessage(
+        CpgJoinLeaveMessage expected = new CpgJoinLeaveMessage(
                 GroupName.of(golden.decoded().path("group_name").path("value").asText()),
                 golden.number("pid"),
                 golden.number("reason"));
-        assertThat(ProcessMessage.decode(Endian.LITTLE, golden.shifted(5), 5, 168))
+        assertThat(CpgJoinLeaveMessage.decode(Endian.LITTLE, golden.shifted(5), 5, 168))
                 .isEqualTo(expected);
         assertThat(expected.encode(golden.number("function")))
                 .isEqualTo(golden.only(0, 4, 8, 12, 16, 20, 24, GROUP_END, 152, 156, 160, 164));
@@ -33,18 +33,18 @@ class CpgMessagesTest {
     @ValueSource(strings = {"cpg-joinlist-1", "cpg-joinlist-2"})
     void joinList(String name) {
         GoldenMessage golden = GoldenMessage.load(name);
-        List<JoinList.Entry> entries = new ArrayList<>();
+        List<CpgJoinListMessage.Entry> entries = new ArrayList<>();
         List<Integer> ranges = new ArrayList<>(List.of(0, 4, 8, 12, 16, 20));
         int at = 24;
         for (var entry : golden.decoded().path("entries")) {
             GroupName group =
                     GroupName.of(entry.path("group_name").path("value").asText());
-            entries.add(new JoinList.Entry(entry.path("pid").asInt(), group));
+            entries.add(new CpgJoinListMessage.Entry(entry.path("pid").asInt(), group));
             ranges.addAll(List.of(at, at + 4, at + 8, at + 12, at + 16, at + 20));
             at += 144;
         }
-        JoinList expected = new JoinList(entries);
-        assertThat(JoinList.decode(Endian.LITTLE, golden.shifted(5), 5, golden.bytes().length))
+        CpgJoinListMessage expected = new CpgJoinListMessage(entries);
+        assertThat(CpgJoinListMessage.decode(Endian.LITTLE, golden.shifted(5), 5, golden.bytes().length))
                 .isEqualTo(expected);
         assertThat(expected.encode())
                 .isEqualTo(
@@ -57,8 +57,9 @@ class CpgMessagesTest {
         GoldenMessage golden = GoldenMessage.load(name);
         int[] left = new int[golden.number("left_nodes")];
         Arrays.setAll(left, i -> golden.decoded().path("nodeids").get(i).asInt());
-        DownList expected = new DownList(golden.number("old_members"), left);
-        assertThat(DownList.decode(Endian.LITTLE, golden.shifted(5), 5, 1568)).isEqualTo(expected);
+        CpgDownListMessage expected = new CpgDownListMessage(golden.number("old_members"), left);
+        assertThat(CpgDownListMessage.decode(Endian.LITTLE, golden.shifted(5), 5, 1568))
+                .isEqualTo(expected);
         assertThat(expected.encode()).isEqualTo(golden.only(0, 4, 8, 12, 16, 20, 24, 28, 32, 32 + 4 * left.length));
     }
 
@@ -66,14 +67,15 @@ class CpgMessagesTest {
     @ValueSource(strings = {"cpg-mcast", "cpg-mcast-3000", "cpg-mcast-zerocopy"})
     void wholeMessage(String name) {
         GoldenMessage golden = GoldenMessage.load(name);
-        GroupMessage view = new GroupMessage();
-        assertThat(view.wrap(GroupMessage.WHOLE_FUNCTION, Endian.LITTLE, golden.shifted(5), 5, golden.bytes().length))
+        CpgMulticastMessage view = new CpgMulticastMessage();
+        assertThat(view.wrap(
+                        CpgMulticastMessage.WHOLE_FUNCTION, Endian.LITTLE, golden.shifted(5), 5, golden.bytes().length))
                 .isTrue();
         assertThat(view.pid()).isEqualTo(golden.number("pid"));
         assertThat(view.payloadLength()).isEqualTo(golden.number("msglen"));
         assertThat(view.payloadOffset()).isEqualTo(5 + 184);
-        byte[] header = new byte[GroupMessage.WHOLE_HEADER_BYTES];
-        GroupMessage.putWhole(
+        byte[] header = new byte[CpgMulticastMessage.WHOLE_HEADER_BYTES];
+        CpgMulticastMessage.putWhole(
                 header, group(golden), view.pid(), new MessageSource(1, view.sourceConnection()), view.payloadLength());
         byte[] kept = golden.only(0, 4, 8, 12, 16, 20, 24, GROUP_END, 152, 156, 160, 164, 168, 172, 176, 184);
         assertThat(header).isEqualTo(Arrays.copyOf(kept, header.length));
@@ -84,15 +86,15 @@ class CpgMessagesTest {
     void fragment(String name) {
         GoldenMessage golden = GoldenMessage.load(name);
         byte[] whole = Arrays.copyOf(golden.bytes(), golden.wholeLength());
-        GroupMessage view = new GroupMessage();
-        assertThat(view.wrap(GroupMessage.FRAGMENT_FUNCTION, Endian.LITTLE, whole, 0, whole.length))
+        CpgMulticastMessage view = new CpgMulticastMessage();
+        assertThat(view.wrap(CpgMulticastMessage.FRAGMENT_FUNCTION, Endian.LITTLE, whole, 0, whole.length))
                 .isTrue();
         assertThat(view.totalLength()).isEqualTo(golden.number("msglen"));
         assertThat(view.payloadLength()).isEqualTo(golden.number("fraglen"));
         assertThat(view.fragmentType()).isEqualTo(golden.number("type"));
         assertThat(view.pid()).isEqualTo(golden.number("pid"));
-        byte[] header = new byte[GroupMessage.FRAGMENT_HEADER_BYTES];
-        GroupMessage.putFragment(
+        byte[] header = new byte[CpgMulticastMessage.FRAGMENT_HEADER_BYTES];
+        CpgMulticastMessage.putFragment(
                 header,
                 group(golden),
                 view.pid(),
@@ -104,7 +106,7 @@ class CpgMessagesTest {
                 0, 4, 8, 12, 16, 20, 24, GROUP_END, 152, 156, 160, 164, 168, 172, 176, 180, 184, 188, 192, 200);
         assertThat(header).isEqualTo(Arrays.copyOf(kept, header.length));
         // A truncated message is refused.
-        assertThat(view.wrap(GroupMessage.FRAGMENT_FUNCTION, Endian.LITTLE, golden.bytes(), 0, 512))
+        assertThat(view.wrap(CpgMulticastMessage.FRAGMENT_FUNCTION, Endian.LITTLE, golden.bytes(), 0, 512))
                 .isFalse();
     }
 
@@ -114,9 +116,9 @@ class CpgMessagesTest {
 
     @Test
     void aNameLongerThanItsFieldIsRefused() {
-        byte[] message = new ProcessMessage(GroupName.of("g"), 1, 1).encode(0);
+        byte[] message = new CpgJoinLeaveMessage(GroupName.of("g"), 1, 1).encode(0);
         Endian.LITTLE.putInt(message, 16, 129);
-        assertThat(ProcessMessage.decode(Endian.LITTLE, message, 0, message.length))
+        assertThat(CpgJoinLeaveMessage.decode(Endian.LITTLE, message, 0, message.length))
                 .isNull();
     }
 

@@ -18,23 +18,24 @@ class JoinListRoundsTest {
     private static final GroupName G = GroupName.of("G");
     private static final int[] NODES_4_5 = {4, 5};
 
-    private final LoneCpg node = new LoneCpg();
+    private final SingleNodeCpgFixture node = new SingleNodeCpgFixture();
     private final CpgService cpg = node.service;
 
     private void tellJoinList(int node, int... pids) {
-        List<JoinList.Entry> entries =
-                Arrays.stream(pids).mapToObj(pid -> new JoinList.Entry(pid, G)).toList();
-        this.node.tell(node, JoinList.FUNCTION, new JoinList(entries).encode());
+        List<CpgJoinListMessage.Entry> entries = Arrays.stream(pids)
+                .mapToObj(pid -> new CpgJoinListMessage.Entry(pid, G))
+                .toList();
+        this.node.tell(node, CpgJoinListMessage.FUNCTION, new CpgJoinListMessage(entries).encode());
     }
 
     @Test
     void aRoundThatEndedBeforeThisServiceLeavesNothing() {
-        cpg.syncInit(LoneCpg.ALONE, NODES_4_5, new RingId(4, 8));
+        cpg.syncInit(SingleNodeCpgFixture.ALONE, NODES_4_5, new RingId(4, 8));
         tellJoinList(4, 1004);
         // The next ring arrives while another service is being synchronised, so this one is not notified that the round
         // was aborted.
 
-        cpg.syncInit(LoneCpg.ALONE, LoneCpg.ALONE, new RingId(5, 12));
+        cpg.syncInit(SingleNodeCpgFixture.ALONE, SingleNodeCpgFixture.ALONE, new RingId(5, 12));
         node.tellDownList(5);
         cpg.syncActivate();
 
@@ -43,7 +44,7 @@ class JoinListRoundsTest {
 
     @Test
     void aListFromTheQueueIsReplacedByWhatTheNodeTellsNow() {
-        cpg.syncInit(LoneCpg.ALONE, NODES_4_5, new RingId(4, 8));
+        cpg.syncInit(SingleNodeCpgFixture.ALONE, NODES_4_5, new RingId(4, 8));
         tellJoinList(4, 1004, 2004);
         node.tellDownList(4);
         tellJoinList(4, 2004);
@@ -55,7 +56,7 @@ class JoinListRoundsTest {
 
     @Test
     void aListFromTheQueueIsForgottenIfTheNodeHasNoProcessesNow() {
-        cpg.syncInit(LoneCpg.ALONE, NODES_4_5, new RingId(4, 8));
+        cpg.syncInit(SingleNodeCpgFixture.ALONE, NODES_4_5, new RingId(4, 8));
         tellJoinList(4, 1004);
         node.tellDownList(4);
         node.tellDownList(5);
@@ -73,15 +74,15 @@ class JoinListRoundsTest {
         List<String> heard = new ArrayList<>();
         CpgConnection client = cpg.connect(new MembershipListener(heard));
         assertThat(cpg.join(client, G, 2005, 0)).isEqualTo(StatusCode.OK);
-        node.tell(LoneCpg.NODE, ProcessMessage.JOIN_FUNCTION, node.sent.getFirst());
-        cpg.syncInit(LoneCpg.ALONE, NODES_4_5, new RingId(4, 8));
+        node.tell(SingleNodeCpgFixture.NODE, CpgJoinLeaveMessage.JOIN_FUNCTION, node.sent.getFirst());
+        cpg.syncInit(SingleNodeCpgFixture.ALONE, NODES_4_5, new RingId(4, 8));
         tellAllJoinLists();
         cpg.syncActivate();
         assertThat(heard).last().isEqualTo("[1004, 2005] left [] joined [1004]");
 
-        cpg.syncInit(LoneCpg.ALONE, LoneCpg.ALONE, new RingId(5, 12));
+        cpg.syncInit(SingleNodeCpgFixture.ALONE, SingleNodeCpgFixture.ALONE, new RingId(5, 12));
         cpg.syncAbort();
-        cpg.syncInit(LoneCpg.ALONE, NODES_4_5, new RingId(4, 16));
+        cpg.syncInit(SingleNodeCpgFixture.ALONE, NODES_4_5, new RingId(4, 16));
         cpg.syncAbort();
         cpg.syncInit(NODES_4_5, NODES_4_5, new RingId(4, 20));
         tellAllJoinLists();
@@ -99,7 +100,7 @@ class JoinListRoundsTest {
         tellJoinList(5, 2005);
     }
 
-    private static final class MembershipListener extends SilentListener {
+    private static final class MembershipListener extends NoOpCpgListener {
         private final List<String> heard;
 
         MembershipListener(List<String> heard) {

@@ -15,25 +15,25 @@ class OvertakenJoinTest {
     private static final GroupName G = GroupName.of("G");
     private static final int PID = 1005;
 
-    private final LoneCpg node = new LoneCpg();
+    private final SingleNodeCpgFixture node = new SingleNodeCpgFixture();
     private final CpgService cpg = node.service;
     private final List<byte[]> sent = node.sent;
 
     private void deliver(int function, byte[] message) {
-        node.tell(LoneCpg.NODE, function, message);
+        node.tell(SingleNodeCpgFixture.NODE, function, message);
     }
 
     @Test
     void aJoinThatComesAfterItsLeaveIsTakenBack() {
-        CpgConnection client = cpg.connect(new SilentListener());
+        CpgConnection client = cpg.connect(new NoOpCpgListener());
         assertThat(cpg.join(client, G, PID, 0)).isEqualTo(StatusCode.OK);
         cpg.disconnect(client);
         assertThat(sent).hasSize(2);
 
-        deliver(ProcessMessage.LEAVE_FUNCTION, sent.get(1));
-        deliver(ProcessMessage.JOIN_FUNCTION, sent.get(0));
+        deliver(CpgJoinLeaveMessage.LEAVE_FUNCTION, sent.get(1));
+        deliver(CpgJoinLeaveMessage.JOIN_FUNCTION, sent.get(0));
         assertThat(sent).hasSize(3);
-        deliver(ProcessMessage.LEAVE_FUNCTION, sent.get(2));
+        deliver(CpgJoinLeaveMessage.LEAVE_FUNCTION, sent.get(2));
 
         assertThat(cpg.membership(G)).isEmpty();
         assertThat(sent).hasSize(3);
@@ -41,8 +41,8 @@ class OvertakenJoinTest {
 
     @Test
     void aJoinOfAClientThatLivesStays() {
-        cpg.join(cpg.connect(new SilentListener()), G, PID, 0);
-        deliver(ProcessMessage.JOIN_FUNCTION, sent.get(0));
+        cpg.join(cpg.connect(new NoOpCpgListener()), G, PID, 0);
+        deliver(CpgJoinLeaveMessage.JOIN_FUNCTION, sent.get(0));
 
         assertThat(sent).hasSize(1);
         assertThat(cpg.membership(G)).extracting(CpgMember::pid).containsExactly(PID);

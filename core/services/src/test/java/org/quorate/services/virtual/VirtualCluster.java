@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.wire.Endian;
 import org.quorate.config.cmap.CmapValue;
-import org.quorate.services.StartResult;
+import org.quorate.services.ServiceStartResult;
 import org.quorate.totem.ConfigurationChange;
 import org.quorate.totem.ConfigurationChange.Kind;
 
@@ -107,7 +107,7 @@ public final class VirtualCluster {
     /** Starts a node: it forms a ring of its own at once, and finds the others later. */
     public VirtualNode start(int id) {
         VirtualNode node = new VirtualNode(this, id, configuration(id));
-        if (node.startResult() instanceof StartResult.Started) {
+        if (node.startResult() instanceof ServiceStartResult.Started) {
             nodes.put(id, node);
             form(List.of(node));
             reformAfter(joinDelayNanos);

@@ -12,24 +12,24 @@ import org.quorate.base.StatusCode;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.time.TimerQueue;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
-import org.quorate.services.Services;
-import org.quorate.services.StartResult;
-import org.quorate.services.framework.AddressBook;
+import org.quorate.services.ServiceManager;
+import org.quorate.services.ServiceStartResult;
+import org.quorate.services.framework.NodeAddressLookup;
 import org.quorate.services.framework.ServiceHost;
 import org.quorate.services.framework.ServiceId;
-import org.quorate.totem.Group;
 import org.quorate.totem.OrderedSender;
+import org.quorate.totem.TotemGroup;
 
 /** One run of a node's services on a {@link VirtualCluster}; a restarted node is a new object. */
-public final class VirtualNode implements OrderedSender, ServiceHost, Log, AddressBook {
+public final class VirtualNode implements OrderedSender, ServiceHost, Log, NodeAddressLookup {
     static final int QUEUE_SLOTS = 64;
 
     /** A message waiting for the token. */
-    record Outgoing(Group group, byte[] bytes) {}
+    record Outgoing(TotemGroup group, byte[] bytes) {}
 
     private final VirtualCluster cluster;
     private final int id;
@@ -37,9 +37,9 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, Addre
     final ArrayDeque<Outgoing> queue = new ArrayDeque<>();
     final ArrayDeque<Runnable> whenSafe = new ArrayDeque<>();
     private final Cmap cmap = new Cmap();
-    private final Services services;
+    private final ServiceManager services;
     private final List<LogEvent> log = new ArrayList<>();
-    private final StartResult startResult;
+    private final ServiceStartResult startResult;
     RingId ringId = RingId.NONE;
     List<Integer> ring = List.of();
     boolean tokenRequested;
@@ -52,7 +52,7 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, Addre
         this.id = id;
         timers.setNow(cluster.nowNanos());
         configuration.forEach(cmap::set);
-        services = new Services(id, cmap, this, timers, this, this, this, cluster.allowsUnsafe());
+        services = new ServiceManager(id, cmap, this, timers, this, this, this, cluster.allowsUnsafe());
         startResult = services.start();
     }
 
@@ -60,7 +60,7 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, Addre
         return id;
     }
 
-    public Services services() {
+    public ServiceManager services() {
         return services;
     }
 
@@ -68,7 +68,7 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, Addre
         return cmap;
     }
 
-    public StartResult startResult() {
+    public ServiceStartResult startResult() {
         return startResult;
     }
 
@@ -94,7 +94,7 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, Addre
     // --- ordered sender ---
 
     @Override
-    public boolean send(Group group, byte[] header, byte[] payload, int payloadOffset, int payloadLength) {
+    public boolean send(TotemGroup group, byte[] header, byte[] payload, int payloadOffset, int payloadLength) {
         if (queue.size() >= QUEUE_SLOTS) {
             return false;
         }
@@ -208,12 +208,12 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, Addre
     // --- log and addresses ---
 
     @Override
-    public boolean isEnabled(Subsystem subsystem, Level level) {
+    public boolean isEnabled(LogSubsystem subsystem, Level level) {
         return true;
     }
 
     @Override
-    public void log(Subsystem subsystem, Level level, String template, @Nullable Object... arguments) {
+    public void log(LogSubsystem subsystem, Level level, String template, @Nullable Object... arguments) {
         List<Object> known = new ArrayList<>();
         for (Object argument : arguments) {
             known.add(argument == null ? "null" : argument);

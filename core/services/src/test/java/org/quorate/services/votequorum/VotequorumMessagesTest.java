@@ -23,12 +23,13 @@ class VotequorumMessagesTest {
             })
     void nodeInfo(String name) {
         GoldenMessage golden = GoldenMessage.load(name);
-        NodeInfo expected = new NodeInfo(
+        VotequorumNodeInfoMessage expected = new VotequorumNodeInfoMessage(
                 golden.number("nodeid"),
                 golden.number("votes"),
                 golden.number("expected_votes"),
                 golden.number("flags"));
-        assertThat(NodeInfo.decode(Endian.LITTLE, golden.shifted(5), 5, 32)).isEqualTo(expected);
+        assertThat(VotequorumNodeInfoMessage.decode(Endian.LITTLE, golden.shifted(5), 5, 32))
+                .isEqualTo(expected);
         assertThat(expected.encode()).isEqualTo(golden.only(0, 4, 8, 12, 16, 32));
     }
 
@@ -41,8 +42,10 @@ class VotequorumMessagesTest {
             })
     void reconfigure(String name) {
         GoldenMessage golden = GoldenMessage.load(name);
-        Reconfigure expected = new Reconfigure(golden.number("nodeid"), golden.number("value"), golden.number("param"));
-        assertThat(Reconfigure.decode(Endian.LITTLE, golden.shifted(5), 5, 32)).isEqualTo(expected);
+        VotequorumReconfigureMessage expected = new VotequorumReconfigureMessage(
+                golden.number("nodeid"), golden.number("value"), golden.number("param"));
+        assertThat(VotequorumReconfigureMessage.decode(Endian.LITTLE, golden.shifted(5), 5, 32))
+                .isEqualTo(expected);
         assertThat(expected.encode()).isEqualTo(golden.only(0, 4, 8, 12, 16, 28));
     }
 
@@ -50,9 +53,9 @@ class VotequorumMessagesTest {
     @ValueSource(strings = {"votequorum-qdevice-register", "votequorum-qdevice-unregister"})
     void registration(String name) {
         GoldenMessage golden = GoldenMessage.load(name);
-        QdeviceRegistration expected =
-                new QdeviceRegistration(golden.number("operation") == 1, golden.text("qdevice_name"));
-        assertThat(QdeviceRegistration.decode(Endian.LITTLE, golden.shifted(5), 5, 280))
+        QdeviceRegistrationMessage expected =
+                new QdeviceRegistrationMessage(golden.number("operation") == 1, golden.text("qdevice_name"));
+        assertThat(QdeviceRegistrationMessage.decode(Endian.LITTLE, golden.shifted(5), 5, 280))
                 .isEqualTo(expected);
         int end = 20 + golden.text("qdevice_name").length() + 1;
         assertThat(expected.encode()).isEqualTo(golden.only(0, 4, 8, 12, 16, end));
@@ -61,36 +64,38 @@ class VotequorumMessagesTest {
     @Test
     void rename() {
         GoldenMessage golden = GoldenMessage.load("votequorum-qdevice-reconfigure");
-        QdeviceRename expected = new QdeviceRename(golden.text("oldname"), golden.text("newname"));
-        assertThat(QdeviceRename.decode(golden.shifted(5), 5, 528)).isEqualTo(expected);
+        QdeviceRenameMessage expected = new QdeviceRenameMessage(golden.text("oldname"), golden.text("newname"));
+        assertThat(QdeviceRenameMessage.decode(golden.shifted(5), 5, 528)).isEqualTo(expected);
         assertThat(expected.encode()).isEqualTo(golden.only(0, 4, 8, 12, 16, 16 + 8, 271, 271 + 8));
     }
 
     @Test
     void theOtherByteOrderIsUnderstood() {
-        byte[] message = new byte[NodeInfo.BYTES];
+        byte[] message = new byte[VotequorumNodeInfoMessage.BYTES];
         Endian.BIG.putInt(message, 16, 7);
         Endian.BIG.putInt(message, 20, 2);
         Endian.BIG.putInt(message, 24, 5);
-        Endian.BIG.putInt(message, 28, NodeFlag.QUORATE);
-        assertThat(NodeInfo.decode(Endian.BIG, message, 0, message.length))
-                .isEqualTo(new NodeInfo(7, 2, 5, NodeFlag.QUORATE));
+        Endian.BIG.putInt(message, 28, VotequorumNodeFlags.QUORATE);
+        assertThat(VotequorumNodeInfoMessage.decode(Endian.BIG, message, 0, message.length))
+                .isEqualTo(new VotequorumNodeInfoMessage(7, 2, 5, VotequorumNodeFlags.QUORATE));
     }
 
     @Test
     void impossibleNumbersOfVotesAreRefused() {
-        byte[] message = new NodeInfo(1, -1, 3, 0).encode();
-        assertThat(NodeInfo.decode(Endian.LITTLE, message, 0, message.length)).isNull();
-        assertThat(NodeInfo.decode(Endian.LITTLE, new NodeInfo(1, 1, 3, 0).encode(), 0, 31))
+        byte[] message = new VotequorumNodeInfoMessage(1, -1, 3, 0).encode();
+        assertThat(VotequorumNodeInfoMessage.decode(Endian.LITTLE, message, 0, message.length))
+                .isNull();
+        assertThat(VotequorumNodeInfoMessage.decode(
+                        Endian.LITTLE, new VotequorumNodeInfoMessage(1, 1, 3, 0).encode(), 0, 31))
                 .isNull();
     }
 
     @Test
     void quorumBeyondTwoHundredFiftyFiveDoesNotWrap() {
-        Electorate electorate = new Electorate(1);
-        electorate.us.votes = 300;
-        electorate.us.expectedVotes = 600;
-        VoteCount count = VoteCount.of(electorate, new QuorumSettings(), false, false, 0, 0, 0);
+        NodeVoteTable nodeVoteTable = new NodeVoteTable(1);
+        nodeVoteTable.us.votes = 300;
+        nodeVoteTable.us.expectedVotes = 600;
+        VoteCount count = VoteCount.of(nodeVoteTable, new QuorumSettings(), false, false, 0, 0, 0);
         assertThat(count).isEqualTo(new VoteCount(300, 301));
     }
 

@@ -11,7 +11,7 @@ import org.quorate.services.votequorum.VotequorumInfo;
 import org.quorate.services.votequorum.VotequorumService;
 import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.SimulatedNode;
-import org.quorate.simulation.invariant.Invariants;
+import org.quorate.simulation.invariant.InvariantChecker;
 
 /**
  * Checks the lease on the QDevice's vote (docs/operating/qdevice.md): two partitions without a common node never hold
@@ -47,7 +47,7 @@ final class ExclusiveDeviceVote {
             if (first == null
                     && Collections.disjoint(other.members, members)
                     && other.holds()
-                    && Invariants.guaranteesOneQuorum(node.cmap())) {
+                    && InvariantChecker.guaranteesOneQuorum(node.cmap())) {
                 first = new InvariantViolation(
                         "ExclusiveDeviceVote", mine + " casts the device's vote while " + other + " holds it");
             }

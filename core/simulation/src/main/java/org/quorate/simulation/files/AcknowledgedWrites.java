@@ -6,7 +6,7 @@ import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.simulation.InvariantViolation;
-import org.quorate.simulation.files.TreeLineage.Point;
+import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
 
 /**
  * Checks that acknowledged writes are never lost (docs/operating/guarantees.md). When the cluster is idle, the tree
@@ -17,13 +17,13 @@ final class AcknowledgedWrites {
     private AcknowledgedWrites() {}
 
     /** Checks the idle cluster. Returns the violation, or null if there is none. */
-    static @Nullable InvariantViolation violation(FileSystems all) {
-        FileSystemProcess any = all.machines().getFirst().process();
+    static @Nullable InvariantViolation violation(FileSystemSimulation all) {
+        SimulatedPmxcfsProcess any = all.machines().getFirst().process();
         if (any == null) {
             return null;
         }
-        Point end = all.machines().getFirst().store().state();
-        for (Acknowledgement write : all.acknowledgements()) {
+        TreeRevision end = all.machines().getFirst().store().state();
+        for (WriteAcknowledgement write : all.acknowledgements()) {
             if (!end.comesFrom(write.point()) && !all.history().haveDiverged(end, write.point())) {
                 return new InvariantViolation("AcknowledgedWrites", write + " is lost");
             }
@@ -31,8 +31,8 @@ final class AcknowledgedWrites {
         return unknownContent(all, any.tree(), end);
     }
 
-    private static @Nullable InvariantViolation unknownContent(FileSystems all, Tree tree, Point end) {
-        for (KnownFile file : all.knownFiles()) {
+    private static @Nullable InvariantViolation unknownContent(FileSystemSimulation all, Tree tree, TreeRevision end) {
+        for (ExpectedFileState file : all.knownFiles()) {
             boolean isCertain = !file.isDoubtful()
                     && file.acknowledgements().stream().allMatch(write -> end.comesFrom(write.point()));
             Entry entry = tree.find(TreePath.of(file.path()));

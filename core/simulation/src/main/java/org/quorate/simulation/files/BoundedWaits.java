@@ -1,12 +1,12 @@
 package org.quorate.simulation.files;
 
 import org.jspecify.annotations.Nullable;
-import org.quorate.clusterfs.replication.Settings;
+import org.quorate.clusterfs.replication.ReplicationSettings;
 import org.quorate.simulation.InvariantViolation;
 
 /**
  * Checks that no caller waits forever for an unresponsive cluster (docs/operating/cluster-filesystem.md, "What to
- * expect"). As long as the called process runs, a caller gets an answer within {@link Settings#answerWithin} plus two
+ * expect"). As long as the called process runs, a caller gets an answer within {@link ReplicationSettings#answerWithin} plus two
  * ticks.
  */
 final class BoundedWaits {
@@ -23,7 +23,7 @@ final class BoundedWaits {
      * @param isPaused whether the called process is paused; the caller then has to wait, as with any paused process
      */
     static @Nullable InvariantViolation violation(
-            String caller, long waitedNanos, Settings settings, boolean isPaused) {
+            String caller, long waitedNanos, ReplicationSettings settings, boolean isPaused) {
         return isPaused || waitedNanos <= settings.answerWithin() * SECOND + TICKS
                 ? null
                 : new InvariantViolation(

@@ -3,7 +3,7 @@ package org.quorate.simulation.files;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.quorate.clusterfs.replication.Mode;
+import org.quorate.clusterfs.replication.SyncMode;
 import org.quorate.clusterfs.tree.TreeIndex;
 import org.quorate.simulation.InvariantViolation;
 
@@ -20,13 +20,13 @@ final class EqualTrees {
     private EqualTrees() {}
 
     /** Returns the violation, or null if there is none. */
-    static @Nullable InvariantViolation violation(FileSystems all) {
-        List<FileSystemProcess> comparable = new ArrayList<>();
+    static @Nullable InvariantViolation violation(FileSystemSimulation all) {
+        List<SimulatedPmxcfsProcess> comparable = new ArrayList<>();
         for (SimulatedFileSystem machine : all.machines()) {
-            FileSystemProcess process = machine.process();
+            SimulatedPmxcfsProcess process = machine.process();
             if (process != null
                     && process.isUpToDate()
-                    && process.mode() == Mode.SYNCED
+                    && process.mode() == SyncMode.SYNCED
                     && process.isQuorate()
                     && process.engineQuorum() != null) {
                 comparable.add(process);
@@ -53,7 +53,8 @@ final class EqualTrees {
                 "node " + nodeId + " verified its tree and found that another node's tree differs: " + line);
     }
 
-    private static @Nullable InvariantViolation difference(FileSystems all, FileSystemProcess a, FileSystemProcess b) {
+    private static @Nullable InvariantViolation difference(
+            FileSystemSimulation all, SimulatedPmxcfsProcess a, SimulatedPmxcfsProcess b) {
         if (a.tree().root().version() != b.tree().root().version()
                 || !a.members().equals(b.members())
                 || !all.areInOneRing(a, b)) {
@@ -64,7 +65,7 @@ final class EqualTrees {
         return ofA.equals(ofB) ? null : unequal(a, b);
     }
 
-    private static InvariantViolation unequal(FileSystemProcess a, FileSystemProcess b) {
+    private static InvariantViolation unequal(SimulatedPmxcfsProcess a, SimulatedPmxcfsProcess b) {
         return new InvariantViolation(
                 "EqualTrees",
                 "nodes " + a.nodeId() + " and " + b.nodeId() + " both have version "
@@ -79,10 +80,10 @@ final class EqualTrees {
     }
 
     /** Checks the trees after all faults have been repaired and all members are in sync. */
-    static @Nullable InvariantViolation violationAtRest(FileSystems all) {
-        FileSystemProcess first = null;
+    static @Nullable InvariantViolation violationAtRest(FileSystemSimulation all) {
+        SimulatedPmxcfsProcess first = null;
         for (SimulatedFileSystem machine : all.machines()) {
-            FileSystemProcess process = machine.process();
+            SimulatedPmxcfsProcess process = machine.process();
             if (process == null) {
                 continue;
             }

@@ -2,7 +2,7 @@ package org.quorate.simulation.files;
 
 import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.InvariantViolation;
-import org.quorate.simulation.files.TreeLineage.Point;
+import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
 
 /**
  * Checks that a lock has only one holder (spec 60 §2.6). From the acknowledgement of its mkdir until its holder starts
@@ -15,8 +15,8 @@ final class ExclusiveLocks {
     private ExclusiveLocks() {}
 
     /** Returns null if nobody else holds the lock that has just been taken. */
-    static @Nullable InvariantViolation violation(FileSystems all, LockHolding holding) {
-        for (LockHolding before : all.locks()) {
+    static @Nullable InvariantViolation violation(FileSystemSimulation all, LockHoldPeriod holding) {
+        for (LockHoldPeriod before : all.locks()) {
             if (before.lock().equals(holding.lock())
                     && holding.fromNanos() < before.endNanos()
                     && !all.history()
@@ -32,8 +32,8 @@ final class ExclusiveLocks {
         return null;
     }
 
-    private static boolean wasRemovedByHolderOfLostLock(FileSystems all, LockHolding holding) {
-        Point taken = holding.taken().point();
+    private static boolean wasRemovedByHolderOfLostLock(FileSystemSimulation all, LockHoldPeriod holding) {
+        TreeRevision taken = holding.taken().point();
         return all.locks().stream()
                 .filter(lost -> lost.lock().equals(holding.lock())
                         && all.history().haveDiverged(lost.taken().point(), taken))

@@ -3,7 +3,7 @@ package org.quorate.simulation.files;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.quorate.clusterfs.replication.Mode;
+import org.quorate.clusterfs.replication.SyncMode;
 import org.quorate.simulation.InvariantViolation;
 
 /**
@@ -25,14 +25,14 @@ public final class FilesRecovery {
     }
 
     /** Describes the state of each machine whose file system has not recovered yet. The list is empty if all have. */
-    public static List<String> stragglers(FileSystems all) {
+    public static List<String> stragglers(FileSystemSimulation all) {
         List<String> stragglers = new ArrayList<>();
         for (SimulatedFileSystem machine : all.machines()) {
-            FileSystemProcess process = machine.process();
+            SimulatedPmxcfsProcess process = machine.process();
             String name = "node " + machine.node().nodeId();
             if (process == null) {
                 stragglers.add(name + " has no process");
-            } else if (process.mode() != Mode.SYNCED) {
+            } else if (process.mode() != SyncMode.SYNCED) {
                 stragglers.add(name + " is in mode " + process.mode());
             } else if (process.members().size() != all.machines().size() || !process.isQuorate()) {
                 stragglers.add(name + " is in a group with " + process.members()
@@ -43,7 +43,7 @@ public final class FilesRecovery {
     }
 
     /** Checks the file systems after the time limit has passed. Returns the violation, or null if there is none. */
-    public static @Nullable InvariantViolation violation(FileSystems all) {
+    public static @Nullable InvariantViolation violation(FileSystemSimulation all) {
         List<String> stragglers = stragglers(all);
         return stragglers.isEmpty()
                 ? null

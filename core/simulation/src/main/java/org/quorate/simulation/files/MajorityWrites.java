@@ -12,7 +12,8 @@ final class MajorityWrites {
     private MajorityWrites() {}
 
     /** Returns the violation, or null if there is none. */
-    static @Nullable InvariantViolation violation(FileSystems all, Acknowledgement write, FileSystemProcess process) {
+    static @Nullable InvariantViolation violation(
+            FileSystemSimulation all, WriteAcknowledgement write, SimulatedPmxcfsProcess process) {
         if (!process.isQuorate() || process.quorateDeliveryNanos() < write.askedNanos()) {
             return new InvariantViolation("MajorityWrites", "a write was acknowledged without quorum: " + write);
         }

@@ -10,7 +10,7 @@ import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.simulation.SimulatedNode;
-import org.quorate.simulation.files.TreeLineage.Point;
+import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
 
 /** The cluster file system of one machine: its database, and its process while one is running. */
 public final class SimulatedFileSystem {
@@ -21,12 +21,12 @@ public final class SimulatedFileSystem {
     private static final long MILLI = 1_000_000L;
     private static final int BOOT_MILLIS = 1_500;
 
-    private final FileSystems all;
+    private final FileSystemSimulation all;
     private final SimulatedNode node;
-    private final SimulatedStore store;
+    private final SimulatedTreeDatabase store;
     private final RandomSource random;
     private final int clockAhead;
-    private @Nullable FileSystemProcess process;
+    private @Nullable SimulatedPmxcfsProcess process;
 
     /** The hashes of all changes that this machine has ever had in its commit log. */
     private final Set<Long> logged = new HashSet<>();
@@ -35,21 +35,21 @@ public final class SimulatedFileSystem {
     private int bootPids;
     private int boots;
 
-    SimulatedFileSystem(FileSystems all, SimulatedNode node, TreeLineage lineage, RandomSource random) {
+    SimulatedFileSystem(FileSystemSimulation all, SimulatedNode node, TreeStateAncestry lineage, RandomSource random) {
         this.all = all;
         this.node = node;
         this.random = random;
-        this.store = new SimulatedStore(lineage, new SimulatedStore.Listener() {
+        this.store = new SimulatedTreeDatabase(lineage, new SimulatedTreeDatabase.Listener() {
             @Override
-            public void applied(Point point) {
+            public void applied(TreeRevision treeRevision) {
                 // If there is no process, this is the empty tree of the first start.
                 if (process != null) {
-                    all.applied(process, point);
+                    all.applied(process, treeRevision);
                 }
             }
 
             @Override
-            public void replaced(Point own, Point taken) {
+            public void replaced(TreeRevision own, TreeRevision taken) {
                 all.replaced(node.nodeId(), own, taken);
             }
         });
@@ -60,12 +60,12 @@ public final class SimulatedFileSystem {
         return node;
     }
 
-    public SimulatedStore store() {
+    public SimulatedTreeDatabase store() {
         return store;
     }
 
     /** Returns the process, or null if none is running. */
-    public @Nullable FileSystemProcess process() {
+    public @Nullable SimulatedPmxcfsProcess process() {
         return process;
     }
 
@@ -86,7 +86,7 @@ public final class SimulatedFileSystem {
         return logged.contains(hash);
     }
 
-    FileSystems all() {
+    FileSystemSimulation all() {
         return all;
     }
 
@@ -131,8 +131,8 @@ public final class SimulatedFileSystem {
         int pid = FIRST_PID + node.nodeId() + 1000 * bootPids++;
         try {
             Tree tree = store.open(all.logOf(node.nodeId()), new Stamp(0, wallClock(), elapsedSeconds()));
-            FileSystemProcess started =
-                    new FileSystemProcess(this, pid, tree, hasCommitLog ? CommitLog.open(tree, store.logFile()) : null);
+            SimulatedPmxcfsProcess started = new SimulatedPmxcfsProcess(
+                    this, pid, tree, hasCommitLog ? CommitLog.open(tree, store.logFile()) : null);
             process = started;
             if (!hasCommitLog) {
                 all.history().hasNoCommitLog(started.id());
@@ -152,7 +152,7 @@ public final class SimulatedFileSystem {
 
     /** Pauses the process, as SIGSTOP does. Does nothing if none is running. */
     public void pause() {
-        FileSystemProcess paused = process;
+        SimulatedPmxcfsProcess paused = process;
         if (paused != null) {
             paused.pause();
         }
@@ -160,7 +160,7 @@ public final class SimulatedFileSystem {
 
     /** Resumes the process, as SIGCONT does. Does nothing if none is running. */
     public void resume() {
-        FileSystemProcess resumed = process;
+        SimulatedPmxcfsProcess resumed = process;
         if (resumed != null && resumed.isPaused()) {
             all.resumes(resumed);
             resumed.resume();
@@ -169,7 +169,7 @@ public final class SimulatedFileSystem {
 
     /** Kills the process, as SIGKILL does. Does nothing if none is running. */
     public void kill() {
-        FileSystemProcess killed = process;
+        SimulatedPmxcfsProcess killed = process;
         if (killed != null) {
             process = null;
             killed.end();

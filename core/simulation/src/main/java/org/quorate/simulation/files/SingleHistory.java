@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.commit.CommitLog;
-import org.quorate.clusterfs.message.ProcessId;
+import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.simulation.InvariantViolation;
-import org.quorate.simulation.files.TreeLineage.Point;
+import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
 
 /**
  * Checks that there is no split brain, and that no visible change is rolled back (docs/operating/guarantees.md). This
@@ -37,16 +37,16 @@ final class SingleHistory {
      */
     private record Commit(Set<Integer> group, Set<Integer> keepers) {}
 
-    private final FileSystems all;
-    private final Map<Point, Commit> commits = new HashMap<>();
+    private final FileSystemSimulation all;
+    private final Map<TreeRevision, Commit> commits = new HashMap<>();
 
-    private final Set<ProcessId> withoutCommitLog = new HashSet<>();
+    private final Set<CpgProcessId> withoutCommitLog = new HashSet<>();
 
-    SingleHistory(FileSystems all) {
+    SingleHistory(FileSystemSimulation all) {
         this.all = all;
     }
 
-    void hasNoCommitLog(ProcessId process) {
+    void hasNoCommitLog(CpgProcessId process) {
         withoutCommitLog.add(process);
     }
 
@@ -54,28 +54,28 @@ final class SingleHistory {
      * Checks a change that a process is storing, and which gives its tree this state. Returns null if nothing is wrong.
      */
     @Nullable
-    InvariantViolation applied(FileSystemProcess process, Point point) {
-        if (commits.containsKey(point)) {
+    InvariantViolation applied(SimulatedPmxcfsProcess process, TreeRevision treeRevision) {
+        if (commits.containsKey(treeRevision)) {
             return null;
         }
         Set<Integer> group = new TreeSet<>();
-        process.members().stream().map(ProcessId::nodeId).forEach(group::add);
+        process.members().stream().map(CpgProcessId::nodeId).forEach(group::add);
         Set<Integer> keepers =
                 process.members().stream().anyMatch(withoutCommitLog::contains) ? group : keepers(process.commitLog());
-        commits.put(point, new Commit(group, keepers));
+        commits.put(treeRevision, new Commit(group, keepers));
         if (!process.wasGroupQuorate()) {
             return violation("node %d shows version %d, which the group %s has made without quorum"
-                    .formatted(process.nodeId(), point.version(), group));
+                    .formatted(process.nodeId(), treeRevision.version(), group));
         }
         if (!keepers.containsAll(group) && !all.isMajorityOf(keepers)) {
             return violation("node %d shows version %d, which only nodes %s of the group %s have stored"
-                    .formatted(process.nodeId(), point.version(), keepers, group));
+                    .formatted(process.nodeId(), treeRevision.version(), keepers, group));
         }
-        for (Point rival : point.siblings()) {
+        for (TreeRevision rival : treeRevision.siblings()) {
             Commit other = commits.get(rival);
-            if (other != null && !mayDiverge(point, rival)) {
+            if (other != null && !mayDiverge(treeRevision, rival)) {
                 return violation("nodes %s and nodes %s have each made a version %d of their own"
-                        .formatted(group, other.group(), point.version()));
+                        .formatted(group, other.group(), treeRevision.version()));
             }
         }
         return null;
@@ -95,7 +95,7 @@ final class SingleHistory {
 
     /** Checks the replacement of a node's tree with a leader's. Returns null if nothing is wrong. */
     @Nullable
-    InvariantViolation replaced(int nodeId, Point own, Point taken) {
+    InvariantViolation replaced(int nodeId, TreeRevision own, TreeRevision taken) {
         return taken.comesFrom(own) || mayReplace(taken, own)
                 ? null
                 : violation("node %d had shown version %d, and version %d, which lacks it, has replaced it"
@@ -106,20 +106,20 @@ final class SingleHistory {
      * Returns whether the documented exception lets one state of the tree replace another that it does not descend
      * from.
      */
-    boolean mayReplace(Point winner, Point loser) {
-        Point common = winner.commonWith(loser);
-        Point lost = loser.firstChangeAfter(common);
-        Point won = winner.firstChangeAfter(common);
+    boolean mayReplace(TreeRevision winner, TreeRevision loser) {
+        TreeRevision common = winner.commonWith(loser);
+        TreeRevision lost = loser.firstChangeAfter(common);
+        TreeRevision won = winner.firstChangeAfter(common);
         // Each machine begins with an empty tree of its own.
         return lost == null || (won != null && mayDiverge(won, lost));
     }
 
     /** Returns whether two states are on different sides of a divergence that the documented exception allows. */
-    boolean haveDiverged(Point one, Point other) {
+    boolean haveDiverged(TreeRevision one, TreeRevision other) {
         return !one.comesFrom(other) && !other.comesFrom(one) && mayReplace(one, other);
     }
 
-    private boolean mayDiverge(Point one, Point other) {
+    private boolean mayDiverge(TreeRevision one, TreeRevision other) {
         Commit a = commits.get(one);
         Commit b = commits.get(other);
         // A slow process may apply the change of the earlier group last, so either may be the group that continued

@@ -15,7 +15,7 @@ final class StoredTree {
     private StoredTree() {}
 
     /** Returns the violation, or null if there is none. */
-    static @Nullable InvariantViolation violation(SimulatedFileSystem machine, FileSystemProcess process) {
+    static @Nullable InvariantViolation violation(SimulatedFileSystem machine, SimulatedPmxcfsProcess process) {
         Tree stored;
         try {
             stored = machine.store().read();

@@ -11,7 +11,7 @@ import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.simulation.InvariantViolation;
-import org.quorate.simulation.files.TreeLineage.Point;
+import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
 
 /**
  * Checks that appends are atomic (docs/operating/guarantees.md). All workers append lines to one file. Whenever an
@@ -21,7 +21,7 @@ import org.quorate.simulation.files.TreeLineage.Point;
 final class WholeAppends {
     static final TreePath FILE = TreePath.of("files/appended");
 
-    private record Appended(String line, Acknowledgement acknowledgement) {}
+    private record Appended(String line, WriteAcknowledgement acknowledgement) {}
 
     private final Set<String> sent = new HashSet<>();
     private final List<Appended> acknowledged = new ArrayList<>();
@@ -34,13 +34,13 @@ final class WholeAppends {
 
     /** Records an acknowledgement and checks the tree of the process that gave it. Returns null if nothing is wrong. */
     @Nullable
-    InvariantViolation acknowledged(String line, Acknowledgement acknowledgement, Tree tree) {
+    InvariantViolation acknowledged(String line, WriteAcknowledgement acknowledgement, Tree tree) {
         acknowledged.add(new Appended(line, acknowledgement));
         return violation(tree, acknowledgement.point());
     }
 
     @Nullable
-    InvariantViolation violation(Tree tree, Point state) {
+    InvariantViolation violation(Tree tree, TreeRevision state) {
         Entry file = tree.find(FILE);
         Set<String> present = new HashSet<>();
         for (String line : new String(file == null ? new byte[0] : file.content(), US_ASCII)

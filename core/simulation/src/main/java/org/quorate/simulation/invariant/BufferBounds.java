@@ -14,7 +14,7 @@ final class BufferBounds extends Invariant {
     private static final int LARGEST_PACKET = 65536;
 
     @Override
-    void onPacketSent(Processor process, Packet packet) {
+    void onPacketSent(NodeIncarnation process, ObservedPacket packet) {
         if (packet.length() > LARGEST_PACKET) {
             violated(process + " sends " + packet + " of " + packet.length() + " bytes; the transport carries at most "
                     + LARGEST_PACKET);
@@ -22,7 +22,7 @@ final class BufferBounds extends Invariant {
     }
 
     @Override
-    void onTokenSent(Processor process, RingId ring, OrfToken token, long fingerprint, int length) {
+    void onTokenSent(NodeIncarnation process, RingId ring, OrfToken token, long fingerprint, int length) {
         int unacknowledged = token.seq - token.aru;
         // The first token of a ring has an aru that is one below its sequence (spec 20 §5.3).
         if (unacknowledged < 0 || unacknowledged > SORT_QUEUE) {

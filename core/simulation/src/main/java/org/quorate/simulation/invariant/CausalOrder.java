@@ -9,11 +9,11 @@ import org.quorate.totem.ConfigurationChange;
  * ring has a higher sequence number, so that no process delivers it first.
  */
 final class CausalOrder extends Invariant {
-    private final Map<Processor, Integer> known = new HashMap<>();
-    private final Map<Processor, Integer> sent = new HashMap<>();
+    private final Map<NodeIncarnation, Integer> known = new HashMap<>();
+    private final Map<NodeIncarnation, Integer> sent = new HashMap<>();
 
     @Override
-    void onPacketSent(Processor process, Packet packet) {
+    void onPacketSent(NodeIncarnation process, ObservedPacket packet) {
         if (packet.originator() != process.nodeId() || !packet.ring().equals(process.ring())) {
             return;
         }
@@ -30,30 +30,30 @@ final class CausalOrder extends Invariant {
     }
 
     @Override
-    void onDelivered(Processor process, Packet packet) {
+    void onDelivered(NodeIncarnation process, ObservedPacket packet) {
         if (packet.ring().equals(process.ring())) {
             known.put(process, packet.seq());
         }
     }
 
     @Override
-    void onConfiguration(Processor process, ConfigurationChange change) {
+    void onConfiguration(NodeIncarnation process, ConfigurationChange change) {
         if (change.kind() == ConfigurationChange.Kind.REGULAR) {
             forget(process);
         }
     }
 
     @Override
-    void onUnchecked(Processor process) {
+    void onUnchecked(NodeIncarnation process) {
         forget(process);
     }
 
     @Override
-    void onGone(Processor process) {
+    void onGone(NodeIncarnation process) {
         forget(process);
     }
 
-    private void forget(Processor process) {
+    private void forget(NodeIncarnation process) {
         known.remove(process);
         sent.remove(process);
     }

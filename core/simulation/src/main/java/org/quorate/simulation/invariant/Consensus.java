@@ -17,10 +17,10 @@ import org.quorate.totem.wire.MembJoin;
  * ({@code send_join}), the last join may not have been sent yet.
  */
 final class Consensus extends Invariant {
-    private final Map<Processor, SortedSet<Integer>> told = new HashMap<>();
+    private final Map<NodeIncarnation, SortedSet<Integer>> told = new HashMap<>();
 
     @Override
-    void onJoinSent(Processor process, MembJoin join) {
+    void onJoinSent(NodeIncarnation process, MembJoin join) {
         if (join.isLeave()) {
             return;
         }
@@ -35,7 +35,7 @@ final class Consensus extends Invariant {
     }
 
     @Override
-    void onCommitTokenSent(Processor process, CommitToken token) {
+    void onCommitTokenSent(NodeIncarnation process, CommitToken token) {
         SortedSet<Integer> agreed = told.get(process);
         boolean isAlone = token.addr.length == 1 && token.addr[0] == process.nodeId();
         boolean isDelayed = process.node().node().configuration().totem().get(SEND_JOIN_MS) > 0;
@@ -53,7 +53,7 @@ final class Consensus extends Invariant {
     }
 
     @Override
-    void onGone(Processor process) {
+    void onGone(NodeIncarnation process) {
         told.remove(process);
     }
 }

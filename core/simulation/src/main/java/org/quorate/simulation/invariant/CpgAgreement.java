@@ -27,12 +27,12 @@ import org.quorate.totem.ConfigurationChange;
  * idle cluster.
  */
 final class CpgAgreement extends Invariant {
-    private record Client(Processor process, long number) {}
+    private record Client(NodeIncarnation process, long number) {}
 
     private record Member(int nodeId, int pid) {}
 
     /** A message in a configuration: the regular one, or the transitional one to {@code next}. */
-    private record Place(MessageId message, RingId ring, RingId next) {}
+    private record DeliveryPoint(MessageId message, RingId ring, RingId next) {}
 
     private record Seen(Client client, List<Member> members) {}
 
@@ -40,8 +40,8 @@ final class CpgAgreement extends Invariant {
     private record View(List<Member> members, RingId toldIn) {}
 
     private final Map<Client, View> views = new HashMap<>();
-    private final Map<Processor, RingId> synchronizedRings = new HashMap<>();
-    private final Map<Place, Seen> places = new HashMap<>();
+    private final Map<NodeIncarnation, RingId> synchronizedRings = new HashMap<>();
+    private final Map<DeliveryPoint, Seen> places = new HashMap<>();
 
     /**
      * The clients that have left. As with corosync, such a client receives its group's events until it closes its
@@ -50,7 +50,7 @@ final class CpgAgreement extends Invariant {
     private final Set<Client> left = new HashSet<>();
 
     @Override
-    void onCpgConfiguration(Processor process, long number, CpgConfiguration change) {
+    void onCpgConfiguration(NodeIncarnation process, long number, CpgConfiguration change) {
         Client client = new Client(process, number);
         // A joining client gets the whole group, regardless of what an earlier client with the same number knew.
         boolean isJoining = change.joined().stream().anyMatch(member -> isSelf(client, member));
@@ -86,7 +86,7 @@ final class CpgAgreement extends Invariant {
     }
 
     @Override
-    void onEvent(Processor process, NodeEvent event) {
+    void onEvent(NodeIncarnation process, NodeEvent event) {
         if (event instanceof NodeEvent.Synchronized ready) {
             synchronizedRings.put(process, ready.ringId());
             views.forEach((client, view) -> {
@@ -123,7 +123,7 @@ final class CpgAgreement extends Invariant {
     }
 
     @Override
-    void onMessage(Processor process, long number, MessageId message) {
+    void onMessage(NodeIncarnation process, long number, MessageId message) {
         Client client = new Client(process, number);
         if (left.contains(client)) {
             return;
@@ -135,8 +135,8 @@ final class CpgAgreement extends Invariant {
         }
         @Nullable ConfigurationChange transitional = process.transitional();
         RingId next = transitional == null ? RingId.NONE : transitional.ringId();
-        Place place = new Place(message, process.ring(), next);
-        Seen other = places.putIfAbsent(place, new Seen(client, view.members));
+        DeliveryPoint deliveryPoint = new DeliveryPoint(message, process.ring(), next);
+        Seen other = places.putIfAbsent(deliveryPoint, new Seen(client, view.members));
         if (other != null && !other.members.equals(view.members)) {
             violated(process + " delivers " + message + " to members " + view.members + ", " + other.client.process
                     + " to " + other.members);
@@ -144,7 +144,7 @@ final class CpgAgreement extends Invariant {
     }
 
     @Override
-    void onGone(Processor process) {
+    void onGone(NodeIncarnation process) {
         synchronizedRings.remove(process);
         views.keySet().removeIf(client -> client.process.equals(process));
         left.removeIf(client -> client.process.equals(process));

@@ -21,7 +21,7 @@ public final class CpgMembership {
      * @throws InvariantViolation naming a client and what is wrong with its view
      */
     public static void check(SimulatedCluster cluster, OrderHistory history) {
-        SortedMap<MemberId, SortedSet<MemberId>> views = history.viewsOfTheLiving(cluster);
+        SortedMap<MemberId, SortedSet<MemberId>> views = history.viewsOfLiveClients(cluster);
         views.forEach((client, view) -> {
             if (!view.equals(views.keySet())) {
                 throw new InvariantViolation(

@@ -9,7 +9,7 @@ import org.quorate.totem.ConfigurationChange;
  */
 final class DeliveryInConfiguration extends Invariant {
     @Override
-    void onDelivered(Processor process, Packet packet) {
+    void onDelivered(NodeIncarnation process, ObservedPacket packet) {
         ConfigurationChange regular = process.regular();
         if (regular == null || !regular.ringId().equals(packet.ring())) {
             violated(process + " delivers " + packet + " while it is in ring " + process.ring());

@@ -10,19 +10,19 @@ import org.quorate.totem.ConfigurationChange;
  * same packets in between, both before and after the transitional configuration.
  */
 final class FailureAtomicity extends Invariant {
-    private record Passage(RingId from, RingId to) {}
+    private record RingTransition(RingId from, RingId to) {}
 
     private record Delivered(long regularFingerprint, int regular, long allFingerprint, int all) {}
 
-    private record Outcome(Processor process, Delivered delivered) {}
+    private record Outcome(NodeIncarnation process, Delivered delivered) {}
 
-    private final Map<Processor, Delivered> current = new HashMap<>();
-    private final Map<Passage, Outcome> outcomes = new HashMap<>();
+    private final Map<NodeIncarnation, Delivered> current = new HashMap<>();
+    private final Map<RingTransition, Outcome> outcomes = new HashMap<>();
 
     private static final Delivered NOTHING = new Delivered(0, 0, 0, 0);
 
     @Override
-    void onDelivered(Processor process, Packet packet) {
+    void onDelivered(NodeIncarnation process, ObservedPacket packet) {
         Delivered before = current.getOrDefault(process, NOTHING);
         long all = (before.allFingerprint ^ packet.fingerprint()) * 0x9E3779B97F4A7C15L + packet.seq();
         int count = before.all + 1;
@@ -34,7 +34,7 @@ final class FailureAtomicity extends Invariant {
     }
 
     @Override
-    void onConfiguration(Processor process, ConfigurationChange change) {
+    void onConfiguration(NodeIncarnation process, ConfigurationChange change) {
         if (change.kind() != ConfigurationChange.Kind.REGULAR) {
             return;
         }
@@ -43,10 +43,11 @@ final class FailureAtomicity extends Invariant {
         if (process.regular() == null) {
             return;
         }
-        Passage passage = new Passage(process.ring(), change.ringId());
-        Outcome other = outcomes.putIfAbsent(passage, new Outcome(process, delivered));
+        RingTransition ringTransition = new RingTransition(process.ring(), change.ringId());
+        Outcome other = outcomes.putIfAbsent(ringTransition, new Outcome(process, delivered));
         if (other != null && !other.delivered.equals(delivered)) {
-            violated(process + " and " + other.process + " go from ring " + passage.from + " to " + passage.to
+            violated(process + " and " + other.process + " go from ring " + ringTransition.from + " to "
+                    + ringTransition.to
                     + " together, but delivered different packets: " + delivered.regular + " and "
                     + other.delivered.regular
                     + " in the regular configuration, " + delivered.all + " and " + other.delivered.all
@@ -55,12 +56,12 @@ final class FailureAtomicity extends Invariant {
     }
 
     @Override
-    void onUnchecked(Processor process) {
+    void onUnchecked(NodeIncarnation process) {
         current.remove(process);
     }
 
     @Override
-    void onGone(Processor process) {
+    void onGone(NodeIncarnation process) {
         current.remove(process);
     }
 }

@@ -48,19 +48,19 @@ final class FlowControlBounds extends Invariant {
 
     private static final int FULL_PACKET_BYTES = 65536;
 
-    private final Map<Processor, Visit> visits = new HashMap<>();
+    private final Map<NodeIncarnation, Visit> visits = new HashMap<>();
 
     @Override
-    void onPacketSent(Processor process, Packet packet) {
+    void onPacketSent(NodeIncarnation process, ObservedPacket packet) {
         count(process, packet);
     }
 
     @Override
-    void onRecoveryPacketSent(Processor process, Packet packet, Packet inner) {
+    void onRecoveryPacketSent(NodeIncarnation process, ObservedPacket packet, ObservedPacket inner) {
         count(process, packet);
     }
 
-    private void count(Processor process, Packet packet) {
+    private void count(NodeIncarnation process, ObservedPacket packet) {
         Visit visit = visits.computeIfAbsent(process, key -> new Visit());
         if (!visit.ringOfPackets.equals(packet.ring())) {
             visit.ringOfPackets = packet.ring();
@@ -87,7 +87,7 @@ final class FlowControlBounds extends Invariant {
     }
 
     @Override
-    void onTokenSent(Processor process, RingId ring, OrfToken token, long fingerprint, int length) {
+    void onTokenSent(NodeIncarnation process, RingId ring, OrfToken token, long fingerprint, int length) {
         Visit visit = visits.computeIfAbsent(process, key -> new Visit());
         if (visit.lastToken == token.tokenSeq && visit.ring.equals(ring)) {
             return;
@@ -106,7 +106,7 @@ final class FlowControlBounds extends Invariant {
     }
 
     @Override
-    void onGone(Processor process) {
+    void onGone(NodeIncarnation process) {
         visits.remove(process);
     }
 }

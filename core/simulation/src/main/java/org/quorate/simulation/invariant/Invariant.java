@@ -11,14 +11,14 @@ import org.quorate.totem.wire.MembJoin;
 import org.quorate.totem.wire.OrfToken;
 
 /**
- * One invariant, which is checked as events happen. During a call, a {@link Processor} still shows the ring that it was
- * in before the event. {@link Invariants} filters out the rings whose id may have been used twice because a state
+ * One invariant, which is checked as events happen. During a call, a {@link NodeIncarnation} still shows the ring that it was
+ * in before the event. {@link InvariantChecker} filters out the rings whose id may have been used twice because a state
  * directory was lost.
  */
 abstract class Invariant {
-    private Violations violations = new Violations();
+    private ViolationRecorder violations = new ViolationRecorder();
 
-    final void reportTo(Violations target) {
+    final void reportTo(ViolationRecorder target) {
         violations = target;
     }
 
@@ -30,50 +30,50 @@ abstract class Invariant {
     /** Called after virtual time has passed, whenever the violations are queried. */
     void onTime() {}
 
-    void onStart(Processor process) {}
+    void onStart(NodeIncarnation process) {}
 
-    void onExit(Processor process, int status, String where) {}
+    void onExit(NodeIncarnation process, int status, String where) {}
 
-    void onGone(Processor process) {}
+    void onGone(NodeIncarnation process) {}
 
     void onStateLost(int nodeId) {}
 
     /** Called when an ordered packet that is not encapsulated is sent or retransmitted. */
-    void onPacketSent(Processor process, Packet packet) {}
+    void onPacketSent(NodeIncarnation process, ObservedPacket packet) {}
 
     /** Called when an encapsulated packet is sent during recovery. {@code inner} is the old ring's packet inside it. */
-    void onRecoveryPacketSent(Processor process, Packet packet, Packet inner) {}
+    void onRecoveryPacketSent(NodeIncarnation process, ObservedPacket packet, ObservedPacket inner) {}
 
     /** Called when a join or a leave is sent. */
-    void onJoinSent(Processor process, MembJoin join) {}
+    void onJoinSent(NodeIncarnation process, MembJoin join) {}
 
     /** Called when a join or a leave arrives. */
-    void onJoinReceived(Processor process, MembJoin join) {}
+    void onJoinReceived(NodeIncarnation process, MembJoin join) {}
 
     /** Called when a commit token is sent or retransmitted. */
-    void onCommitTokenSent(Processor process, CommitToken token) {}
+    void onCommitTokenSent(NodeIncarnation process, CommitToken token) {}
 
     /**
      * Called when a token is sent or retransmitted.
      *
      * @param fingerprint the hash of all its bytes
      */
-    void onTokenSent(Processor process, RingId ring, OrfToken token, long fingerprint, int length) {}
+    void onTokenSent(NodeIncarnation process, RingId ring, OrfToken token, long fingerprint, int length) {}
 
-    void onDelivered(Processor process, Packet packet) {}
+    void onDelivered(NodeIncarnation process, ObservedPacket packet) {}
 
-    void onConfiguration(Processor process, ConfigurationChange change) {}
+    void onConfiguration(NodeIncarnation process, ConfigurationChange change) {}
 
     /**
      * Called when the process enters a configuration that is not checked. What is known about its current ring must be
      * discarded.
      */
-    void onUnchecked(Processor process) {}
+    void onUnchecked(NodeIncarnation process) {}
 
-    void onEvent(Processor process, NodeEvent event) {}
+    void onEvent(NodeIncarnation process, NodeEvent event) {}
 
     /** Called when a cpg client has received a complete test message. */
-    void onMessage(Processor process, long client, MessageId message) {}
+    void onMessage(NodeIncarnation process, long client, MessageId message) {}
 
-    void onCpgConfiguration(Processor process, long client, CpgConfiguration change) {}
+    void onCpgConfiguration(NodeIncarnation process, long client, CpgConfiguration change) {}
 }

@@ -14,10 +14,10 @@ import org.quorate.simulation.SimulatedNode;
  */
 final class MajorityKeepsQuorum extends Invariant {
     /** When each process last reported quorum in a ring of all nodes, unless it has lost quorum since. */
-    private final Map<Processor, Long> wholeNanos = new HashMap<>();
+    private final Map<NodeIncarnation, Long> wholeNanos = new HashMap<>();
 
     @Override
-    void onEvent(Processor process, NodeEvent event) {
+    void onEvent(NodeIncarnation process, NodeEvent event) {
         if (!(event instanceof NodeEvent.QuorumChanged changed)) {
             return;
         }
@@ -29,14 +29,14 @@ final class MajorityKeepsQuorum extends Invariant {
             return;
         }
         Long since = wholeNanos.remove(process);
-        SimulatedNode victim = since == null ? null : Connectivity.onlyVictim(cluster, since);
+        SimulatedNode victim = since == null ? null : NetworkFaultQueries.onlyVictim(cluster, since);
         if (victim != null && !victim.equals(process.node()) && areOthersMajority(process, victim)) {
             violated(process + " loses quorum in " + changed.ringId() + " with " + changed.members()
                     + ", although only " + victim + " is cut off");
         }
     }
 
-    private static boolean areOthersMajority(Processor process, SimulatedNode victim) {
+    private static boolean areOthersMajority(NodeIncarnation process, SimulatedNode victim) {
         int votes = process.node().cluster().nodes().stream()
                 .filter(node -> !node.equals(victim))
                 .mapToInt(SimulatedNode::configuredVotes)
@@ -48,7 +48,7 @@ final class MajorityKeepsQuorum extends Invariant {
     }
 
     @Override
-    void onGone(Processor process) {
+    void onGone(NodeIncarnation process) {
         wholeNanos.remove(process);
     }
 }

@@ -13,12 +13,12 @@ import org.quorate.totem.ConfigurationChange;
  * the same members. Each of these processes is a member, and so is the representative in the ring id.
  */
 final class MembershipAgreement extends Invariant {
-    private record Installed(Processor process, int[] members) {}
+    private record Installed(NodeIncarnation process, int[] members) {}
 
     private final Map<RingId, Installed> installed = new HashMap<>();
 
     @Override
-    void onConfiguration(Processor process, ConfigurationChange change) {
+    void onConfiguration(NodeIncarnation process, ConfigurationChange change) {
         if (change.kind() != ConfigurationChange.Kind.REGULAR) {
             return;
         }

@@ -9,11 +9,11 @@ import org.quorate.base.RingId;
  * names, and has not changed in transit. A recovered packet is identical to the one that was sent in the old ring.
  */
 final class NoCreation extends Invariant {
-    private final Map<RingId, SentPackets> sent = new HashMap<>();
+    private final Map<RingId, SentPacketLog> sent = new HashMap<>();
 
     @Override
-    void onPacketSent(Processor process, Packet packet) {
-        SentPackets ring = sent.computeIfAbsent(packet.ring(), key -> new SentPackets());
+    void onPacketSent(NodeIncarnation process, ObservedPacket packet) {
+        SentPacketLog ring = sent.computeIfAbsent(packet.ring(), key -> new SentPacketLog());
         if (packet.originator() == process.nodeId() && !ring.contains(packet.seq())) {
             ring.add(packet);
         } else {
@@ -22,17 +22,17 @@ final class NoCreation extends Invariant {
     }
 
     @Override
-    void onRecoveryPacketSent(Processor process, Packet packet, Packet inner) {
+    void onRecoveryPacketSent(NodeIncarnation process, ObservedPacket packet, ObservedPacket inner) {
         requireSent(process, inner, "recovers");
     }
 
     @Override
-    void onDelivered(Processor process, Packet packet) {
+    void onDelivered(NodeIncarnation process, ObservedPacket packet) {
         requireSent(process, packet, "delivers");
     }
 
-    private void requireSent(Processor process, Packet packet, String verb) {
-        SentPackets ring = sent.get(packet.ring());
+    private void requireSent(NodeIncarnation process, ObservedPacket packet, String verb) {
+        SentPacketLog ring = sent.get(packet.ring());
         if (ring == null || !ring.contains(packet.seq())) {
             violated(process + " " + verb + " " + packet + ", which nobody sent");
         } else if (ring.fingerprint(packet.seq()) != packet.fingerprint()) {

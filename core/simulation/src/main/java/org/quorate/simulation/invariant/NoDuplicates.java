@@ -15,12 +15,12 @@ final class NoDuplicates extends Invariant {
      * The rings that each process has left. They need no sequence numbers, because none of their packets may be
      * delivered any more.
      */
-    private final Map<Processor, Set<RingId>> left = new HashMap<>();
+    private final Map<NodeIncarnation, Set<RingId>> left = new HashMap<>();
 
-    private final Map<Processor, Integer> highest = new HashMap<>();
+    private final Map<NodeIncarnation, Integer> highest = new HashMap<>();
 
     @Override
-    void onDelivered(Processor process, Packet packet) {
+    void onDelivered(NodeIncarnation process, ObservedPacket packet) {
         if (left.getOrDefault(process, Set.of()).contains(packet.ring())) {
             violated(process + " delivers " + packet + " after it left that ring");
         }
@@ -31,7 +31,7 @@ final class NoDuplicates extends Invariant {
     }
 
     @Override
-    void onConfiguration(Processor process, ConfigurationChange change) {
+    void onConfiguration(NodeIncarnation process, ConfigurationChange change) {
         if (change.kind() == ConfigurationChange.Kind.REGULAR) {
             left.computeIfAbsent(process, key -> new HashSet<>()).add(process.ring());
             highest.remove(process);
@@ -39,12 +39,12 @@ final class NoDuplicates extends Invariant {
     }
 
     @Override
-    void onUnchecked(Processor process) {
+    void onUnchecked(NodeIncarnation process) {
         highest.remove(process);
     }
 
     @Override
-    void onGone(Processor process) {
+    void onGone(NodeIncarnation process) {
         left.remove(process);
         highest.remove(process);
     }

@@ -34,7 +34,7 @@ final class NoEarlyEviction extends Invariant {
         final Set<Integer> accused = new HashSet<>();
     }
 
-    private final Map<Processor, Gather> gathers = new HashMap<>();
+    private final Map<NodeIncarnation, Gather> gathers = new HashMap<>();
 
     /**
      * The rings that each node's live process has committed to. In any other ring, the member was an earlier process.
@@ -42,35 +42,35 @@ final class NoEarlyEviction extends Invariant {
     private final Map<Integer, Set<RingId>> commitments = new HashMap<>();
 
     @Override
-    void onCommitTokenSent(Processor process, CommitToken token) {
+    void onCommitTokenSent(NodeIncarnation process, CommitToken token) {
         commitments.computeIfAbsent(process.nodeId(), _ -> new HashSet<>()).add(token.ringId);
     }
 
     @Override
-    void onExit(Processor process, int status, String where) {
+    void onExit(NodeIncarnation process, int status, String where) {
         commitments.remove(process.nodeId());
     }
 
     @Override
-    void onGone(Processor process) {
+    void onGone(NodeIncarnation process) {
         commitments.remove(process.nodeId());
         gathers.remove(process);
     }
 
     @Override
-    void onConfiguration(Processor process, ConfigurationChange change) {
+    void onConfiguration(NodeIncarnation process, ConfigurationChange change) {
         if (change.kind() == ConfigurationChange.Kind.REGULAR) {
             gathers.put(process, new Gather());
         }
     }
 
     @Override
-    void onUnchecked(Processor process) {
+    void onUnchecked(NodeIncarnation process) {
         gathers.remove(process);
     }
 
     @Override
-    void onJoinReceived(Processor process, MembJoin join) {
+    void onJoinReceived(NodeIncarnation process, MembJoin join) {
         Gather gather = gathers.get(process);
         if (gather != null && !join.isExitNotice() && !join.isTentative() && join.systemFrom != process.nodeId()) {
             for (int id : join.failedList) {
@@ -80,7 +80,7 @@ final class NoEarlyEviction extends Invariant {
     }
 
     @Override
-    void onJoinSent(Processor process, MembJoin join) {
+    void onJoinSent(NodeIncarnation process, MembJoin join) {
         Gather gather = gathers.get(process);
         if (gather == null) {
             return;

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.quorate.base.RingId;
 import org.quorate.config.TotemParameters;
-import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.ConfigKeyValues;
 import org.quorate.engine.NodeEvent;
-import org.quorate.services.Services;
+import org.quorate.services.ServiceManager;
 import org.quorate.services.votequorum.VotequorumInfo;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
@@ -57,7 +57,7 @@ final class NoSplitBrain extends Invariant {
 
     /** What a quorate node reports, and since when. */
     private static final class Report {
-        final Processor process;
+        final NodeIncarnation process;
         final RingId ring;
         final List<Integer> members;
         final long sinceNanos;
@@ -65,7 +65,7 @@ final class NoSplitBrain extends Invariant {
         /** When the node became stale, or a negative value if it is not stale. */
         long staleNanos = -1;
 
-        Report(Processor process, NodeEvent.QuorumChanged changed) {
+        Report(NodeIncarnation process, NodeEvent.QuorumChanged changed) {
             this.process = process;
             this.ring = changed.ringId();
             this.members = changed.members();
@@ -79,7 +79,7 @@ final class NoSplitBrain extends Invariant {
         }
     }
 
-    private final Map<Processor, Report> reports = new LinkedHashMap<>();
+    private final Map<NodeIncarnation, Report> reports = new LinkedHashMap<>();
     private boolean hasConflict;
 
     /** When each link last came up. */
@@ -92,14 +92,14 @@ final class NoSplitBrain extends Invariant {
     private long lastLinkBackNanos;
 
     @Override
-    void onEvent(Processor process, NodeEvent event) {
+    void onEvent(NodeIncarnation process, NodeEvent event) {
         if (event instanceof NodeEvent.LinkChanged link && link.up()) {
             onLinkUp(process.node().cluster(), new Link(process.nodeId(), link.nodeId(), link.link()));
         }
         if (!(event instanceof NodeEvent.QuorumChanged changed)) {
             return;
         }
-        if (changed.quorate() && QuorumSafety.isPromisedNow(process)) {
+        if (changed.quorate() && QuorumSafety.isGuaranteedNow(process)) {
             Report report = new Report(process, changed);
             reports.put(process, report);
             hasConflict |= reports.values().stream()
@@ -123,7 +123,7 @@ final class NoSplitBrain extends Invariant {
     }
 
     @Override
-    void onGone(Processor process) {
+    void onGone(NodeIncarnation process) {
         reports.remove(process);
     }
 
@@ -150,7 +150,10 @@ final class NoSplitBrain extends Invariant {
 
     private static boolean isReporting(Report report) {
         SimulatedNode node = report.process.node();
-        return node.isRunning() && !node.isPaused() && !node.isStopping() && QuorumSafety.isPromisedNow(report.process);
+        return node.isRunning()
+                && !node.isPaused()
+                && !node.isStopping()
+                && QuorumSafety.isGuaranteedNow(report.process);
     }
 
     private void judge(Report old, Report later) {
@@ -168,10 +171,10 @@ final class NoSplitBrain extends Invariant {
         long slackMs = driftMs(cluster, totem) + Math.max(deviceWaitMs(node), earlierReportsWaitMs(old, later));
         if (staleMs > mostAfterOneCutMs(node) + slackMs
                 && old.members.size() == cluster.nodes().size()
-                && node.equals(Connectivity.onlyVictim(cluster, old.sinceNanos))) {
+                && node.equals(NetworkFaultQueries.onlyVictim(cluster, old.sinceNanos))) {
             report(old, later, "for " + staleMs + " ms after it alone was cut off");
         } else if (steadyMs > totem.get(TOKEN_MS) + 2L * totem.get(CONSENSUS_MS) + slackMs
-                && Connectivity.isSteady(cluster)) {
+                && NetworkFaultQueries.isSteady(cluster)) {
             report(old, later, "for " + steadyMs + " ms in a steady network");
         }
     }
@@ -200,7 +203,7 @@ final class NoSplitBrain extends Invariant {
     private boolean waitsForCommitToken(SimulatedNode node) {
         long youngFromNanos = node.cluster().lastFaultNanos() - YOUNG_LINK_NANOS;
         return !node.configuration().knet().detection().fastRecovery()
-                && Connectivity.canReceive(node)
+                && NetworkFaultQueries.canReceive(node)
                 && linkUpNanos.entrySet().stream()
                         .anyMatch(up -> up.getKey().nodeId() == node.nodeId() && up.getValue() > youngFromNanos);
     }
@@ -238,9 +241,9 @@ final class NoSplitBrain extends Invariant {
      * for the device, for at most its {@code sync_timeout} (docs/operating/qdevice.md).
      */
     private static long deviceWaitMs(SimulatedNode node) {
-        Services services = node.node().services();
+        ServiceManager services = node.node().services();
         boolean isWaiting = info(node).qdeviceVotes() > 0 && services.gate().isInSync();
-        return isWaiting ? KeyValues.of(node.cmap()).number(DEVICE_SYNC_TIMEOUT_MS) : 0;
+        return isWaiting ? ConfigKeyValues.of(node.cmap()).number(DEVICE_SYNC_TIMEOUT_MS) : 0;
     }
 
     private static VotequorumInfo info(SimulatedNode node) {

@@ -11,8 +11,8 @@ import org.quorate.base.RingId;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.engine.NodeEvent;
-import org.quorate.qdevice.SettingText;
-import org.quorate.services.Services;
+import org.quorate.qdevice.SettingValueParser;
+import org.quorate.services.ServiceManager;
 import org.quorate.services.votequorum.VotequorumInfo;
 
 /**
@@ -40,7 +40,7 @@ import org.quorate.services.votequorum.VotequorumInfo;
 final class QuorumSafety extends Invariant {
     private record Component(RingId ring, Set<Integer> members) {}
 
-    private final Map<Processor, Component> quorate = new HashMap<>();
+    private final Map<NodeIncarnation, Component> quorate = new HashMap<>();
     /** The membership in which each node was last quorate, whether or not it still is. */
     private final Map<Integer, Component> lastQuorate = new HashMap<>();
 
@@ -48,17 +48,17 @@ final class QuorumSafety extends Invariant {
     private boolean isPromised = true;
 
     @Override
-    void onStart(Processor process) {
+    void onStart(NodeIncarnation process) {
         // The options are read at the first quorum event, when the node has its cmap.
         quorate.remove(process);
     }
 
     @Override
-    void onEvent(Processor process, NodeEvent event) {
+    void onEvent(NodeIncarnation process, NodeEvent event) {
         if (!(event instanceof NodeEvent.QuorumChanged changed)) {
             return;
         }
-        isPromised &= isPromisedBy(process.node().node().cmap());
+        isPromised &= isGuaranteedBy(process.node().node().cmap());
         if (changed.quorate() && changed.members().isEmpty()) {
             violated(process + " is quorate without members");
         }
@@ -72,8 +72,8 @@ final class QuorumSafety extends Invariant {
         if (!isPromised || setByHand.contains(mine.ring) || isLoweredByOption(process)) {
             return;
         }
-        List<Processor> others = new ArrayList<>(quorate.keySet());
-        for (Processor other : others) {
+        List<NodeIncarnation> others = new ArrayList<>(quorate.keySet());
+        for (NodeIncarnation other : others) {
             Component theirs = quorate.get(other);
             if (theirs != null
                     && !setByHand.contains(theirs.ring)
@@ -91,7 +91,7 @@ final class QuorumSafety extends Invariant {
      * Returns whether another member has moved on to a later quorate ring without this process, which has not noticed
      * yet.
      */
-    private boolean hasBeenLeftBehind(Processor process, Component component) {
+    private boolean hasBeenLeftBehind(NodeIncarnation process, Component component) {
         return component.members.stream()
                 .map(lastQuorate::get)
                 .anyMatch(later -> later != null
@@ -103,19 +103,19 @@ final class QuorumSafety extends Invariant {
      * Returns whether the process is excused because of its QDevice, whose vote expires with time. A node that is not
      * scheduled, or whose ring carries no messages, does nothing until it has recounted the votes.
      */
-    private static boolean awaitsDevice(Processor process) {
-        Services services = process.node().node().services();
+    private static boolean awaitsDevice(NodeIncarnation process) {
+        ServiceManager services = process.node().node().services();
         VotequorumInfo info = Objects.requireNonNull(services.votequorum().getInfo(0));
         return info.qdeviceVotes() > 0
                 && (process.node().isPaused() || services.gate().isInSync() || info.totalVotes() < info.quorum());
     }
 
-    void onVotesSetByHand(Processor process) {
+    void onVotesSetByHand(NodeIncarnation process) {
         setByHand.add(process.ring());
     }
 
     @Override
-    void onGone(Processor process) {
+    void onGone(NodeIncarnation process) {
         quorate.remove(process);
     }
 
@@ -123,11 +123,11 @@ final class QuorumSafety extends Invariant {
      * Returns whether the process has options that guarantee a single quorum, and a quorum that neither they nor an
      * operator have lowered.
      */
-    static boolean isPromisedNow(Processor process) {
-        return isPromisedBy(process.node().cmap()) && !isLowered(process);
+    static boolean isGuaranteedNow(NodeIncarnation process) {
+        return isGuaranteedBy(process.node().cmap()) && !isLowered(process);
     }
 
-    private static boolean isLoweredByOption(Processor process) {
+    private static boolean isLoweredByOption(NodeIncarnation process) {
         Cmap map = process.node().cmap();
         boolean canLower = isOn(map, "last_man_standing")
                 || isOn(map, "allow_downscale")
@@ -135,27 +135,27 @@ final class QuorumSafety extends Invariant {
         return canLower && isLowered(process);
     }
 
-    private static boolean isLowered(Processor process) {
+    private static boolean isLowered(NodeIncarnation process) {
         VotequorumInfo info = Objects.requireNonNull(
                 process.node().node().services().votequorum().getInfo(0));
         return 2L * info.quorum() <= process.clusterVotes();
     }
 
-    static boolean isPromisedBy(Cmap map) {
+    static boolean isGuaranteedBy(Cmap map) {
         String tieBreakers = map.getString("quorum.auto_tie_breaker_node");
         boolean isList = tieBreakers != null && !List.of("lowest", "highest").contains(tieBreakers);
         return "corosync_votequorum".equals(map.getString("quorum.provider"))
-                && isPromisedByDevice(map)
+                && isGuaranteedByDevice(map)
                 && !isOn(map, "two_node")
                 && !(isList && !isOn(map, "wait_for_all"));
     }
 
-    private static boolean isPromisedByDevice(Cmap map) {
+    private static boolean isGuaranteedByDevice(Cmap map) {
         String algorithm = map.getString("quorum.device.net.algorithm");
         String handover = map.getString("quorum.device.net.handover");
         return !"test".equals(algorithm)
                 && !("lms".equals(algorithm) && isOn(map, "wait_for_all"))
-                && (handover == null || SettingText.isOn(handover));
+                && (handover == null || SettingValueParser.isOn(handover));
     }
 
     private static boolean isOn(Cmap map, String option) {

@@ -14,7 +14,7 @@ final class RingIdMonotonicity extends Invariant {
     private final Map<Integer, RingId> last = new HashMap<>();
 
     @Override
-    void onConfiguration(Processor process, ConfigurationChange change) {
+    void onConfiguration(NodeIncarnation process, ConfigurationChange change) {
         if (change.kind() != ConfigurationChange.Kind.REGULAR) {
             return;
         }

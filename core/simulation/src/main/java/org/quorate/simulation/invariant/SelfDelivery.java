@@ -10,11 +10,11 @@ import org.quorate.totem.ConfigurationChange;
  * another regular configuration.
  */
 final class SelfDelivery extends Invariant {
-    private final Map<Processor, ArrayDeque<Packet>> owed = new HashMap<>();
-    private final Map<Processor, Integer> newest = new HashMap<>();
+    private final Map<NodeIncarnation, ArrayDeque<ObservedPacket>> owed = new HashMap<>();
+    private final Map<NodeIncarnation, Integer> newest = new HashMap<>();
 
     @Override
-    void onPacketSent(Processor process, Packet packet) {
+    void onPacketSent(NodeIncarnation process, ObservedPacket packet) {
         if (packet.originator() == process.nodeId() && packet.ring().equals(process.ring())) {
             Integer before = newest.get(process);
             if (before == null || before < packet.seq()) {
@@ -25,8 +25,8 @@ final class SelfDelivery extends Invariant {
     }
 
     @Override
-    void onDelivered(Processor process, Packet packet) {
-        ArrayDeque<Packet> mine = owed.get(process);
+    void onDelivered(NodeIncarnation process, ObservedPacket packet) {
+        ArrayDeque<ObservedPacket> mine = owed.get(process);
         if (mine != null && packet.originator() == process.nodeId() && !mine.isEmpty()) {
             if (mine.getFirst().seq() == packet.seq()) {
                 mine.removeFirst();
@@ -35,8 +35,8 @@ final class SelfDelivery extends Invariant {
     }
 
     @Override
-    void onConfiguration(Processor process, ConfigurationChange change) {
-        ArrayDeque<Packet> mine = owed.get(process);
+    void onConfiguration(NodeIncarnation process, ConfigurationChange change) {
+        ArrayDeque<ObservedPacket> mine = owed.get(process);
         if (change.kind() != ConfigurationChange.Kind.REGULAR) {
             return;
         }
@@ -49,13 +49,13 @@ final class SelfDelivery extends Invariant {
     }
 
     @Override
-    void onUnchecked(Processor process) {
+    void onUnchecked(NodeIncarnation process) {
         owed.remove(process);
         newest.remove(process);
     }
 
     @Override
-    void onGone(Processor process) {
+    void onGone(NodeIncarnation process) {
         owed.remove(process);
         newest.remove(process);
     }

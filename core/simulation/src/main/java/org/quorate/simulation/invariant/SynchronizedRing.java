@@ -9,7 +9,7 @@ import org.quorate.engine.NodeEvent;
  */
 final class SynchronizedRing extends Invariant {
     @Override
-    void onEvent(Processor process, NodeEvent event) {
+    void onEvent(NodeIncarnation process, NodeEvent event) {
         if (!(event instanceof NodeEvent.Synchronized ready)) {
             return;
         }

@@ -17,13 +17,13 @@ final class TokenUniqueness extends Invariant {
      */
     private static final int REMEMBERED = 1024;
 
-    private record Sent(Processor process, long fingerprint) {}
+    private record Sent(NodeIncarnation process, long fingerprint) {}
 
     private final Map<RingId, Map<Integer, Sent>> rings = new HashMap<>();
 
     @Override
-    void onTokenSent(Processor process, RingId ring, OrfToken token, long fingerprint, int length) {
-        Map<Integer, Sent> tokens = rings.computeIfAbsent(ring, key -> new Youngest());
+    void onTokenSent(NodeIncarnation process, RingId ring, OrfToken token, long fingerprint, int length) {
+        Map<Integer, Sent> tokens = rings.computeIfAbsent(ring, key -> new RecentTokens());
         Sent other = tokens.putIfAbsent(token.tokenSeq, new Sent(process, fingerprint));
         if (other == null) {
             return;
@@ -37,7 +37,7 @@ final class TokenUniqueness extends Invariant {
         }
     }
 
-    private static final class Youngest extends LinkedHashMap<Integer, Sent> {
+    private static final class RecentTokens extends LinkedHashMap<Integer, Sent> {
         private static final long serialVersionUID = 1L;
 
         @Override

@@ -10,10 +10,10 @@ import org.quorate.totem.ConfigurationChange;
  * members that have left may leave gaps.
  */
 final class TotalOrder extends Invariant {
-    private final Map<Processor, Integer> last = new HashMap<>();
+    private final Map<NodeIncarnation, Integer> last = new HashMap<>();
 
     @Override
-    void onDelivered(Processor process, Packet packet) {
+    void onDelivered(NodeIncarnation process, ObservedPacket packet) {
         if (!packet.ring().equals(process.ring())) {
             return;
         }
@@ -31,19 +31,19 @@ final class TotalOrder extends Invariant {
     }
 
     @Override
-    void onConfiguration(Processor process, ConfigurationChange change) {
+    void onConfiguration(NodeIncarnation process, ConfigurationChange change) {
         if (change.kind() == ConfigurationChange.Kind.REGULAR) {
             last.remove(process);
         }
     }
 
     @Override
-    void onUnchecked(Processor process) {
+    void onUnchecked(NodeIncarnation process) {
         last.remove(process);
     }
 
     @Override
-    void onGone(Processor process) {
+    void onGone(NodeIncarnation process) {
         last.remove(process);
     }
 }

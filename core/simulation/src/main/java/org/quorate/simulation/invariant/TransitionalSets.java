@@ -16,19 +16,19 @@ import org.quorate.totem.ConfigurationChange;
  * configuration and move to the same next one. The process itself is a member, and all members see the same set.
  */
 final class TransitionalSets extends Invariant {
-    private record Passage(Processor process, RingId from, int[] together) {}
+    private record RingTransition(NodeIncarnation process, RingId from, int[] together) {}
 
-    private final Map<RingId, List<Passage>> passages = new HashMap<>();
+    private final Map<RingId, List<RingTransition>> passages = new HashMap<>();
 
     @Override
-    void onConfiguration(Processor process, ConfigurationChange change) {
+    void onConfiguration(NodeIncarnation process, ConfigurationChange change) {
         switch (change.kind()) {
             case TRANSITIONAL -> checkTransitional(process, change);
             case REGULAR -> checkPassage(process, change);
         }
     }
 
-    private void checkTransitional(Processor process, ConfigurationChange change) {
+    private void checkTransitional(NodeIncarnation process, ConfigurationChange change) {
         ConfigurationChange regular = process.regular();
         if (process.transitional() != null) {
             violated(process + " enters a second transitional configuration in a row, to ring " + change.ringId());
@@ -47,7 +47,7 @@ final class TransitionalSets extends Invariant {
         }
     }
 
-    private void checkPassage(Processor process, ConfigurationChange change) {
+    private void checkPassage(NodeIncarnation process, ConfigurationChange change) {
         @Nullable ConfigurationChange transitional = process.transitional();
         if (transitional == null || !transitional.ringId().equals(change.ringId())) {
             violated(process + " enters ring " + change.ringId() + " without its transitional configuration");
@@ -62,15 +62,15 @@ final class TransitionalSets extends Invariant {
         if (process.regular() == null) {
             return;
         }
-        Passage mine = new Passage(process, process.ring(), transitional.members());
-        List<Passage> others = passages.computeIfAbsent(change.ringId(), key -> new ArrayList<>());
-        for (Passage other : others) {
+        RingTransition mine = new RingTransition(process, process.ring(), transitional.members());
+        List<RingTransition> others = passages.computeIfAbsent(change.ringId(), key -> new ArrayList<>());
+        for (RingTransition other : others) {
             compare(mine, other, change.ringId());
         }
         others.add(mine);
     }
 
-    private void compare(Passage a, Passage b, RingId ring) {
+    private void compare(RingTransition a, RingTransition b, RingId ring) {
         boolean isTogether = a.from.equals(b.from);
         boolean isSeenTogether = contains(a.together, b.process.nodeId()) || contains(b.together, a.process.nodeId());
         if (isSeenTogether && !isTogether) {

@@ -17,10 +17,10 @@ public final class RandomScenario {
 
     private final RandomSource random;
     private final FaultProfile profile;
-    private final Setup setup;
-    private final List<Step> steps = new ArrayList<>();
+    private final ScenarioSetup setup;
+    private final List<ScenarioStep> steps = new ArrayList<>();
 
-    private RandomScenario(RandomSource random, FaultProfile profile, Setup setup) {
+    private RandomScenario(RandomSource random, FaultProfile profile, ScenarioSetup setup) {
         this.random = random;
         this.profile = profile;
         this.setup = setup;
@@ -53,8 +53,8 @@ public final class RandomScenario {
         return scenario.repaired(at);
     }
 
-    private static Setup randomFilesSetup(RandomSource random) {
-        Setup setup = Setup.DEFAULT
+    private static ScenarioSetup randomFilesSetup(RandomSource random) {
+        ScenarioSetup setup = ScenarioSetup.DEFAULT
                 .withNodes(3 + random.nextInt(MOST_NODES - 2))
                 .withTotem("token: 1000")
                 .withTotem("netmtu: 1400");
@@ -64,16 +64,16 @@ public final class RandomScenario {
             case 2 -> withRandomQuorum(setup.withNodes(2 + random.nextInt(MOST_NODES - 1)), random);
             default -> setup;
         };
-        setup = setup.withTraffic(random.nextInt(3) == 0 ? Traffic.LIGHT : Traffic.NONE)
+        setup = setup.withTraffic(random.nextInt(3) == 0 ? TrafficProfile.LIGHT : TrafficProfile.NONE)
                 .withFiles(1 + random.nextInt(3))
                 .withSeed(random.nextLong());
         return withDetectionOfSeed(setup.withMajorityWrites(setup.seed() % 2 == 0));
     }
 
     /** Generates faults of the given profile for a given cluster and duration, from the seed of the setup. */
-    public static Scenario of(Setup setup, FaultProfile profile, long durationNanos) {
+    public static Scenario of(ScenarioSetup setup, FaultProfile profile, long durationNanos) {
         RandomSource random = RandomSource.seeded(setup.seed());
-        Setup chosen = profile.hasFiles() && setup.files() == 0 ? setup.withFiles(WORKERS) : setup;
+        ScenarioSetup chosen = profile.hasFiles() && setup.files() == 0 ? setup.withFiles(WORKERS) : setup;
         RandomScenario scenario = new RandomScenario(random, profile, chosen);
         if (profile == FaultProfile.NONE) {
             return new Scenario(setup, List.of(), durationNanos);
@@ -86,8 +86,8 @@ public final class RandomScenario {
         return scenario.repaired(at);
     }
 
-    private static Setup randomSetup(RandomSource random) {
-        Setup setup = Setup.DEFAULT
+    private static ScenarioSetup randomSetup(RandomSource random) {
+        ScenarioSetup setup = ScenarioSetup.DEFAULT
                 .withNodes(2 + random.nextInt(MOST_NODES - 1))
                 .withLinks(1 + random.nextInt(2))
                 .withTotem("token: 1000")
@@ -96,15 +96,16 @@ public final class RandomScenario {
             setup = setup.withCrypto("aes256 sha256");
         }
         setup = withRandomQuorum(setup, random);
-        return withDetectionOfSeed(setup.withTraffic(random.nextInt(3) == 0 ? Traffic.LIGHT : Traffic.MIXED)
-                .withSeed(random.nextLong()));
+        return withDetectionOfSeed(
+                setup.withTraffic(random.nextInt(3) == 0 ? TrafficProfile.LIGHT : TrafficProfile.MIXED)
+                        .withSeed(random.nextLong()));
     }
 
     /**
      * Chooses the failure detection from the seed. Most seeds get the defaults. The others get corosync's timing, which
      * udpu always uses, or the shortest possible {@code silence_timeout}.
      */
-    static Setup withDetectionOfSeed(Setup setup) {
+    static ScenarioSetup withDetectionOfSeed(ScenarioSetup setup) {
         return switch (Math.floorMod(setup.seed(), 5)) {
             case 0 -> setup.withTotem("fast_recovery: no").withTotem("fast_failover: no");
             case 1 -> setup.withTotem("silence_timeout: 500");
@@ -112,7 +113,7 @@ public final class RandomScenario {
         };
     }
 
-    private static Setup withRandomQuorum(Setup setup, RandomSource random) {
+    private static ScenarioSetup withRandomQuorum(ScenarioSetup setup, RandomSource random) {
         return switch (random.nextInt(6)) {
             case 0 -> setup.withQuorum("wait_for_all: 1");
             case 1 -> setup.withQuorum("auto_tie_breaker: 1");
@@ -130,12 +131,12 @@ public final class RandomScenario {
     }
 
     private Scenario repaired(long atMillis) {
-        steps.add(new Step(atMillis * MS, new Action.Repair()));
+        steps.add(new ScenarioStep(atMillis * MS, new ScenarioAction.Repair()));
         return new Scenario(setup, steps, atMillis * MS);
     }
 
     private void addFault(long atMillis) {
-        Action action = null;
+        ScenarioAction action = null;
         if (profile.hasFiles() && random.nextInt(3) == 0) {
             action = filesFault();
         }
@@ -147,35 +148,35 @@ public final class RandomScenario {
                 default -> draw();
             };
         }
-        steps.add(new Step(atMillis * MS, oneWayNowAndThen(action, atMillis)));
-        FalseCrashSigns.follow(steps, setup, profile);
+        steps.add(new ScenarioStep(atMillis * MS, oneWayNowAndThen(action, atMillis)));
+        FalseCrashSignalInjector.follow(steps, setup, profile);
     }
 
     /**
      * Replaces a third of all partitions with a one-way fault, in which one node cannot send or cannot receive. The
      * time of the step, which is random, decides.
      */
-    static Action oneWayNowAndThen(Action action, long atMillis) {
-        if (!(action instanceof Action.Partition partition) || atMillis % 3 != 0) {
+    static ScenarioAction oneWayNowAndThen(ScenarioAction action, long atMillis) {
+        if (!(action instanceof ScenarioAction.Partition partition) || atMillis % 3 != 0) {
             return action;
         }
         int node = partition.groups().getLast().getFirst();
-        return new Action.Cut(
+        return new ScenarioAction.Cut(
                 true,
                 atMillis % 2 == 0
-                        ? new Paths(node, Paths.ANY, false, Paths.ANY)
-                        : new Paths(Paths.ANY, node, false, Paths.ANY));
+                        ? new NetworkPathSelector(node, NetworkPathSelector.ANY, false, NetworkPathSelector.ANY)
+                        : new NetworkPathSelector(NetworkPathSelector.ANY, node, false, NetworkPathSelector.ANY));
     }
 
     /**
      * Returns one of the actions that network and node profiles both need most: those that break up rings and form new
      * ones.
      */
-    private @Nullable Action draw() {
+    private @Nullable ScenarioAction draw() {
         return switch (random.nextInt(5)) {
-            case 0 -> profile.hasNetwork() ? new Action.Partition(twoGroups()) : null;
-            case 1, 2 -> profile.hasNetwork() ? new Action.Heal() : null;
-            case 3 -> profile.hasNodes() ? new Action.OfNode(Action.NodeVerb.START, node()) : null;
+            case 0 -> profile.hasNetwork() ? new ScenarioAction.Partition(twoGroups()) : null;
+            case 1, 2 -> profile.hasNetwork() ? new ScenarioAction.Heal() : null;
+            case 3 -> profile.hasNodes() ? new ScenarioAction.NodeAction(ScenarioAction.NodeVerb.START, node()) : null;
             default -> clientAction();
         };
     }
@@ -184,11 +185,14 @@ public final class RandomScenario {
         return 1 + random.nextInt(setup.nodes());
     }
 
-    private Action clientAction() {
-        Action.ClientVerb[] verbs = {
-            Action.ClientVerb.JOINS, Action.ClientVerb.JOINS, Action.ClientVerb.LEAVES, Action.ClientVerb.DIES
+    private ScenarioAction clientAction() {
+        ScenarioAction.ClientVerb[] verbs = {
+            ScenarioAction.ClientVerb.JOINS,
+            ScenarioAction.ClientVerb.JOINS,
+            ScenarioAction.ClientVerb.LEAVES,
+            ScenarioAction.ClientVerb.DIES
         };
-        return new Action.OfClient(node(), 1 + random.nextInt(3), verbs[random.nextInt(verbs.length)]);
+        return new ScenarioAction.ClientAction(node(), 1 + random.nextInt(3), verbs[random.nextInt(verbs.length)]);
     }
 
     private List<List<Integer>> twoGroups() {
@@ -207,72 +211,73 @@ public final class RandomScenario {
      * Selects random paths: all paths, one link, one direction between two nodes, or everything that one node sends or
      * receives.
      */
-    private Paths paths() {
-        int link = random.nextInt(3) == 0 ? random.nextInt(setup.links()) : Paths.ANY;
+    private NetworkPathSelector paths() {
+        int link = random.nextInt(3) == 0 ? random.nextInt(setup.links()) : NetworkPathSelector.ANY;
         return switch (random.nextInt(5)) {
-            case 0 -> new Paths(node(), Paths.ANY, false, link);
-            case 1 -> new Paths(Paths.ANY, node(), false, link);
-            case 2 -> new Paths(node(), node(), false, link);
-            default -> new Paths(Paths.ANY, Paths.ANY, false, link);
+            case 0 -> new NetworkPathSelector(node(), NetworkPathSelector.ANY, false, link);
+            case 1 -> new NetworkPathSelector(NetworkPathSelector.ANY, node(), false, link);
+            case 2 -> new NetworkPathSelector(node(), node(), false, link);
+            default -> new NetworkPathSelector(NetworkPathSelector.ANY, NetworkPathSelector.ANY, false, link);
         };
     }
 
-    private Action networkFault() {
+    private ScenarioAction networkFault() {
         return switch (random.nextInt(10)) {
-            case 0 -> new Action.Calm(Paths.ALL);
-            case 1 -> new Action.Loss(random.nextInt(30) / 100.0, paths());
-            case 2 -> new Action.Bursts((1 + random.nextInt(20)) / 1000.0, 1 + random.nextInt(200), paths());
+            case 0 -> new ScenarioAction.ClearPathFaults(NetworkPathSelector.ALL);
+            case 1 -> new ScenarioAction.Loss(random.nextInt(30) / 100.0, paths());
+            case 2 -> new ScenarioAction.Bursts((1 + random.nextInt(20)) / 1000.0, 1 + random.nextInt(200), paths());
             case 3 -> {
                 long jitter = random.nextInt(5_000) * 1_000L;
-                yield new Action.Latency(jitter + random.nextInt(2_000) * 1_000L, jitter, paths());
+                yield new ScenarioAction.Latency(jitter + random.nextInt(2_000) * 1_000L, jitter, paths());
             }
-            case 4 -> new Action.Duplication(random.nextInt(30) / 100.0, paths());
-            case 5 -> new Action.Reordering(random.nextInt(30) / 100.0, (1 + random.nextInt(50)) * MS, paths());
-            case 6 -> new Action.Corruption(random.nextInt(5) / 100.0, paths());
-            case 7 -> new Action.Mtu(700 + random.nextInt(802), random.nextInt(setup.links()));
-            case 8 -> new Action.Cut(true, paths());
-            default -> new Action.Partition(twoGroups());
+            case 4 -> new ScenarioAction.Duplication(random.nextInt(30) / 100.0, paths());
+            case 5 -> new ScenarioAction.Reordering(random.nextInt(30) / 100.0, (1 + random.nextInt(50)) * MS, paths());
+            case 6 -> new ScenarioAction.Corruption(random.nextInt(5) / 100.0, paths());
+            case 7 -> new ScenarioAction.Mtu(700 + random.nextInt(802), random.nextInt(setup.links()));
+            case 8 -> new ScenarioAction.Cut(true, paths());
+            default -> new ScenarioAction.Partition(twoGroups());
         };
     }
 
-    private Action nodeFault() {
+    private ScenarioAction nodeFault() {
         return switch (random.nextInt(9)) {
-            case 0 -> new Action.OfNode(Action.NodeVerb.KILL, node());
-            case 1 -> new Action.OfNode(Action.NodeVerb.CRASH, node());
-            case 2 -> new Action.OfNode(Action.NodeVerb.START, node());
-            case 3 -> new Action.OfNode(Action.NodeVerb.LEAVE, node());
-            case 4 -> new Action.OfNode(Action.NodeVerb.PAUSE, node());
-            case 5 -> new Action.OfNode(Action.NodeVerb.RESUME, node());
-            case 6 -> new Action.SlowCpu(node(), random.nextInt(3) * 100_000L);
-            case 7 -> new Action.ClockDrift(node(), (random.nextInt(3) - 1) * (1 + random.nextInt(20_000)));
+            case 0 -> new ScenarioAction.NodeAction(ScenarioAction.NodeVerb.KILL, node());
+            case 1 -> new ScenarioAction.NodeAction(ScenarioAction.NodeVerb.CRASH, node());
+            case 2 -> new ScenarioAction.NodeAction(ScenarioAction.NodeVerb.START, node());
+            case 3 -> new ScenarioAction.NodeAction(ScenarioAction.NodeVerb.LEAVE, node());
+            case 4 -> new ScenarioAction.NodeAction(ScenarioAction.NodeVerb.PAUSE, node());
+            case 5 -> new ScenarioAction.NodeAction(ScenarioAction.NodeVerb.RESUME, node());
+            case 6 -> new ScenarioAction.SlowCpu(node(), random.nextInt(3) * 100_000L);
+            case 7 -> new ScenarioAction.ClockDrift(node(), (random.nextInt(3) - 1) * (1 + random.nextInt(20_000)));
             default -> clientAction();
         };
     }
 
-    private Action filesFault() {
-        Action.FilesVerb[] verbs = {
-            Action.FilesVerb.KILLED,
-            Action.FilesVerb.KILLED,
-            Action.FilesVerb.STARTED,
-            Action.FilesVerb.STARTED,
-            Action.FilesVerb.STARTED,
-            Action.FilesVerb.PAUSED,
-            Action.FilesVerb.RESUMED,
-            Action.FilesVerb.RESUMED,
-            Action.FilesVerb.FAILING,
-            Action.FilesVerb.SOUND
+    private ScenarioAction filesFault() {
+        ScenarioAction.FilesVerb[] verbs = {
+            ScenarioAction.FilesVerb.KILLED,
+            ScenarioAction.FilesVerb.KILLED,
+            ScenarioAction.FilesVerb.STARTED,
+            ScenarioAction.FilesVerb.STARTED,
+            ScenarioAction.FilesVerb.STARTED,
+            ScenarioAction.FilesVerb.PAUSED,
+            ScenarioAction.FilesVerb.RESUMED,
+            ScenarioAction.FilesVerb.RESUMED,
+            ScenarioAction.FilesVerb.FAILING,
+            ScenarioAction.FilesVerb.SOUND
         };
-        return new Action.OfFiles(node(), verbs[random.nextInt(verbs.length)]);
+        return new ScenarioAction.FileSystemAction(node(), verbs[random.nextInt(verbs.length)]);
     }
 
-    private Action diskFault() {
+    private ScenarioAction diskFault() {
         SimulatedDisk.Fault[] faults = SimulatedDisk.Fault.values();
         return switch (random.nextInt(3)) {
-            case 0 -> new Action.DiskFault(node(), faults[random.nextInt(faults.length)]);
-            case 1 -> new Action.DiskChange(node(), Action.DiskVerb.LOST);
+            case 0 -> new ScenarioAction.DiskFault(node(), faults[random.nextInt(faults.length)]);
+            case 1 -> new ScenarioAction.DiskChange(node(), ScenarioAction.DiskVerb.LOST);
             default ->
-                new Action.DiskChange(
-                        node(), random.nextInt(2) == 0 ? Action.DiskVerb.BACKUP : Action.DiskVerb.RESTORED);
+                new ScenarioAction.DiskChange(
+                        node(),
+                        random.nextInt(2) == 0 ? ScenarioAction.DiskVerb.BACKUP : ScenarioAction.DiskVerb.RESTORED);
         };
     }
 }

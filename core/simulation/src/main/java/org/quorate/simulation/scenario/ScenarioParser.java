@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.simulation.Lie;
+import org.quorate.simulation.MalformedPacketKind;
 import org.quorate.simulation.SimulatedDisk;
-import org.quorate.simulation.scenario.LineReader.NodeNumbers;
+import org.quorate.simulation.scenario.ScenarioLineReader.NodeNumbers;
 
 /**
  * Parses a script: first the lines that describe the cluster, then lines of the form {@code at TIME ACTION}. {@code #}
@@ -61,23 +61,23 @@ public final class ScenarioParser {
             "repair");
 
     private final @Nullable List<Integer> given;
-    private Setup setup;
-    private final List<Step> steps = new ArrayList<>();
+    private ScenarioSetup setup;
+    private final List<ScenarioStep> steps = new ArrayList<>();
     private long durationNanos = -1;
     private long lastNanos;
 
-    private ScenarioParser(Setup setup, @Nullable List<Integer> given) {
+    private ScenarioParser(ScenarioSetup setup, @Nullable List<Integer> given) {
         this.setup = setup;
         this.given = given;
     }
 
     /** Parses a script. If it does not describe its cluster, the cluster has three nodes with default settings. */
     public static Scenario parse(String script) throws ScenarioSyntaxException {
-        return parse(script, Setup.DEFAULT);
+        return parse(script, ScenarioSetup.DEFAULT);
     }
 
     /** Parses a script like {@link #parse(String)}, starting from a setup that the script may change. */
-    public static Scenario parse(String script, Setup setup) throws ScenarioSyntaxException {
+    public static Scenario parse(String script, ScenarioSetup setup) throws ScenarioSyntaxException {
         return new ScenarioParser(setup, null).read(script);
     }
 
@@ -87,14 +87,15 @@ public final class ScenarioParser {
      *
      * @param nodeIds the node ids of the configuration
      */
-    public static Scenario parse(String script, Setup setup, List<Integer> nodeIds) throws ScenarioSyntaxException {
+    public static Scenario parse(String script, ScenarioSetup setup, List<Integer> nodeIds)
+            throws ScenarioSyntaxException {
         return new ScenarioParser(setup, List.copyOf(nodeIds)).read(script);
     }
 
     private Scenario read(String script) throws ScenarioSyntaxException {
         int number = 0;
         for (String text : script.split("\n", -1)) {
-            LineReader line = new LineReader(++number, text);
+            ScenarioLineReader line = new ScenarioLineReader(++number, text);
             if (!line.isAtEnd()) {
                 readLine(line);
                 line.expectEnd();
@@ -103,17 +104,17 @@ public final class ScenarioParser {
         return new Scenario(setup, steps, durationNanos >= 0 ? durationNanos : lastNanos + AFTERMATH_NANOS);
     }
 
-    private void readLine(LineReader line) throws ScenarioSyntaxException {
+    private void readLine(ScenarioLineReader line) throws ScenarioSyntaxException {
         if (line.accept("at")) {
             long at = line.duration("a time");
-            steps.add(new Step(at, action(line)));
+            steps.add(new ScenarioStep(at, action(line)));
             lastNanos = Math.max(lastNanos, at);
         } else if (line.accept("duration")) {
             durationNanos = line.duration("a duration");
         } else if (line.accept("seed")) {
             setup = setup.withSeed(line.seed());
         } else if (line.accept("traffic")) {
-            setup = setup.withTraffic(line.choice(Traffic.class, "an amount of traffic"));
+            setup = setup.withTraffic(line.choice(TrafficProfile.class, "an amount of traffic"));
         } else if (line.accept("files")) {
             setup = setup.withFiles(line.number("a number of workers", 0, MAX_WORKERS))
                     .withMajorityWrites(line.accept("majority"));
@@ -122,7 +123,7 @@ public final class ScenarioParser {
         }
     }
 
-    private void readClusterLine(LineReader line) throws ScenarioSyntaxException {
+    private void readClusterLine(ScenarioLineReader line) throws ScenarioSyntaxException {
         String word = line.peek();
         if (!List.of("nodes", "links", "crypto", "totem", "quorum", "votes", "nodelist")
                 .contains(word)) {
@@ -149,13 +150,13 @@ public final class ScenarioParser {
         };
     }
 
-    private Setup nodeList(LineReader line) throws ScenarioSyntaxException {
+    private ScenarioSetup nodeList(ScenarioLineReader line) throws ScenarioSyntaxException {
         List<Integer> listed = line.nodes(nodes());
         line.expect("of");
         return setup.withNodeList(listed, line.nodes(new NodeNumbers(listed)));
     }
 
-    private static String setting(LineReader line) throws ScenarioSyntaxException {
+    private static String setting(ScenarioLineReader line) throws ScenarioSyntaxException {
         if (!line.peek().endsWith(":")) {
             throw line.error("expected a setting in corosync.conf syntax, such as 'token: 1000'");
         }
@@ -169,11 +170,11 @@ public final class ScenarioParser {
                         : IntStream.rangeClosed(1, setup.nodes()).boxed().toList());
     }
 
-    private Action action(LineReader line) throws ScenarioSyntaxException {
+    private ScenarioAction action(ScenarioLineReader line) throws ScenarioSyntaxException {
         String verb = line.peek();
-        for (Action.NodeVerb of : Action.NodeVerb.values()) {
+        for (ScenarioAction.NodeVerb of : ScenarioAction.NodeVerb.values()) {
             if (line.accept(of.word())) {
-                return new Action.OfNode(of, line.node(nodes()));
+                return new ScenarioAction.NodeAction(of, line.node(nodes()));
             }
         }
         if (!ACTIONS.contains(verb)) {
@@ -182,28 +183,29 @@ public final class ScenarioParser {
         }
         line.expect(verb);
         return switch (verb) {
-            case "partition" -> new Action.Partition(line.groups(nodes()));
-            case "heal" -> new Action.Heal();
-            case "cut" -> new Action.Cut(true, paths(line));
-            case "join" -> new Action.Cut(false, paths(line));
-            case "calm" -> new Action.Calm(paths(line));
-            case "repair" -> new Action.Repair();
-            case "replay" -> new Action.Replay();
-            case "traffic" -> new Action.ChangeTraffic(line.choice(Traffic.class, "an amount of traffic"));
+            case "partition" -> new ScenarioAction.Partition(line.groups(nodes()));
+            case "heal" -> new ScenarioAction.Heal();
+            case "cut" -> new ScenarioAction.Cut(true, paths(line));
+            case "join" -> new ScenarioAction.Cut(false, paths(line));
+            case "calm" -> new ScenarioAction.ClearPathFaults(paths(line));
+            case "repair" -> new ScenarioAction.Repair();
+            case "replay" -> new ScenarioAction.Replay();
+            case "traffic" ->
+                new ScenarioAction.ChangeTraffic(line.choice(TrafficProfile.class, "an amount of traffic"));
             case "capture" -> {
                 line.expect("for");
-                yield new Action.Capture(line.duration("a time"));
+                yield new ScenarioAction.Capture(line.duration("a time"));
             }
-            case "device" -> DeviceActions.readOfDevice(line, nodes());
-            case "qnetd" -> DeviceActions.readOfServer(line, nodes());
+            case "device" -> QdeviceScenarioActions.readOfDevice(line, nodes());
+            case "qnetd" -> QdeviceScenarioActions.readOfServer(line, nodes());
             case "reject" -> reject(line);
-            case "check" -> new Action.Check(condition(line));
+            case "check" -> new ScenarioAction.Check(condition(line));
             case "slow", "drift", "disk", "client", "files", "expect", "rekey", "impostor" -> machineAction(verb, line);
             default -> pathAction(verb, line);
         };
     }
 
-    private Action reject(LineReader line) throws ScenarioSyntaxException {
+    private ScenarioAction reject(ScenarioLineReader line) throws ScenarioSyntaxException {
         int node = line.node(nodes());
         line.expect("for");
         long nanos = line.duration("a time");
@@ -211,127 +213,131 @@ public final class ScenarioParser {
         if (outgoing) {
             line.expect("ways");
         }
-        return new Action.Reject(node, nanos, outgoing);
+        return new ScenarioAction.Reject(node, nanos, outgoing);
     }
 
-    private Action pathAction(String verb, LineReader line) throws ScenarioSyntaxException {
+    private ScenarioAction pathAction(String verb, ScenarioLineReader line) throws ScenarioSyntaxException {
         return switch (verb) {
-            case "loss" -> new Action.Loss(line.percent(), paths(line));
+            case "loss" -> new ScenarioAction.Loss(line.percent(), paths(line));
             case "bursts" -> {
                 double probability = line.percent();
                 line.expect("of");
-                yield new Action.Bursts(probability, line.number("a number of datagrams", 1, 100_000), paths(line));
+                yield new ScenarioAction.Bursts(
+                        probability, line.number("a number of datagrams", 1, 100_000), paths(line));
             }
             case "latency" -> {
                 long[] both = line.durationWithJitter("a latency");
-                yield new Action.Latency(both[0], both[1], paths(line));
+                yield new ScenarioAction.Latency(both[0], both[1], paths(line));
             }
-            case "duplicate" -> new Action.Duplication(line.percent(), paths(line));
+            case "duplicate" -> new ScenarioAction.Duplication(line.percent(), paths(line));
             case "reorder" -> {
                 double probability = line.percent();
                 line.expect("by");
-                yield new Action.Reordering(probability, line.duration("a time"), paths(line));
+                yield new ScenarioAction.Reordering(probability, line.duration("a time"), paths(line));
             }
-            case "corrupt" -> new Action.Corruption(line.percent(), paths(line));
+            case "corrupt" -> new ScenarioAction.Corruption(line.percent(), paths(line));
             default -> {
                 int bytes = line.number("an MTU", 576, 65535);
                 line.expect("on");
                 line.expect("link");
-                yield new Action.Mtu(bytes, line.number("a link", 0, MAX_LINK));
+                yield new ScenarioAction.Mtu(bytes, line.number("a link", 0, MAX_LINK));
             }
         };
     }
 
-    private Action machineAction(String verb, LineReader line) throws ScenarioSyntaxException {
+    private ScenarioAction machineAction(String verb, ScenarioLineReader line) throws ScenarioSyntaxException {
         return switch (verb) {
             case "slow" -> {
                 int node = line.node(nodes());
                 line.expect("by");
-                yield new Action.SlowCpu(node, line.duration("a time"));
+                yield new ScenarioAction.SlowCpu(node, line.duration("a time"));
             }
             case "drift" -> {
                 int node = line.node(nodes());
                 line.expect("by");
-                yield new Action.ClockDrift(node, line.ppm());
+                yield new ScenarioAction.ClockDrift(node, line.ppm());
             }
             case "disk" -> diskAction(line);
             case "rekey" -> {
                 line.expect("on");
-                yield new Action.Rekey(line.node(nodes()));
+                yield new ScenarioAction.Rekey(line.node(nodes()));
             }
             case "impostor" -> {
                 int node = line.node(nodes());
                 line.expect("sends");
                 line.expect("false");
-                yield new Action.Impersonate(node, line.choice(Lie.class, "what it sends"));
+                yield new ScenarioAction.Impersonate(node, line.choice(MalformedPacketKind.class, "what it sends"));
             }
             case "files" ->
-                new Action.OfFiles(
-                        line.node(nodes()), line.choice(Action.FilesVerb.class, "what happens to the file system"));
+                new ScenarioAction.FileSystemAction(
+                        line.node(nodes()),
+                        line.choice(ScenarioAction.FilesVerb.class, "what happens to the file system"));
             case "client" -> {
                 int client = line.number("a client", 1, 9);
                 line.expect("of");
-                yield new Action.OfClient(
-                        line.node(nodes()), client, line.choice(Action.ClientVerb.class, "what the client does"));
+                yield new ScenarioAction.ClientAction(
+                        line.node(nodes()),
+                        client,
+                        line.choice(ScenarioAction.ClientVerb.class, "what the client does"));
             }
             default -> {
                 int votes = line.number("a number of votes", 1, 65535);
                 line.expect("on");
-                yield new Action.ExpectedVotes(votes, line.node(nodes()));
+                yield new ScenarioAction.ExpectedVotes(votes, line.node(nodes()));
             }
         };
     }
 
-    private Condition condition(LineReader line) throws ScenarioSyntaxException {
+    private ScenarioAssertion condition(ScenarioLineReader line) throws ScenarioSyntaxException {
         if (line.accept("together")) {
-            return new Condition.Together(line.nodes(nodes()));
+            return new ScenarioAssertion.Together(line.nodes(nodes()));
         }
         if (line.accept("quorate")) {
-            return new Condition.Quorate(true, line.nodes(nodes()));
+            return new ScenarioAssertion.Quorate(true, line.nodes(nodes()));
         }
         if (line.accept("not")) {
             line.expect("quorate");
-            return new Condition.Quorate(false, line.nodes(nodes()));
+            return new ScenarioAssertion.Quorate(false, line.nodes(nodes()));
         }
         if (line.accept("unchanged")) {
             line.expect("since");
             long since = line.duration("a time");
-            return new Condition.Unchanged(since, line.accept("on") ? line.nodes(nodes()) : nodes().ids());
+            return new ScenarioAssertion.Unchanged(since, line.accept("on") ? line.nodes(nodes()) : nodes().ids());
         }
         if (line.accept("silent")) {
             int silent = line.node(nodes());
             line.expect("named");
             line.expect("on");
-            return new Condition.Silent(silent, line.node(nodes()));
+            return new ScenarioAssertion.ReportedUnresponsive(silent, line.node(nodes()));
         }
         if (line.peek().startsWith("stats.")) {
             String key = line.word("a counter");
             line.expect("of");
             int node = line.node(nodes());
             line.expect("above");
-            return new Condition.Counted(key, node, line.number("a count", 0, Integer.MAX_VALUE));
+            return new ScenarioAssertion.CounterAbove(key, node, line.number("a count", 0, Integer.MAX_VALUE));
         }
         throw line.error(
                 "expected a condition, one of together, quorate, not quorate, unchanged since, silent, stats.NAME"
                         + (line.isAtEnd() ? "" : ", found '" + line.peek() + "'"));
     }
 
-    private Action diskAction(LineReader line) throws ScenarioSyntaxException {
+    private ScenarioAction diskAction(ScenarioLineReader line) throws ScenarioSyntaxException {
         int node = line.node(nodes());
         if (line.accept("sound")) {
-            return new Action.DiskFault(node, SimulatedDisk.Fault.NONE);
+            return new ScenarioAction.DiskFault(node, SimulatedDisk.Fault.NONE);
         }
         String word = line.peek().toUpperCase(Locale.ROOT);
         for (SimulatedDisk.Fault fault : SimulatedDisk.Fault.values()) {
             if (fault != SimulatedDisk.Fault.NONE && fault.name().equals(word)) {
                 line.word("a fault");
-                return new Action.DiskFault(node, fault);
+                return new ScenarioAction.DiskFault(node, fault);
             }
         }
-        for (Action.DiskVerb change : Action.DiskVerb.values()) {
+        for (ScenarioAction.DiskVerb change : ScenarioAction.DiskVerb.values()) {
             if (change.name().equals(word)) {
                 line.word("a change");
-                return new Action.DiskChange(node, change);
+                return new ScenarioAction.DiskChange(node, change);
             }
         }
         throw line.error(
@@ -339,9 +345,9 @@ public final class ScenarioParser {
                         + (line.isAtEnd() ? "" : ", found '" + line.peek() + "'"));
     }
 
-    private Paths paths(LineReader line) throws ScenarioSyntaxException {
-        int from = Paths.ANY;
-        int to = Paths.ANY;
+    private NetworkPathSelector paths(ScenarioLineReader line) throws ScenarioSyntaxException {
+        int from = NetworkPathSelector.ANY;
+        int to = NetworkPathSelector.ANY;
         boolean bothWays = false;
         if (line.accept("between")) {
             from = line.node(nodes());
@@ -356,11 +362,11 @@ public final class ScenarioParser {
                 to = line.node(nodes());
             }
         }
-        int link = Paths.ANY;
+        int link = NetworkPathSelector.ANY;
         if (line.accept("on")) {
             line.expect("link");
             link = line.number("a link", 0, MAX_LINK);
         }
-        return new Paths(from, to, bothWays, link);
+        return new NetworkPathSelector(from, to, bothWays, link);
     }
 }

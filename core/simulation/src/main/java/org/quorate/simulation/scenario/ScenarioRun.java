@@ -6,18 +6,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
+import org.quorate.simulation.CompositeSimulationObserver;
 import org.quorate.simulation.InvariantViolation;
-import org.quorate.simulation.Observer;
-import org.quorate.simulation.Observers;
 import org.quorate.simulation.OrderHistory;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
-import org.quorate.simulation.device.QuorumDevices;
-import org.quorate.simulation.files.FileSystems;
+import org.quorate.simulation.SimulationObserver;
+import org.quorate.simulation.device.QdeviceSimulation;
+import org.quorate.simulation.files.FileSystemSimulation;
 import org.quorate.simulation.files.FilesRecovery;
 import org.quorate.simulation.files.SimulatedFileSystem;
 import org.quorate.simulation.invariant.CpgMembership;
-import org.quorate.simulation.invariant.Invariants;
+import org.quorate.simulation.invariant.InvariantChecker;
 import org.quorate.simulation.invariant.Liveness;
 
 /**
@@ -40,14 +40,14 @@ public final class ScenarioRun {
 
     private final Scenario scenario;
     private final OrderHistory history = new OrderHistory();
-    private final Invariants invariants = new Invariants();
-    private final Installations installations;
+    private final InvariantChecker invariants = new InvariantChecker();
+    private final RingInstallationTracker installations;
     private final SimulatedCluster cluster;
     private final RandomSource random;
     private final @Nullable StepListener listener;
-    private final @Nullable FileSystems files;
-    private final @Nullable QuorumDevices devices;
-    private Traffic traffic;
+    private final @Nullable FileSystemSimulation files;
+    private final @Nullable QdeviceSimulation devices;
+    private TrafficProfile traffic;
     private boolean isTrafficScheduled;
     private boolean isSending = true;
     private long repairedAtNanos = -1;
@@ -56,15 +56,15 @@ public final class ScenarioRun {
     /** Builds the cluster of a run. */
     @FunctionalInterface
     public interface ClusterSource {
-        SimulatedCluster build(long seed, Observer observer);
+        SimulatedCluster build(long seed, SimulationObserver observer);
     }
 
     /** Is notified of each step of a run and of its results. */
-    public interface StepListener extends Observer {
+    public interface StepListener extends SimulationObserver {
         /** Called when the run begins. */
         void onCluster(SimulatedCluster started);
 
-        void onStep(Step step);
+        void onStep(ScenarioStep step);
 
         /** Called with a remark about a node, such as the result of an action. */
         void onNote(int nodeId, String text);
@@ -84,19 +84,19 @@ public final class ScenarioRun {
         this.scenario = scenario;
         this.traffic = scenario.setup().traffic();
         this.listener = listener;
-        installations = new Installations(this::nowNanos);
-        List<Observer> observers = new ArrayList<>(List.of(history, invariants, installations));
+        installations = new RingInstallationTracker(this::nowNanos);
+        List<SimulationObserver> observers = new ArrayList<>(List.of(history, invariants, installations));
         if (listener != null) {
             observers.add(listener);
         }
-        ClientsApart clients = new ClientsApart(new Observers(observers));
+        ClientEventRouter clients = new ClientEventRouter(new CompositeSimulationObserver(observers));
         cluster = source.build(scenario.setup().seed(), clients);
         files = scenario.setup().files() == 0
                 ? null
-                : new FileSystems(
+                : new FileSystemSimulation(
                         cluster, scenario.setup().files(), scenario.setup().majorityWrites(), this::fileSystemSays);
-        devices = QuorumDevices.areConfiguredIn(cluster) ? new QuorumDevices(cluster, this::note) : null;
-        clients.show(files, devices == null ? Observer.NONE : devices);
+        devices = QdeviceSimulation.areConfiguredIn(cluster) ? new QdeviceSimulation(cluster, this::note) : null;
+        clients.show(files, devices == null ? SimulationObserver.NONE : devices);
         random = RandomSource.seeded(scenario.setup().seed() ^ 0x7261_6666_6963L);
     }
 
@@ -113,16 +113,16 @@ public final class ScenarioRun {
         invariants.onVotesSetByHand(cluster.node(nodeId));
     }
 
-    Installations installations() {
+    RingInstallationTracker installations() {
         return installations;
     }
 
     /** Ends the run if the condition does not hold now. */
-    void demand(Condition condition) {
+    void demand(ScenarioAssertion assertion) {
         check();
-        String failure = condition.failure(this);
+        String failure = assertion.failure(this);
         if (failure != null) {
-            throw new FailedCheck(condition, failure);
+            throw new ScenarioCheckFailure(assertion, failure);
         }
     }
 
@@ -149,7 +149,7 @@ public final class ScenarioRun {
     }
 
     /** Returns the cluster file systems, or null if the scenario has none. */
-    public @Nullable FileSystems files() {
+    public @Nullable FileSystemSimulation files() {
         return files;
     }
 
@@ -159,7 +159,7 @@ public final class ScenarioRun {
         return files == null ? null : files.machine(nodeId);
     }
 
-    Optional<QuorumDevices> devices() {
+    Optional<QdeviceSimulation> devices() {
         return Optional.ofNullable(devices);
     }
 
@@ -194,7 +194,7 @@ public final class ScenarioRun {
             listener.onCluster(cluster);
         }
         cluster.startAll();
-        for (Step step : scenario.steps()) {
+        for (ScenarioStep step : scenario.steps()) {
             cluster.schedule(step.atNanos(), () -> take(step));
         }
         scheduleTraffic();
@@ -218,7 +218,7 @@ public final class ScenarioRun {
         return cluster.fingerprint();
     }
 
-    private void take(Step step) {
+    private void take(ScenarioStep step) {
         if (listener != null) {
             listener.onStep(step);
         }
@@ -265,7 +265,7 @@ public final class ScenarioRun {
         wholeAfterMillis = Math.max(0, (cluster.nowNanos() - repairedAtNanos) / NANOS_PER_MS);
     }
 
-    private void awaitVotes(QuorumDevices all) {
+    private void awaitVotes(QdeviceSimulation all) {
         if (!cluster.runUntilEach(SLICE_MILLIS, () -> all.withoutVote().isEmpty(), all.recoveryMillis())) {
             throw new InvariantViolation(
                     "Liveness",
@@ -276,7 +276,7 @@ public final class ScenarioRun {
 
     /** Waits until all file systems are writable. The workers continue until then. */
     private void awaitFiles() {
-        FileSystems all = files;
+        FileSystemSimulation all = files;
         if (all == null) {
             return;
         }
@@ -292,7 +292,7 @@ public final class ScenarioRun {
     // ---- traffic
 
     private void scheduleTraffic() {
-        if (traffic != Traffic.NONE && !isTrafficScheduled) {
+        if (traffic != TrafficProfile.NONE && !isTrafficScheduled) {
             long gap = traffic.nextGapMillis(random) * NANOS_PER_MS;
             isTrafficScheduled = true;
             cluster.schedule(cluster.nowNanos() + gap, () -> {
@@ -306,16 +306,16 @@ public final class ScenarioRun {
     }
 
     /** Sets how much the clients send from now on. */
-    void changeTraffic(Traffic amount) {
+    void changeTraffic(TrafficProfile amount) {
         traffic = amount;
         scheduleTraffic();
     }
 
     private void sendSome() {
-        if (traffic == Traffic.NONE) {
+        if (traffic == TrafficProfile.NONE) {
             return;
         }
-        if (traffic == Traffic.FULL) {
+        if (traffic == TrafficProfile.FULL) {
             cluster.nodes().forEach(node -> {
                 int burst = 0;
                 while (burst < BURST_WHEN_FULL && sendOne(node, 1)) {

@@ -1,7 +1,7 @@
 package org.quorate.simulation.mutation;
 
 import java.util.function.LongFunction;
-import org.quorate.simulation.scenario.RandomFaults;
+import org.quorate.simulation.scenario.RandomFaultRunner;
 
 /** Runs a seed. It is loaded together with a mutant, so that it calls the mutated code. */
 public final class MutantRun implements LongFunction<String> {
@@ -11,7 +11,7 @@ public final class MutantRun implements LongFunction<String> {
     @Override
     public String apply(long seed) {
         try {
-            RandomFaults.run(seed, DISTURBANCES);
+            RandomFaultRunner.run(seed, DISTURBANCES);
             return "";
         } catch (AssertionError e) {
             return e.getMessage();

@@ -13,7 +13,7 @@ import java.util.List;
  *
  * <pre>
  * bug: the aru is advanced over a gap
- * file: core/totem/src/main/java/org/quorate/totem/Ordering.java
+ * file: core/totem/src/main/java/org/quorate/totem/TotalOrderBuffer.java
  * &lt;&lt;&lt;&lt;
  * the text as it is, found exactly once
  * ====
@@ -22,7 +22,7 @@ import java.util.List;
  * </pre>
  *
  * <p>With a line {@code runs: files}, the random runs have file systems. If random faults find the bug too rarely, a line
- * {@code scenario:} and {@linkplain Scripts scripts} follow.
+ * {@code scenario:} and {@linkplain MutationScenarioScripts scripts} follow.
  */
 record Mutation(String name, String bug, Path source, List<Change> changes, boolean isOfFiles, List<String> scripts) {
     private static final String OF_FILES = "runs: files";
@@ -64,7 +64,12 @@ record Mutation(String name, String bug, Path source, List<Change> changes, bool
         }
         String name = file.getFileName().toString().replaceFirst("\\.txt$", "");
         return new Mutation(
-                name, bug, Path.of(source), List.copyOf(changes), lines.contains(OF_FILES), Scripts.of(file, lines));
+                name,
+                bug,
+                Path.of(source),
+                List.copyOf(changes),
+                lines.contains(OF_FILES),
+                MutationScenarioScripts.of(file, lines));
     }
 
     static String field(Path file, List<String> lines, String key) {

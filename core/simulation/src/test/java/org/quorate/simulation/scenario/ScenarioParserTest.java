@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.simulation.Lie;
+import org.quorate.simulation.MalformedPacketKind;
 
 class ScenarioParserTest {
     @Test
@@ -29,12 +29,12 @@ class ScenarioParserTest {
         assertThat(scenario.setup().nodes()).isEqualTo(5);
         assertThat(scenario.setup().quorum()).containsExactly("wait_for_all: 1");
         assertThat(scenario.steps())
-                .extracting(Step::action)
+                .extracting(ScenarioStep::action)
                 .containsExactly(
-                        new Action.Partition(List.of(List.of(1, 2), List.of(3, 4, 5))),
-                        new Action.Loss(0.05, new Paths(1, 2, false, 0)),
-                        new Action.Latency(3_000_000, 1_000_000, Paths.ALL),
-                        new Action.Heal());
+                        new ScenarioAction.Partition(List.of(List.of(1, 2), List.of(3, 4, 5))),
+                        new ScenarioAction.Loss(0.05, new NetworkPathSelector(1, 2, false, 0)),
+                        new ScenarioAction.Latency(3_000_000, 1_000_000, NetworkPathSelector.ALL),
+                        new ScenarioAction.Heal());
         assertThat(scenario.steps().get(1).atNanos()).isEqualTo(12_500_000_000L);
         assertThat(scenario.durationNanos()).isEqualTo(60_000_000_000L);
     }
@@ -60,8 +60,8 @@ class ScenarioParserTest {
         assertThat(ScenarioParser.parse("files 2\nat 1s check silent 3 named on 1\n"))
                 .satisfies(read -> assertThat(read.setup().files()).isEqualTo(2))
                 .satisfies(read -> assertThat(read.steps())
-                        .extracting(Step::action)
-                        .containsExactly(new Action.Check(new Condition.Silent(3, 1))));
+                        .extracting(ScenarioStep::action)
+                        .containsExactly(new ScenarioAction.Check(new ScenarioAssertion.ReportedUnresponsive(3, 1))));
     }
 
     @Test
@@ -84,18 +84,18 @@ class ScenarioParserTest {
         assertThat(scenario.setup().nodeLists())
                 .containsExactly(entry(1, List.of(1, 2, 3)), entry(2, List.of(1, 2, 3)));
         assertThat(scenario.steps())
-                .extracting(Step::action)
+                .extracting(ScenarioStep::action)
                 .containsExactly(
-                        new Action.Check(new Condition.Together(List.of(1, 2, 3))),
-                        new Action.Check(new Condition.Quorate(true, List.of(1))),
-                        new Action.Check(new Condition.Quorate(false, List.of(4))),
-                        new Action.Check(new Condition.Unchanged(500_000_000, List.of(1, 2))),
-                        new Action.Check(new Condition.Counted("stats.srp.rx_msg_dropped", 2, 3)),
-                        new Action.Capture(2_000_000_000L),
-                        new Action.Replay(),
-                        new Action.Impersonate(4, Lie.TOKENS),
-                        new Action.ChangeTraffic(Traffic.FULL),
-                        new Action.OfNode(Action.NodeVerb.IFDOWN, 2));
+                        new ScenarioAction.Check(new ScenarioAssertion.Together(List.of(1, 2, 3))),
+                        new ScenarioAction.Check(new ScenarioAssertion.Quorate(true, List.of(1))),
+                        new ScenarioAction.Check(new ScenarioAssertion.Quorate(false, List.of(4))),
+                        new ScenarioAction.Check(new ScenarioAssertion.Unchanged(500_000_000, List.of(1, 2))),
+                        new ScenarioAction.Check(new ScenarioAssertion.CounterAbove("stats.srp.rx_msg_dropped", 2, 3)),
+                        new ScenarioAction.Capture(2_000_000_000L),
+                        new ScenarioAction.Replay(),
+                        new ScenarioAction.Impersonate(4, MalformedPacketKind.TOKENS),
+                        new ScenarioAction.ChangeTraffic(TrafficProfile.FULL),
+                        new ScenarioAction.NodeAction(ScenarioAction.NodeVerb.IFDOWN, 2));
         assertThat(ScenarioParser.parse(scenario.text())).isEqualTo(scenario);
     }
 

@@ -58,7 +58,7 @@ class ScenarioRunTest {
         ScenarioRun run = new ScenarioRun(ScenarioParser.parse(
                 "nodes 3\ntotem token: 1000\nat 5s check quorate 1\nat 5s kill 3\nat 15s check together 1,2,3\n"));
 
-        assertThatExceptionOfType(FailedCheck.class)
+        assertThatExceptionOfType(ScenarioCheckFailure.class)
                 .isThrownBy(run::run)
                 .withMessageStartingWith("Check: together 1,2,3: node 1 is in ring 1.")
                 .withMessageEndingWith("with [1, 2]");
@@ -70,7 +70,7 @@ class ScenarioRunTest {
         Scenario scenario = RandomScenario.withFaults(3, 8);
         AssertionError pretended = new AssertionError("the cluster is fine, so nothing can be left out");
 
-        Shrinker.Result result = Shrinker.shrink(scenario, pretended, () -> true);
+        ScenarioShrinker.Result result = ScenarioShrinker.shrink(scenario, pretended, () -> true);
 
         assertThat(result.scenario()).isEqualTo(scenario);
         assertThat(result.runs()).isPositive();

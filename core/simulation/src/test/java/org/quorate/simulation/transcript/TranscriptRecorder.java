@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
 import org.quorate.services.cpg.CpgMember;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.scenario.ScenarioRun;
-import org.quorate.simulation.scenario.Step;
+import org.quorate.simulation.scenario.ScenarioStep;
 import org.quorate.totem.ConfigurationChange;
 
 /**
@@ -32,10 +32,10 @@ final class TranscriptRecorder implements ScenarioRun.StepListener {
 
     private final long fromNanos;
     private final boolean everything;
-    private final Map<Subsystem, Level> logs;
+    private final Map<LogSubsystem, Level> logs;
     private final List<String> lines = new ArrayList<>();
     private @Nullable SimulatedCluster cluster;
-    private final Map<RingId, RingPacketText.Token> lastTokens = new HashMap<>();
+    private final Map<RingId, TotemPacketFormatter.Token> lastTokens = new HashMap<>();
     private final Map<String, String> lastSaid = new HashMap<>();
     private final Map<String, Integer> withoutNews = new TreeMap<>();
 
@@ -46,14 +46,14 @@ final class TranscriptRecorder implements ScenarioRun.StepListener {
      * @param everything whether repetitions are printed too
      * @param logs the lowest level to print for each of these subsystems; all others print notices and above
      */
-    TranscriptRecorder(long fromNanos, boolean everything, Map<Subsystem, Level> logs) {
+    TranscriptRecorder(long fromNanos, boolean everything, Map<LogSubsystem, Level> logs) {
         this.fromNanos = fromNanos;
         this.everything = everything;
         this.logs = logs;
     }
 
     List<String> lines() {
-        tellCounted();
+        printCounted();
         return lines;
     }
 
@@ -61,19 +61,19 @@ final class TranscriptRecorder implements ScenarioRun.StepListener {
         return cluster == null ? 0 : cluster.nowNanos();
     }
 
-    private void tell(String who, String what) {
+    private void print(String who, String what) {
         if (now() < fromNanos) {
             return;
         }
-        tellCounted();
+        printCounted();
         lines.add(String.format(Locale.ROOT, "%10.3f %s %s", now() / 1e6, who, what));
     }
 
-    private void tell(SimulatedNode node, String what) {
-        tell("n" + node.nodeId(), what);
+    private void print(SimulatedNode node, String what) {
+        print("n" + node.nodeId(), what);
     }
 
-    private void tellCounted() {
+    private void printCounted() {
         if (!withoutNews.isEmpty()) {
             lines.add(withoutNews.entrySet().stream()
                     .map(entry -> entry.getValue() + " " + entry.getKey())
@@ -88,24 +88,24 @@ final class TranscriptRecorder implements ScenarioRun.StepListener {
     }
 
     @Override
-    public void onStep(Step step) {
-        tell("==", step.action().text());
+    public void onStep(ScenarioStep step) {
+        print("==", step.action().text());
     }
 
     @Override
     public void onNote(int nodeId, String text) {
-        tell("n" + nodeId, "note " + text);
+        print("n" + nodeId, "note " + text);
     }
 
     @Override
-    public boolean isLogEnabled(Subsystem subsystem, Level level) {
+    public boolean isLogEnabled(LogSubsystem subsystem, Level level) {
         return level.compareTo(logs.getOrDefault(subsystem, Level.NOTICE)) <= 0;
     }
 
     @Override
     public void onLog(SimulatedNode node, LogEvent event) {
         if (isLogEnabled(event.subsystem(), event.level())) {
-            tell(
+            print(
                     node,
                     "log " + event.subsystem() + " " + event.level().name().toLowerCase(Locale.ROOT) + " "
                             + event.text());
@@ -114,31 +114,31 @@ final class TranscriptRecorder implements ScenarioRun.StepListener {
 
     @Override
     public void onStart(SimulatedNode node) {
-        tell(node, "starts");
+        print(node, "starts");
     }
 
     @Override
     public void onExit(SimulatedNode node, int status, String where) {
-        tell(node, "ends by itself with status " + status + " at " + where);
+        print(node, "ends by itself with status " + status + " at " + where);
     }
 
     @Override
     public void onGone(SimulatedNode node) {
-        tell(node, "is gone");
+        print(node, "is gone");
     }
 
     @Override
     public void onEvent(SimulatedNode node, NodeEvent event) {
         switch (event) {
             case NodeEvent.QuorumChanged quorum ->
-                tell(
+                print(
                         node,
                         (quorum.quorate() ? "quorate" : "not quorate") + " in ring " + quorum.ringId() + " with "
                                 + quorum.members());
             case NodeEvent.Synchronized synchronization ->
-                tell(node, "synchronized in ring " + synchronization.ringId());
+                print(node, "synchronized in ring " + synchronization.ringId());
             case NodeEvent.ReachabilityChanged reachability ->
-                tell(node, (reachability.reachable() ? "reaches " : "does not reach ") + reachability.nodeId());
+                print(node, (reachability.reachable() ? "reaches " : "does not reach ") + reachability.nodeId());
             case NodeEvent.RingFormed _, NodeEvent.VotesCounted _, NodeEvent.LinkChanged _ -> {
                 // The configuration change, the quorum decision and the reachability already show these events.
             }
@@ -147,14 +147,14 @@ final class TranscriptRecorder implements ScenarioRun.StepListener {
 
     @Override
     public void onRingPacketSent(SimulatedNode node, byte[] packet, int offset, int length) {
-        RingPacketText.Token token = RingPacketText.tokenOf(packet, offset, length);
-        String text = RingPacketText.of(packet, offset, length);
+        TotemPacketFormatter.Token token = TotemPacketFormatter.tokenOf(packet, offset, length);
+        String text = TotemPacketFormatter.of(packet, offset, length);
         String word = text.substring(0, text.indexOf(' '));
         boolean isNews = token != null
                 ? !token.equals(lastTokens.put(token.ring(), token))
                 : !REPEATED.contains(word) || !text.equals(lastSaid.put(node.nodeId() + word, text));
         if (isNews || everything) {
-            tell(node, "> " + text);
+            print(node, "> " + text);
         } else if (now() >= fromNanos) {
             withoutNews.merge(word, 1, Integer::sum);
         }
@@ -162,18 +162,18 @@ final class TranscriptRecorder implements ScenarioRun.StepListener {
 
     @Override
     public void onRingConfiguration(SimulatedNode node, ConfigurationChange change) {
-        tell(node, "delivers " + change);
+        print(node, "delivers " + change);
     }
 
     @Override
     public void onMessage(
             SimulatedNode node, long client, int senderNodeId, int pid, byte[] buffer, int offset, int length) {
-        tell(node, "client " + client + " gets " + length + " bytes of " + senderNodeId + "/" + pid);
+        print(node, "client " + client + " gets " + length + " bytes of " + senderNodeId + "/" + pid);
     }
 
     @Override
     public void onConfiguration(SimulatedNode node, long client, CpgConfiguration change) {
-        tell(
+        print(
                 node,
                 "client " + client + " sees members " + names(change.members()) + " left " + names(change.left())
                         + " joined " + names(change.joined()));

@@ -17,19 +17,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TranscriptsTest {
     private static final Path TRANSCRIPTS = Path.of("src/test/resources/transcripts");
 
-    static Stream<Transcript> transcripts() throws IOException {
+    static Stream<ProtocolTranscript> transcripts() throws IOException {
         try (Stream<Path> files = Files.list(TRANSCRIPTS)) {
-            return files.sorted().map(Transcript::read).toList().stream();
+            return files.sorted().map(ProtocolTranscript::read).toList().stream();
         }
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("transcripts")
-    void theStoryIsTheSame(Transcript transcript) throws Exception {
+    void theStoryIsTheSame(ProtocolTranscript transcript) throws Exception {
         List<String> trace = transcript.run();
         if ("write".equals(System.getProperty("quorate.transcripts"))) {
             transcript.write(trace);
         }
-        assertThat(trace).isEqualTo(Transcript.read(transcript.file()).trace());
+        assertThat(trace).isEqualTo(ProtocolTranscript.read(transcript.file()).trace());
     }
 }

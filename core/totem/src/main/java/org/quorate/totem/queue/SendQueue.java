@@ -5,13 +5,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A FIFO queue of messages that wait for the token. Callers are responsible for limiting its size. */
 public final class SendQueue {
-    private final MessagePool pool;
+    private final MessageBufferPool pool;
     private @Nullable MessageBuffer[] ring = new MessageBuffer[64];
     private int first;
     private int size;
     private int weight;
 
-    public SendQueue(MessagePool pool) {
+    public SendQueue(MessageBufferPool pool) {
         this.pool = pool;
     }
 

@@ -14,12 +14,12 @@ public final class SortQueue {
 
     private static final int MASK = WINDOW - 1;
 
-    private final MessagePool pool;
+    private final MessageBufferPool pool;
     private final @Nullable MessageBuffer[] slots = new MessageBuffer[WINDOW];
     private final int[] misses = new int[WINDOW];
     private int head;
 
-    public SortQueue(MessagePool pool) {
+    public SortQueue(MessageBufferPool pool) {
         this.pool = pool;
     }
 

@@ -32,7 +32,7 @@ public final class CommitToken {
     /** The size of the largest commit token that this node sends, in bytes. */
     public static final int MAX_BYTES = ADDR_AT + MembJoin.MAX_PROCESSORS * (4 + ENTRY_BYTES + Long.BYTES);
 
-    public final Header header = new Header();
+    public final TotemHeader header = new TotemHeader();
     public int tokenSeq;
     public RingId ringId = RingId.NONE;
     public int retransFlag;
@@ -51,17 +51,17 @@ public final class CommitToken {
         public int receivedFlag;
     }
 
-    public Verdict decode(byte[] buffer, int offset, int length, Endian order) {
+    public DecodeResult decode(byte[] buffer, int offset, int length, Endian order) {
         if (length < ADDR_AT) {
-            return Verdict.TOO_SHORT;
+            return DecodeResult.TOO_SHORT;
         }
         int count = order.getInt(buffer, offset + ADDR_COUNT_AT);
         int index = order.getInt(buffer, offset + MEMB_INDEX_AT);
         if (count < 0 || count > MembJoin.MAX_PROCESSORS || index < 0 || index > count) {
-            return Verdict.CORRUPT;
+            return DecodeResult.CORRUPT;
         }
         if (length < ADDR_AT + count * (4 + ENTRY_BYTES)) {
-            return Verdict.TOO_SHORT;
+            return DecodeResult.TOO_SHORT;
         }
         header.decode(buffer, offset, order);
         tokenSeq = order.getInt(buffer, offset + TOKEN_SEQ_AT);
@@ -80,7 +80,7 @@ public final class CommitToken {
         for (int i = 0; i < incarnations.length; i++) {
             incarnations[i] = order.getLong(buffer, offset + end + Long.BYTES * i);
         }
-        return Verdict.VALID;
+        return DecodeResult.VALID;
     }
 
     /** Returns the bytes written, at most {@link #MAX_BYTES}. */

@@ -29,7 +29,7 @@ public final class McastMessage {
     private static final int NODE_ID_AT = 37;
     private static final int GUARANTEE_AT = 41;
 
-    public final Header header = new Header();
+    public final TotemHeader header = new TotemHeader();
     public int systemFrom;
     public int seq;
     public int thisSeqno;
@@ -38,9 +38,9 @@ public final class McastMessage {
     public int nodeId;
     public int guarantee;
 
-    public Verdict decode(byte[] buffer, int offset, int length, Endian order) {
+    public DecodeResult decode(byte[] buffer, int offset, int length, Endian order) {
         if (length < HEADER_BYTES) {
-            return Verdict.TOO_SHORT;
+            return DecodeResult.TOO_SHORT;
         }
         header.decode(buffer, offset, order);
         systemFrom = order.getInt(buffer, offset + SYSTEM_FROM_AT);
@@ -50,7 +50,7 @@ public final class McastMessage {
         ringSeq = order.getLong(buffer, offset + RING_SEQ_AT);
         nodeId = order.getInt(buffer, offset + NODE_ID_AT);
         guarantee = order.getInt(buffer, offset + GUARANTEE_AT);
-        return Verdict.VALID;
+        return DecodeResult.VALID;
     }
 
     /** Writes the {@link #HEADER_BYTES} before the payload. */
@@ -67,7 +67,7 @@ public final class McastMessage {
     }
 
     public boolean isEncapsulated() {
-        return header.encapsulated == Header.ENCAPSULATED;
+        return header.encapsulated == TotemHeader.ENCAPSULATED;
     }
 
     public boolean isOf(RingId ring) {

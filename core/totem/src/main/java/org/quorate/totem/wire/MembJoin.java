@@ -45,7 +45,7 @@ public final class MembJoin {
     /** The size of the largest join that this node sends, in bytes. */
     public static final int MAX_BYTES = LISTS_AT + 2 * MAX_PROCESSORS * 4 + Long.BYTES;
 
-    public final Header header = new Header();
+    public final TotemHeader header = new TotemHeader();
     public int systemFrom;
     public long ringSeq;
     public int[] procList = {};
@@ -54,17 +54,17 @@ public final class MembJoin {
     /** The random number that identifies the sender's process; 0 if it has none. */
     public long incarnation;
 
-    public Verdict decode(byte[] buffer, int offset, int length, Endian order) {
+    public DecodeResult decode(byte[] buffer, int offset, int length, Endian order) {
         if (length < LISTS_AT) {
-            return Verdict.TOO_SHORT;
+            return DecodeResult.TOO_SHORT;
         }
         int procCount = order.getInt(buffer, offset + PROC_COUNT_AT);
         int failedCount = order.getInt(buffer, offset + FAILED_COUNT_AT);
         if (procCount < 0 || procCount > MAX_PROCESSORS || failedCount < 0 || failedCount > MAX_PROCESSORS) {
-            return Verdict.CORRUPT;
+            return DecodeResult.CORRUPT;
         }
         if (length < LISTS_AT + 4 * (procCount + failedCount)) {
-            return Verdict.TOO_SHORT;
+            return DecodeResult.TOO_SHORT;
         }
         header.decode(buffer, offset, order);
         systemFrom = order.getInt(buffer, offset + SYSTEM_FROM_AT);
@@ -73,7 +73,7 @@ public final class MembJoin {
         failedList = decodeList(buffer, offset + LISTS_AT + 4 * procCount, failedCount, order);
         int end = LISTS_AT + 4 * (procCount + failedCount);
         incarnation = length == end + Long.BYTES ? order.getLong(buffer, offset + end) : 0;
-        return Verdict.VALID;
+        return DecodeResult.VALID;
     }
 
     /** Returns the bytes written, at most {@link #MAX_BYTES}. */

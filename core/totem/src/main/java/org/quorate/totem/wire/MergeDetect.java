@@ -18,18 +18,18 @@ public final class MergeDetect {
     private static final int RING_REP_AT = 17;
     private static final int RING_SEQ_AT = 21;
 
-    public final Header header = new Header();
+    public final TotemHeader header = new TotemHeader();
     public int systemFrom;
     public RingId ringId = RingId.NONE;
 
-    public Verdict decode(byte[] buffer, int offset, int length, Endian order) {
+    public DecodeResult decode(byte[] buffer, int offset, int length, Endian order) {
         if (length < BYTES) {
-            return Verdict.TOO_SHORT;
+            return DecodeResult.TOO_SHORT;
         }
         header.decode(buffer, offset, order);
         systemFrom = order.getInt(buffer, offset + SYSTEM_FROM_AT);
         ringId = new RingId(order.getInt(buffer, offset + RING_REP_AT), order.getLong(buffer, offset + RING_SEQ_AT));
-        return Verdict.VALID;
+        return DecodeResult.VALID;
     }
 
     /** Returns the bytes written. */

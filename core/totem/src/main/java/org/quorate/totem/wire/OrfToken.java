@@ -42,7 +42,7 @@ public final class OrfToken {
     /** The size of the largest token that this node sends, in bytes. */
     public static final int MAX_BYTES = REQUESTS_AT + MAX_REQUESTS * REQUEST_BYTES;
 
-    public final Header header = new Header();
+    public final TotemHeader header = new TotemHeader();
     public int seq;
     public int tokenSeq;
     public int aru;
@@ -58,19 +58,19 @@ public final class OrfToken {
     private final long[] requestRingSeq = new long[MAX_REQUESTS];
     private final int[] requestSeq = new int[MAX_REQUESTS];
 
-    public Verdict decode(byte[] buffer, int offset, int length, Endian order) {
+    public DecodeResult decode(byte[] buffer, int offset, int length, Endian order) {
         if (length < REQUESTS_AT) {
-            return Verdict.TOO_SHORT;
+            return DecodeResult.TOO_SHORT;
         }
         if (length > MAX_ACCEPTED_BYTES) {
-            return Verdict.TOO_LONG;
+            return DecodeResult.TOO_LONG;
         }
         int count = order.getInt(buffer, offset + REQUEST_COUNT_AT);
         if (count < 0 || count > MAX_REQUESTS) {
-            return Verdict.CORRUPT;
+            return DecodeResult.CORRUPT;
         }
         if (length < REQUESTS_AT + count * REQUEST_BYTES) {
-            return Verdict.TOO_SHORT;
+            return DecodeResult.TOO_SHORT;
         }
         header.decode(buffer, offset, order);
         seq = order.getInt(buffer, offset + SEQ_AT);
@@ -88,7 +88,7 @@ public final class OrfToken {
             requestRingSeq[i] = order.getLong(buffer, at + 4);
             requestSeq[i] = order.getInt(buffer, at + 12);
         }
-        return Verdict.VALID;
+        return DecodeResult.VALID;
     }
 
     /** Returns the bytes written, at most {@link #MAX_BYTES}. */

@@ -37,11 +37,11 @@ class GoldenMessagesTest {
     @MethodSource("names")
     void theOtherByteOrderDecodesToTheSame(String name) {
         NavigableMap<String, Long> fields = decode(CapturedMessages.bytes(name), Endian.LITTLE);
-        if (Header.type(CapturedMessages.bytes(name), 0) == MessageType.TOKEN_HOLD_CANCEL.number()) {
+        if (TotemHeader.type(CapturedMessages.bytes(name), 0) == MessageType.TOKEN_HOLD_CANCEL.number()) {
             return; // This field is never byte-swapped (spec 20 §2.9).
         }
         byte[] swapped = CapturedMessages.inOtherByteOrder(name);
-        assertThat(Header.byteOrder(swapped, 0)).isEqualTo(Endian.BIG);
+        assertThat(TotemHeader.byteOrder(swapped, 0)).isEqualTo(Endian.BIG);
         assertThat(decode(swapped, Endian.BIG)).isEqualTo(fields);
     }
 
@@ -49,16 +49,17 @@ class GoldenMessagesTest {
     @MethodSource("names")
     void everyTruncationIsRefused(String name) {
         byte[] bytes = CapturedMessages.bytes(name);
-        int needed = Header.type(bytes, 0) == MessageType.MCAST.number() ? McastMessage.HEADER_BYTES : bytes.length;
-        for (int length = Header.BYTES; length < needed; length++) {
-            assertThat(verdict(Arrays.copyOf(bytes, length), Endian.LITTLE)).isEqualTo(Verdict.TOO_SHORT);
+        int needed =
+                TotemHeader.type(bytes, 0) == MessageType.MCAST.number() ? McastMessage.HEADER_BYTES : bytes.length;
+        for (int length = TotemHeader.BYTES; length < needed; length++) {
+            assertThat(verdict(Arrays.copyOf(bytes, length), Endian.LITTLE)).isEqualTo(DecodeResult.TOO_SHORT);
         }
     }
 
-    static Verdict verdict(byte[] b, Endian order) {
-        MessageType type = MessageType.of(Header.type(b, 0));
+    static DecodeResult verdict(byte[] b, Endian order) {
+        MessageType type = MessageType.of(TotemHeader.type(b, 0));
         if (type == null) {
-            return Verdict.CORRUPT;
+            return DecodeResult.CORRUPT;
         }
         return switch (type) {
             case ORF_TOKEN -> new OrfToken().decode(b, 0, b.length, order);
@@ -66,13 +67,13 @@ class GoldenMessagesTest {
             case MEMB_MERGE_DETECT -> new MergeDetect().decode(b, 0, b.length, order);
             case MEMB_JOIN -> new MembJoin().decode(b, 0, b.length, order);
             case MEMB_COMMIT_TOKEN -> new CommitToken().decode(b, 0, b.length, order);
-            case TOKEN_HOLD_CANCEL -> new HoldCancel().decode(b, 0, b.length, order);
+            case TOKEN_HOLD_CANCEL -> new TokenHoldCancel().decode(b, 0, b.length, order);
         };
     }
 
     private static byte[] reencode(byte[] b) {
         byte[] out = b.clone();
-        MessageType type = MessageType.of(Header.type(b, 0));
+        MessageType type = MessageType.of(TotemHeader.type(b, 0));
         if (type == null) {
             return new byte[0];
         }
@@ -107,7 +108,7 @@ class GoldenMessagesTest {
                 yield wiped(out, b.length, () -> t.encode(out, 0));
             }
             case TOKEN_HOLD_CANCEL -> {
-                HoldCancel c = new HoldCancel();
+                TokenHoldCancel c = new TokenHoldCancel();
                 c.decode(b, 0, b.length, Endian.LITTLE);
                 yield wiped(out, b.length, () -> c.encode(out, 0));
             }
@@ -123,10 +124,10 @@ class GoldenMessagesTest {
     private static NavigableMap<String, Long> decode(byte[] b, Endian order) {
         TreeMap<String, Long> f = new TreeMap<>();
         f.put("header.magic", 0xC070L);
-        f.put("header.version", (long) Header.version(b, 0));
-        f.put("header.type", (long) Header.type(b, 0));
-        MessageType type = MessageType.of(Header.type(b, 0));
-        assertThat(verdict(b, order)).isEqualTo(Verdict.VALID);
+        f.put("header.version", (long) TotemHeader.version(b, 0));
+        f.put("header.type", (long) TotemHeader.type(b, 0));
+        MessageType type = MessageType.of(TotemHeader.type(b, 0));
+        assertThat(verdict(b, order)).isEqualTo(DecodeResult.VALID);
         if (type == null) {
             return f;
         }
@@ -203,7 +204,7 @@ class GoldenMessagesTest {
                 }
             }
             case TOKEN_HOLD_CANCEL -> {
-                HoldCancel c = new HoldCancel();
+                TokenHoldCancel c = new TokenHoldCancel();
                 c.decode(b, 0, b.length, order);
                 header(f, c.header);
                 ring(f, "", c.ringId);
@@ -212,7 +213,7 @@ class GoldenMessagesTest {
         return f;
     }
 
-    private static void header(NavigableMap<String, Long> f, Header h) {
+    private static void header(NavigableMap<String, Long> f, TotemHeader h) {
         f.put("header.encapsulated", (long) h.encapsulated);
         f.put("header.nodeid", u(h.nodeId));
         f.put("header.target_nodeid", u(h.targetNodeId));

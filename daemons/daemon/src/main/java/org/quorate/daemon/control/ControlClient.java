@@ -314,7 +314,7 @@ public final class ControlClient implements ClusterAccess {
     private void read() {
         ClusterAccessException cause;
         try {
-            ByteInput input = new ByteInput(channel);
+            LineAndFrameReader input = new LineAndFrameReader(channel);
             for (String line = input.readLine(MAX_LINE_BYTES); line != null; line = input.readLine(MAX_LINE_BYTES)) {
                 receive(line);
             }

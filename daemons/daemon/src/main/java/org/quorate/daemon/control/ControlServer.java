@@ -15,8 +15,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.quorate.ipc.libqb.LagObserver;
-import org.quorate.runtime.ReadingPace;
+import org.quorate.ipc.libqb.ClientLagObserver;
+import org.quorate.runtime.SlowClientBackpressure;
 
 /**
  * The server side of the control socket. Each connection has two threads, which never touch the node but pass tasks to
@@ -24,14 +24,14 @@ import org.quorate.runtime.ReadingPace;
  * virtual threads each message would also wake a poller and a carrier. The number of connections, the length of a line
  * and the backlog of a slow reader are all bounded.
  */
-public final class ControlServer implements ReadingPace.Readers, Closeable {
+public final class ControlServer implements SlowClientBackpressure.BacklogSource, Closeable {
     /** The maximum number of simultaneous connections. Further ones get an error and are closed. */
     static final int MAX_CONNECTIONS = 64;
 
     /** The maximum backlog of all connections together, in bytes. It is well below the size of the daemon's heap. */
     private static final long MAX_PENDING_BYTES = 96L << 20;
 
-    private final PendingBytes pending = new PendingBytes(MAX_PENDING_BYTES);
+    private final ClientBacklogBudget pending = new ClientBacklogBudget(MAX_PENDING_BYTES);
     private final Path path;
     private final ControlBackend backend;
     private final ServerSocketChannel channel;
@@ -126,9 +126,9 @@ public final class ControlServer implements ReadingPace.Readers, Closeable {
     }
 
     @Override
-    public void tellLag(long nowNanos, LagObserver observer) {
+    public void reportLag(long nowNanos, ClientLagObserver observer) {
         if (!pending.isNone()) {
-            sessions.forEach(session -> session.tellLag(observer));
+            sessions.forEach(session -> session.reportLag(observer));
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
-import org.quorate.ipc.libqb.LagObserver;
+import org.quorate.ipc.libqb.ClientLagObserver;
 
 /**
  * Serves one client of the control socket: reads its requests, answers them in order, and sends the events that it
@@ -37,17 +37,20 @@ final class ControlSession implements Runnable {
     private final ControlBackend backend;
     private final Consumer<ControlSession> onEnd;
     private final List<NodeOperations.Tracking> trackings = new ArrayList<>();
-    private final Outbox outbox;
+    private final ClientOutputBuffer clientOutputBuffer;
     private @Nullable Thread reader;
     private boolean ended;
     private volatile boolean isMember;
 
     ControlSession(
-            SocketChannel channel, ControlBackend backend, PendingBytes pending, Consumer<ControlSession> onEnd) {
+            SocketChannel channel,
+            ControlBackend backend,
+            ClientBacklogBudget pending,
+            Consumer<ControlSession> onEnd) {
         this.channel = channel;
         this.backend = backend;
         this.onEnd = onEnd;
-        this.outbox = new Outbox(MAX_PENDING_BYTES, pending, this::closeChannel);
+        this.clientOutputBuffer = new ClientOutputBuffer(MAX_PENDING_BYTES, pending, this::closeChannel);
     }
 
     @Override
@@ -57,13 +60,13 @@ final class ControlSession implements Runnable {
         }
         Thread writer = Thread.ofPlatform().daemon().name("control-writer").start(this::write);
         try {
-            serve(new ByteInput(channel));
+            serve(new LineAndFrameReader(channel));
         } catch (IOException gone) {
             // The client has disconnected, or the writer has cut it off.
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         } finally {
-            outbox.end();
+            clientOutputBuffer.end();
             stopTrackings();
             onEnd.accept(this);
             finish(writer);
@@ -78,18 +81,18 @@ final class ControlSession implements Runnable {
             Thread.currentThread().interrupt();
         }
         closeChannel();
-        outbox.discard();
+        clientOutputBuffer.discard();
     }
 
     private void write() {
         try {
-            for (ByteBuffer bytes = outbox.take(); bytes != null; bytes = outbox.take()) {
+            for (ByteBuffer bytes = clientOutputBuffer.take(); bytes != null; bytes = clientOutputBuffer.take()) {
                 while (bytes.hasRemaining()) {
                     channel.write(bytes);
                 }
             }
         } catch (IOException gone) {
-            outbox.discard();
+            clientOutputBuffer.discard();
             closeChannel();
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -99,18 +102,18 @@ final class ControlSession implements Runnable {
     /**
      * Reports the backlog if the client is a group member. Only group messages can arrive faster than they are read.
      */
-    void tellLag(LagObserver observer) {
+    void reportLag(ClientLagObserver observer) {
         if (isMember) {
-            outbox.tellLag(observer);
+            clientOutputBuffer.reportLag(observer);
         }
     }
 
-    private void serve(ByteInput input) throws IOException, InterruptedException {
+    private void serve(LineAndFrameReader input) throws IOException, InterruptedException {
         while (true) {
             String line;
             try {
                 line = input.readLine(MAX_LINE_BYTES);
-            } catch (ByteInput.MalformedInput tooLong) {
+            } catch (LineAndFrameReader.MalformedInputException tooLong) {
                 answer(null, StatusCode.TOO_BIG, tooLong.getMessage(), null);
                 return;
             }
@@ -124,7 +127,7 @@ final class ControlSession implements Runnable {
     }
 
     /** Handles one request, and returns whether to read another. */
-    private boolean handle(String line, ByteInput input) throws IOException, InterruptedException {
+    private boolean handle(String line, LineAndFrameReader input) throws IOException, InterruptedException {
         JsonNode id = null;
         try {
             if (!(MAPPER.readTree(line) instanceof ObjectNode request)) {
@@ -133,14 +136,14 @@ final class ControlSession implements Runnable {
             id = request.get("id");
             String operation = StatusJson.text(request, "op");
             if (operation.equals("cpg-join")) {
-                outbox.raiseLimit(MAX_PENDING_CPG_BYTES);
+                clientOutputBuffer.raiseLimit(MAX_PENDING_CPG_BYTES);
                 isMember = true;
-                CpgSession cpg = new CpgSession(backend, outbox, request);
+                CpgSession cpg = new CpgSession(backend, clientOutputBuffer, request);
                 cpg.run(input, answerLine(id, StatusCode.OK, null, null));
                 return false;
             }
-            ControlRequest.Answer answer =
-                    new ControlRequest(backend, this::event, this::keep).execute(operation, request);
+            ControlRequestHandler.Answer answer =
+                    new ControlRequestHandler(backend, this::event, this::keep).execute(operation, request);
             answer(id, answer.status(), answer.message(), answer.result());
             return true;
         } catch (JsonProcessingException notJson) {
@@ -149,14 +152,14 @@ final class ControlSession implements Runnable {
         } catch (IllegalArgumentException unusable) {
             answer(id, StatusCode.INVALID_PARAM, unusable.getMessage(), null);
             return true;
-        } catch (CpgSession.Refused refused) {
-            answer(id, refused.status(), refused.getMessage(), null);
+        } catch (CpgSession.JoinFailedException exception) {
+            answer(id, exception.status(), exception.getMessage(), null);
             return true;
         }
     }
 
     private void answer(@Nullable JsonNode id, StatusCode status, @Nullable String message, @Nullable JsonNode result) {
-        outbox.put(answerLine(id, status, message, result));
+        clientOutputBuffer.put(answerLine(id, status, message, result));
     }
 
     private static byte[] answerLine(
@@ -178,7 +181,7 @@ final class ControlSession implements Runnable {
     }
 
     private void event(ObjectNode event) {
-        outbox.put(line(event));
+        clientOutputBuffer.put(line(event));
     }
 
     /** Remembers a tracker so that it is stopped with the session. It is called on the node's thread. */
@@ -221,7 +224,7 @@ final class ControlSession implements Runnable {
 
     /** Ends the connection from any thread. */
     void close() {
-        outbox.end();
+        clientOutputBuffer.end();
         closeChannel();
         synchronized (this) {
             if (reader != null) {

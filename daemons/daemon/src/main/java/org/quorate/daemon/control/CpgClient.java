@@ -116,7 +116,7 @@ final class CpgClient implements CpgConnection {
     private void read(CompletableFuture<ObjectNode> answer) {
         ClusterAccessException cause;
         try {
-            ByteInput input = new ByteInput(channel);
+            LineAndFrameReader input = new LineAndFrameReader(channel);
             String line = input.readLine(MAX_ANSWER_BYTES);
             if (line == null || !(new ObjectMapper().readTree(line) instanceof ObjectNode json)) {
                 throw new IOException("no answer");
@@ -132,7 +132,7 @@ final class CpgClient implements CpgConnection {
         }
     }
 
-    private ClusterAccessException readFrames(ByteInput input) throws IOException {
+    private ClusterAccessException readFrames(LineAndFrameReader input) throws IOException {
         while (true) {
             int bytes = input.awaitFrames(CpgFrame.MAX_BODY);
             if (bytes == 0) {

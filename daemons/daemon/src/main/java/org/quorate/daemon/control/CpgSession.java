@@ -23,7 +23,7 @@ final class CpgSession {
     private static final int MAX_GROUP_BYTES = 128;
 
     private final ControlBackend backend;
-    private final Outbox outbox;
+    private final ClientOutputBuffer clientOutputBuffer;
     private final byte[] group;
     private final int pid;
     private final Semaphore batchDone = new Semaphore(0);
@@ -31,7 +31,7 @@ final class CpgSession {
     // These fields are only used on the node's thread.
     private NodeOperations.@Nullable CpgEndpoint endpoint;
 
-    private @Nullable Deliveries deliveries;
+    private @Nullable GroupEventWriter groupEventWriter;
     private boolean ended;
 
     // The reader writes the batch before submitting it. It then belongs to the node's thread until batchDone is
@@ -44,12 +44,12 @@ final class CpgSession {
     private byte[] loadMessage = new byte[0];
 
     /** Thrown if the group could not be joined. */
-    static final class Refused extends Exception {
+    static final class JoinFailedException extends Exception {
         private static final long serialVersionUID = 1L;
 
         private final StatusCode status;
 
-        Refused(StatusCode status, String message) {
+        JoinFailedException(StatusCode status, String message) {
             super(message);
             this.status = status;
         }
@@ -64,9 +64,9 @@ final class CpgSession {
      *
      * @throws IllegalArgumentException if the request is invalid
      */
-    CpgSession(ControlBackend backend, Outbox outbox, ObjectNode request) {
+    CpgSession(ControlBackend backend, ClientOutputBuffer clientOutputBuffer, ObjectNode request) {
         this.backend = backend;
-        this.outbox = outbox;
+        this.clientOutputBuffer = clientOutputBuffer;
         this.group = Base64.getDecoder().decode(StatusJson.text(request, "group"));
         this.pid = StatusJson.integer(request, "pid");
         if (group.length == 0 || group.length > MAX_GROUP_BYTES) {
@@ -75,7 +75,8 @@ final class CpgSession {
     }
 
     /** Joins the group, sends the response, and then serves frames until the client disconnects. */
-    void run(ByteInput input, byte[] joinedAnswer) throws IOException, InterruptedException, Refused {
+    void run(LineAndFrameReader input, byte[] joinedAnswer)
+            throws IOException, InterruptedException, JoinFailedException {
         try {
             join(joinedAnswer);
             while (true) {
@@ -93,28 +94,29 @@ final class CpgSession {
                 batchDone.acquire();
                 input.consume(bytes);
             }
-        } catch (ByteInput.MalformedInput malformed) {
-            outbox.put(endFrame(StatusCode.INVALID_PARAM, String.valueOf(malformed.getMessage())));
+        } catch (LineAndFrameReader.MalformedInputException malformed) {
+            clientOutputBuffer.put(endFrame(StatusCode.INVALID_PARAM, String.valueOf(malformed.getMessage())));
         } finally {
             ControlSession.submitSurely(backend, this::close);
         }
     }
 
-    private void join(byte[] joinedAnswer) throws InterruptedException, Refused {
+    private void join(byte[] joinedAnswer) throws InterruptedException, JoinFailedException {
         CompletableFuture<StatusCode> joined = new CompletableFuture<>();
         if (!backend.submit(node -> tryJoin(node, joined, joinedAnswer))) {
-            throw new Refused(StatusCode.TRY_AGAIN, "the daemon is overloaded or stopping");
+            throw new JoinFailedException(StatusCode.TRY_AGAIN, "the daemon is overloaded or stopping");
         }
         StatusCode status;
         try {
             status = joined.get(backend.clusterTimeoutMs(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException late) {
-            throw new Refused(StatusCode.TIMEOUT, "timed out while waiting for the ring to accept the join");
+            throw new JoinFailedException(
+                    StatusCode.TIMEOUT, "timed out while waiting for the ring to accept the join");
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(impossible);
         }
         if (status != StatusCode.OK) {
-            throw new Refused(status, "the group could not be joined");
+            throw new JoinFailedException(status, "the group could not be joined");
         }
     }
 
@@ -123,12 +125,12 @@ final class CpgSession {
             return;
         }
         NodeOperations.CpgEndpoint mine = endpoint;
-        Deliveries told = deliveries;
+        GroupEventWriter told = groupEventWriter;
         if (mine == null || told == null) {
-            told = new Deliveries(outbox, joinedAnswer);
+            told = new GroupEventWriter(clientOutputBuffer, joinedAnswer);
             mine = node.openCpg(told);
             endpoint = mine;
-            deliveries = told;
+            groupEventWriter = told;
         }
         StatusCode status = mine.join(group, pid);
         switch (status) {
@@ -144,7 +146,7 @@ final class CpgSession {
     /** Sends until the batch is done or the ring's queue is full. In the second case it resumes when there is space. */
     private void sendBatch(NodeOperations node) {
         NodeOperations.CpgEndpoint mine = endpoint;
-        if (ended || mine == null || outbox.isEnded()) {
+        if (ended || mine == null || clientOutputBuffer.isEnded()) {
             loadLeft = 0; // The client has disconnected.
             batchDone.release();
             return;
@@ -156,8 +158,8 @@ final class CpgSession {
                 return;
             }
             if (status != StatusCode.OK) {
-                outbox.put(endFrame(status, "a message was refused"));
-                outbox.end();
+                clientOutputBuffer.put(endFrame(status, "a message was refused"));
+                clientOutputBuffer.end();
                 break;
             }
         }
@@ -230,19 +232,19 @@ final class CpgSession {
      * Puts the group's events into the client's outbox, on the node's thread. It ensures that the response to the join
      * comes first, because in a single-node ring the first event arrives during the join.
      */
-    private static final class Deliveries implements CpgListener {
-        private final Outbox outbox;
+    private static final class GroupEventWriter implements CpgListener {
+        private final ClientOutputBuffer clientOutputBuffer;
         private final byte[] head = new byte[CpgFrame.DELIVER_HEAD];
         private byte @Nullable [] answer;
 
-        Deliveries(Outbox outbox, byte[] answer) {
-            this.outbox = outbox;
+        GroupEventWriter(ClientOutputBuffer clientOutputBuffer, byte[] answer) {
+            this.clientOutputBuffer = clientOutputBuffer;
             this.answer = answer;
         }
 
         void answer() {
             if (answer != null) {
-                outbox.put(answer);
+                clientOutputBuffer.put(answer);
                 answer = null;
             }
         }
@@ -253,20 +255,20 @@ final class CpgSession {
             CpgFrame.putHead(head, 0, CpgFrame.DELIVER, 8 + length);
             Endian.LITTLE.putInt(head, CpgFrame.HEAD, nodeId);
             Endian.LITTLE.putInt(head, CpgFrame.HEAD + 4, pid);
-            outbox.put(head, head.length, buffer, offset, length);
+            clientOutputBuffer.put(head, head.length, buffer, offset, length);
         }
 
         @Override
         public void onConfigurationChange(List<CpgMember> members, List<CpgMember> left, List<CpgMember> joined) {
             answer();
-            outbox.put(CpgFrame.configurationChange(members, left, joined));
+            clientOutputBuffer.put(CpgFrame.configurationChange(members, left, joined));
         }
 
         @Override
         public void onEnd(ClusterAccessException cause) {
             answer();
-            outbox.put(endFrame(cause.status(), String.valueOf(cause.getMessage())));
-            outbox.end();
+            clientOutputBuffer.put(endFrame(cause.status(), String.valueOf(cause.getMessage())));
+            clientOutputBuffer.end();
         }
     }
 }

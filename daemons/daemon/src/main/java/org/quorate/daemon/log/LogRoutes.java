@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.logging.LogSettings;
 import org.quorate.config.logging.LoggingConfiguration;
 
@@ -17,7 +17,7 @@ import org.quorate.config.logging.LoggingConfiguration;
 final class LogRoutes {
     private final LoggingConfiguration.Timestamp timestamp;
     private final int facility;
-    private final Map<Subsystem, LogSettings> settings = new EnumMap<>(Subsystem.class);
+    private final Map<LogSubsystem, LogSettings> settings = new EnumMap<>(LogSubsystem.class);
 
     LogRoutes(LoggingConfiguration configuration) {
         this.timestamp = configuration.timestamp();
@@ -27,7 +27,7 @@ final class LogRoutes {
             word = own.syslogFacility();
         }
         this.facility = SyslogFacility.numberOf(word);
-        for (Subsystem subsystem : Subsystem.values()) {
+        for (LogSubsystem subsystem : LogSubsystem.values()) {
             settings.put(subsystem, configuration.of(subsystem.name()));
         }
     }
@@ -40,23 +40,23 @@ final class LogRoutes {
         return facility;
     }
 
-    boolean isShown(Subsystem subsystem, Level level) {
+    boolean isShown(LogSubsystem subsystem, Level level) {
         return isOnStderr(subsystem, level) || isInSyslog(subsystem, level) || file(subsystem, level) != null;
     }
 
-    boolean isOnStderr(Subsystem subsystem, Level level) {
+    boolean isOnStderr(LogSubsystem subsystem, Level level) {
         LogSettings of = of(subsystem);
         return of.toStderr() && level.isShownAt(of.fileThreshold());
     }
 
-    boolean isInSyslog(Subsystem subsystem, Level level) {
+    boolean isInSyslog(LogSubsystem subsystem, Level level) {
         LogSettings of = of(subsystem);
         return of.toSyslog() && level.isShownAt(of.syslogThreshold());
     }
 
     /** Returns the file to which the line is written, or {@code null}. */
     @Nullable
-    String file(Subsystem subsystem, Level level) {
+    String file(LogSubsystem subsystem, Level level) {
         LogSettings of = of(subsystem);
         return of.toLogfile() && level.isShownAt(of.fileThreshold()) ? of.logfile() : null;
     }
@@ -71,7 +71,7 @@ final class LogRoutes {
         return paths;
     }
 
-    private LogSettings of(Subsystem subsystem) {
+    private LogSettings of(LogSubsystem subsystem) {
         return settings.getOrDefault(subsystem, LogSettings.DEFAULT);
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.logging.LoggingConfiguration;
 import org.quorate.posix.local.Syslog;
 import org.quorate.runtime.NodeLog;
@@ -46,7 +46,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
 
         record Plain(Level level, String text) implements Item {}
 
-        record Keep(HistoryFile history) implements Item {}
+        record Keep(EventHistoryFile history) implements Item {}
 
         record Remember(long wallMillis, LogEvent event) implements Item {}
 
@@ -55,7 +55,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
 
     private final BlockingQueue<Item> queue = new ArrayBlockingQueue<>(QUEUE_LINES);
     private final AtomicLong dropped = new AtomicLong();
-    private final LineFormat format;
+    private final LogLineFormatter format;
     private final OutputStream stderr;
     private final @Nullable Syslog syslog;
     private final Map<String, OutputStream> files = new LinkedHashMap<>();
@@ -64,7 +64,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
     private volatile LogRoutes routes = new LogRoutes(LoggingConfiguration.DEFAULT);
     private LogRoutes writerRoutes = routes;
     private volatile boolean keepsHistory;
-    private @Nullable HistoryFile history;
+    private @Nullable EventHistoryFile history;
     private boolean hasHistoryFailed;
 
     /**
@@ -75,7 +75,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
      * @param syslog the connection to syslog, or {@code null} if there is none
      */
     public LogSinks(ZoneId zone, long pid, String hostName, OutputStream stderr, @Nullable Syslog syslog) {
-        this.format = new LineFormat(zone, pid, hostName);
+        this.format = new LogLineFormatter(zone, pid, hostName);
         this.stderr = stderr;
         this.syslog = syslog;
         this.writer = Thread.ofPlatform().name("log writer").daemon(true).unstarted(this::write);
@@ -99,12 +99,12 @@ public final class LogSinks implements NodeLog, AutoCloseable {
     /** Starts writing significant lines to the node's event history as well. */
     public void keepHistory(Path stateDirectory) {
         keepsHistory = true;
-        enqueue(new Item.Keep(new HistoryFile(stateDirectory)));
+        enqueue(new Item.Keep(new EventHistoryFile(stateDirectory)));
     }
 
     /** Writes a line only to the event history. */
     public void remember(EventData data, String text) {
-        LogEvent event = new LogEvent(0, Subsystem.MAIN, Level.NOTICE, text, List.of(), data);
+        LogEvent event = new LogEvent(0, LogSubsystem.MAIN, Level.NOTICE, text, List.of(), data);
         enqueue(new Item.Remember(System.currentTimeMillis(), event));
     }
 
@@ -117,8 +117,8 @@ public final class LogSinks implements NodeLog, AutoCloseable {
     }
 
     @Override
-    public boolean isEnabled(Subsystem subsystem, Level level) {
-        return routes.isShown(subsystem, level) || (keepsHistory && HistoryFile.mayWant(subsystem, level));
+    public boolean isEnabled(LogSubsystem subsystem, Level level) {
+        return routes.isShown(subsystem, level) || (keepsHistory && EventHistoryFile.mayWant(subsystem, level));
     }
 
     /** Queues a line. */
@@ -172,7 +172,8 @@ public final class LogSinks implements NodeLog, AutoCloseable {
             if (droppedNow != droppedReported) {
                 String text = (droppedNow - droppedReported)
                         + " log lines were dropped because the log could not be written fast enough";
-                writeLine(System.currentTimeMillis(), new LogEvent(0, Subsystem.MAIN, Level.WARNING, text, List.of()));
+                writeLine(
+                        System.currentTimeMillis(), new LogEvent(0, LogSubsystem.MAIN, Level.WARNING, text, List.of()));
                 droppedReported = droppedNow;
             }
             flush();
@@ -215,7 +216,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
             writeTo(fileAt(path), format.forFile(to.timestamp(), wallMillis, event) + '\n');
         }
         if (to.isInSyslog(event.subsystem(), event.level())) {
-            toSyslog(to.facility(), event.level(), wallMillis, LineFormat.forSyslog(to.timestamp(), event));
+            toSyslog(to.facility(), event.level(), wallMillis, LogLineFormatter.forSyslog(to.timestamp(), event));
         }
     }
 
@@ -231,7 +232,7 @@ public final class LogSinks implements NodeLog, AutoCloseable {
                         wallMillis,
                         new LogEvent(
                                 0,
-                                Subsystem.MAIN,
+                                LogSubsystem.MAIN,
                                 Level.WARNING,
                                 "The event history cannot be written: " + e.getMessage(),
                                 List.of()));

@@ -105,7 +105,7 @@ final class HostileClientTest {
     void nonsenseIsAnsweredAndTheConnectionGoesOn(String nonsense) throws Exception {
         try (SocketChannel channel = raw()) {
             write(channel, nonsense + "\n{\"id\":7,\"op\":\"info\"}\n");
-            ByteInput answers = new ByteInput(channel);
+            LineAndFrameReader answers = new LineAndFrameReader(channel);
             assertThat(answers.readLine(4096)).contains("CS_ERR_INVALID_PARAM");
             assertThat(answers.readLine(4096)).contains("\"id\":7").contains("CS_OK");
         }
@@ -115,14 +115,14 @@ final class HostileClientTest {
     void anUnknownOperationIsNotSupported() throws Exception {
         try (SocketChannel channel = raw()) {
             write(channel, "{\"id\":1,\"op\":\"nosuch\"}\n");
-            assertThat(new ByteInput(channel).readLine(4096)).contains("CS_ERR_NOT_SUPPORTED");
+            assertThat(new LineAndFrameReader(channel).readLine(4096)).contains("CS_ERR_NOT_SUPPORTED");
         }
     }
 
     @Test
     void aLineWithoutEndIsCutOff() throws Exception {
         try (SocketChannel channel = raw()) {
-            ByteInput answers = new ByteInput(channel);
+            LineAndFrameReader answers = new LineAndFrameReader(channel);
             assertThatExceptionOfType(IOException.class).isThrownBy(() -> {
                 for (int i = 0; i < 10_000; i++) {
                     write(channel, "x".repeat(4096));
@@ -134,7 +134,7 @@ final class HostileClientTest {
         othersAreServed();
     }
 
-    private static @Nullable String lastLine(ByteInput answers) {
+    private static @Nullable String lastLine(LineAndFrameReader answers) {
         try {
             return answers.readLine(4096);
         } catch (IOException reset) {
@@ -146,7 +146,7 @@ final class HostileClientTest {
     void deeplyNestedJsonIsRefused() throws Exception {
         try (SocketChannel channel = raw()) {
             write(channel, "[".repeat(30_000) + "\n");
-            assertThat(new ByteInput(channel).readLine(4096)).contains("CS_ERR_INVALID_PARAM");
+            assertThat(new LineAndFrameReader(channel).readLine(4096)).contains("CS_ERR_INVALID_PARAM");
         }
         othersAreServed();
     }
@@ -171,7 +171,7 @@ final class HostileClientTest {
     void aMalformedFrameEndsTheMembershipWithAReason() throws Exception {
         try (SocketChannel channel = raw()) {
             write(channel, "{\"id\":1,\"op\":\"cpg-join\",\"group\":\"AAAA\",\"pid\":1}\n");
-            ByteInput input = new ByteInput(channel);
+            LineAndFrameReader input = new LineAndFrameReader(channel);
             assertThat(input.readLine(4096)).contains("CS_OK");
             byte[] frame = new byte[CpgFrame.HEAD];
             CpgFrame.putHead(frame, 0, CpgFrame.SEND, -1);
@@ -196,7 +196,7 @@ final class HostileClientTest {
     void whoDoesNotReadIsCutOffAndTheNodeIsNotHeldUp() throws Exception {
         try (SocketChannel deaf = raw()) {
             write(deaf, "{\"id\":1,\"op\":\"quorum-track\",\"track\":1}\n");
-            assertThat(new ByteInput(deaf).readLine(1 << 16)).isNotNull();
+            assertThat(new LineAndFrameReader(deaf).readLine(1 << 16)).isNotNull();
             assertThat(node.trackers()).isOne();
             try (ControlClient client = ControlClient.connect(socket(), TIMEOUT)) {
                 long deadline = System.nanoTime() + TIMEOUT.toNanos();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.log.Level;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.logging.LogSettings;
 import org.quorate.config.logging.LoggingConfiguration;
 
@@ -47,10 +47,10 @@ final class LogSinksTest {
         Path file = directory.resolve("corosync.log");
         LogSinks sinks = sinks(stderr);
         sinks.apply(configuration(file));
-        sinks.log(Subsystem.TOTEM, Level.NOTICE, "ring %s", "1.5");
-        sinks.log(Subsystem.TOTEM, Level.DEBUG, "not shown");
+        sinks.log(LogSubsystem.TOTEM, Level.NOTICE, "ring %s", "1.5");
+        sinks.log(LogSubsystem.TOTEM, Level.DEBUG, "not shown");
         sinks.reopen();
-        sinks.log(Subsystem.CFG, Level.INFO, "second");
+        sinks.log(LogSubsystem.CFG, Level.INFO, "second");
         sinks.close();
 
         assertThat(stderr.toString(StandardCharsets.UTF_8))
@@ -80,7 +80,7 @@ final class LogSinksTest {
         };
         LogSinks sinks = sinks(stuck);
         for (int i = 0; i < 20_000; i++) {
-            sinks.log(Subsystem.MAIN, Level.NOTICE, "line %d", i);
+            sinks.log(LogSubsystem.MAIN, Level.NOTICE, "line %d", i);
         }
         assertThat(sinks.droppedLines()).isPositive();
         release.countDown();
@@ -92,7 +92,7 @@ final class LogSinksTest {
     void anUnusableLogFileDoesNotSilenceTheOthers() {
         LogSinks sinks = sinks(stderr);
         sinks.apply(configuration(directory.resolve("no/where.log")));
-        sinks.log(Subsystem.MAIN, Level.NOTICE, "still here");
+        sinks.log(LogSubsystem.MAIN, Level.NOTICE, "still here");
         sinks.close();
         assertThat(stderr.toString(StandardCharsets.UTF_8))
                 .contains("Unable to reopen log file ")

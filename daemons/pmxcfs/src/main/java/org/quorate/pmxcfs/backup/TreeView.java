@@ -50,7 +50,7 @@ public interface TreeView extends AutoCloseable {
      * @throws RefusedException if it is damaged; the message gives the reason and the fix
      */
     static TreeView stored(Path database) throws IOException, RefusedException {
-        return StoredTree.read(database);
+        return DatabaseTreeView.read(database);
     }
 
     /** Returns the tree of a running file system. */

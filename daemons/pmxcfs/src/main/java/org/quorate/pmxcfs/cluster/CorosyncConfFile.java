@@ -34,28 +34,28 @@ final class CorosyncConfFile {
     }
 
     /** Returns the local file. It is empty if there is none, or if the file cannot be read, which is logged. */
-    Candidate present() {
+    CorosyncConfRevision present() {
         return read(file);
     }
 
     /** Returns the last revision that is known to be good. */
-    Candidate lastGood() {
+    CorosyncConfRevision lastGood() {
         return read(lastGood);
     }
 
     /** Returns the revision that must not be installed until there is a newer one; empty if there is none. */
-    Candidate takenBack() {
+    CorosyncConfRevision takenBack() {
         return read(takenBack);
     }
 
-    private Candidate read(Path from) {
+    private CorosyncConfRevision read(Path from) {
         try {
-            return new Candidate(Files.readAllBytes(from));
+            return new CorosyncConfRevision(Files.readAllBytes(from));
         } catch (NoSuchFileException none) {
-            return new Candidate(new byte[0]);
+            return new CorosyncConfRevision(new byte[0]);
         } catch (IOException e) {
             crit("unable to read cluster config file '%s' - %s".formatted(from, e.getMessage()));
-            return new Candidate(new byte[0]);
+            return new CorosyncConfRevision(new byte[0]);
         }
     }
 
@@ -65,24 +65,24 @@ final class CorosyncConfFile {
      * @param proven whether the current revision is good, so that it is worth rolling back to
      * @return whether the revision was installed; a failure is logged
      */
-    boolean take(Candidate candidate, Candidate present, boolean proven) {
+    boolean install(CorosyncConfRevision revision, CorosyncConfRevision present, boolean proven) {
         if (proven && !present.isEmpty() && !write(lastGood, present)) {
             return false;
         }
-        if (!write(file, candidate)) {
+        if (!write(file, revision)) {
             return false;
         }
         log.log(
                 Domain.DCDB,
                 Level.NOTICE,
-                "wrote new corosync config '%s' (version = %s)".formatted(file, candidate.versionText()));
+                "wrote new corosync config '%s' (version = %s)".formatted(file, revision.versionText()));
         forgetTakenBack();
         return true;
     }
 
     /** Records that a revision must not be installed. */
-    boolean refuse(Candidate candidate) {
-        return write(takenBack, candidate);
+    boolean refuse(CorosyncConfRevision revision) {
+        return write(takenBack, revision);
     }
 
     /**
@@ -91,18 +91,18 @@ final class CorosyncConfFile {
      * @param before the revision to restore
      * @return whether it was restored; a failure is logged
      */
-    boolean takeBack(Candidate candidate, Candidate before) {
-        if (!isStill(candidate)) {
+    boolean rollBack(CorosyncConfRevision revision, CorosyncConfRevision before) {
+        if (!isStill(revision)) {
             return false;
         }
         if (before.isEmpty()) {
             crit("cannot roll back: '%s' does not exist".formatted(lastGood));
             return false;
         }
-        return refuse(candidate) && write(file, before);
+        return refuse(revision) && write(file, before);
     }
 
-    private boolean isStill(Candidate expected) {
+    private boolean isStill(CorosyncConfRevision expected) {
         if (present().isSameAs(expected)) {
             return true;
         }
@@ -115,8 +115,8 @@ final class CorosyncConfFile {
      *
      * @return whether the revision was installed; a failure is logged
      */
-    boolean takeAgain(Candidate candidate) {
-        if (!isStill(lastGood()) || !write(file, candidate)) {
+    boolean reinstall(CorosyncConfRevision revision) {
+        if (!isStill(lastGood()) || !write(file, revision)) {
             return false;
         }
         forgetTakenBack();
@@ -131,11 +131,11 @@ final class CorosyncConfFile {
         }
     }
 
-    private boolean write(Path to, Candidate candidate) {
+    private boolean write(Path to, CorosyncConfRevision revision) {
         try {
             String mode =
                     Files.exists(file) ? PosixFilePermissions.toString(Files.getPosixFilePermissions(file)) : MODE;
-            DurableFile.replace(to, candidate.content(), mode);
+            DurableFile.replace(to, revision.content(), mode);
             return true;
         } catch (IOException e) {
             crit("Failed to write file '%s': %s".formatted(to, e.getMessage()));

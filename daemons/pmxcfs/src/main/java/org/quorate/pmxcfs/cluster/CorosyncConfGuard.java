@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
-import org.quorate.pmxcfs.cluster.Opinion.Stance;
+import org.quorate.pmxcfs.cluster.ConfigVerdict.Stance;
 
 /**
  * Keeps the local {@code corosync.conf} in line with the one in the tree (spec 60 §8.3), with two safeguards. A file
@@ -18,19 +18,19 @@ import org.quorate.pmxcfs.cluster.Opinion.Stance;
  */
 public final class CorosyncConfGuard {
     /** The local corosync. */
-    public interface Engine {
+    public interface Corosync {
         /** Returns its current state. */
-        EngineState state();
+        LocalCorosyncState state();
 
         /** Makes corosync reload its file on all nodes of the ring. The call does not wait for the reload. */
         void reload();
 
         /** Returns the outcome of the last {@link #reload}. */
-        Reload lastReload();
+        ReloadStatus lastReload();
     }
 
     /** The progress of a reload. */
-    public enum Reload {
+    public enum ReloadStatus {
         /** The request has not been answered yet. */
         ASKED,
         /** The local corosync has reloaded, and its new state will follow. */
@@ -42,39 +42,39 @@ public final class CorosyncConfGuard {
     /** The node status, through which nodes exchange their verdicts on a file. */
     public interface Peers {
         /** Sets a key of this node. */
-        void tell(String key, byte[] value);
+        void publish(String key, byte[] value);
 
         /** Returns the values that the other online nodes have for a key, by node name. */
-        Map<String, byte[]> told(String key);
+        Map<String, byte[]> published(String key);
     }
 
     private final CorosyncConfFile file;
-    private final ConfigurationCheck check;
-    private final Engine engine;
+    private final CorosyncConfValidator check;
+    private final Corosync corosync;
     private final Peers peers;
     private final LogSink log;
-    private final MissedReload missedReload = new MissedReload();
+    private final MissedReloadDetector missedReload = new MissedReloadDetector();
 
-    private @Nullable ReloadTrial trial;
+    private @Nullable ReloadRollback trial;
     /**
      * The trial that resumes if the current one ends by restoring the previous file, which was itself still on trial.
      */
-    private @Nullable ReloadTrial superseded;
+    private @Nullable ReloadRollback superseded;
     /** The tree's revision that this machine refuses to install; null if there is none. */
-    private @Nullable Candidate blocked;
+    private @Nullable CorosyncConfRevision blocked;
 
     /** This node's verdict on the tree's file; null if it has not seen one. */
-    private @Nullable Opinion own;
+    private @Nullable ConfigVerdict own;
 
     /**
      * Creates the guard for the local file.
      *
      * @param nodeName the name by which corosync finds this node in the file
      */
-    public CorosyncConfGuard(Path file, String nodeName, Engine engine, Peers peers, LogSink log) {
+    public CorosyncConfGuard(Path file, String nodeName, Corosync corosync, Peers peers, LogSink log) {
         this.file = new CorosyncConfFile(file, log);
-        this.check = new ConfigurationCheck(file, nodeName);
-        this.engine = engine;
+        this.check = new CorosyncConfValidator(file, nodeName);
+        this.corosync = corosync;
         this.peers = peers;
         this.log = log;
     }
@@ -83,8 +83,8 @@ public final class CorosyncConfGuard {
         log.log(Domain.DCDB, level, text);
     }
 
-    private static String name(Candidate candidate) {
-        return "corosync.conf version " + candidate.versionText();
+    private static String name(CorosyncConfRevision revision) {
+        return "corosync.conf version " + revision.versionText();
     }
 
     /**
@@ -95,25 +95,25 @@ public final class CorosyncConfGuard {
      * @param now milliseconds on a monotonic clock
      */
     public void follow(byte[] content, boolean reload, long now) {
-        Candidate candidate = new Candidate(content);
-        ReloadTrial running = trial;
-        if (candidate.isEmpty() || (running != null && running.candidate().isSameAs(candidate))) {
+        CorosyncConfRevision revision = new CorosyncConfRevision(content);
+        ReloadRollback running = trial;
+        if (revision.isEmpty() || (running != null && running.candidate().isSameAs(revision))) {
             return;
         }
-        if (candidate.version() == 0) {
+        if (revision.version() == 0) {
             log(Level.CRIT, "unable to parse cluster config_version");
             return;
         }
-        Candidate present = file.present();
-        if (present.isSameAs(candidate)) {
-            Opinion told = own;
-            if (told == null || !told.isOf(candidate) || told.stance() != Stance.KEPT) {
-                tell(candidate, Stance.WILLING, "");
+        CorosyncConfRevision present = file.present();
+        if (present.isSameAs(revision)) {
+            ConfigVerdict told = own;
+            if (told == null || !told.isOf(revision) || told.stance() != Stance.KEPT) {
+                publishVerdict(revision, Stance.WILLING, "");
             }
-        } else if (candidate.isOlderThan(present)) {
+        } else if (revision.isOlderThan(present)) {
             log(Level.CRIT, "local corosync.conf is newer");
-        } else if (present.isEmpty() || mayBeTaken(candidate)) {
-            judge(candidate, present, reload, now);
+        } else if (present.isEmpty() || mayBeInstalled(revision)) {
+            judge(revision, present, reload, now);
         }
     }
 
@@ -121,78 +121,79 @@ public final class CorosyncConfGuard {
      * Returns false if this machine has already rejected or rolled back this revision or a newer one. The check is
      * skipped on a machine without a local file, because its rollback belongs to a cluster that it has left.
      */
-    private boolean mayBeTaken(Candidate candidate) {
-        Candidate takenBack = file.takenBack();
-        if (takenBack.isEmpty() || !(candidate.isOlderThan(takenBack) || candidate.isSameAs(takenBack))) {
+    private boolean mayBeInstalled(CorosyncConfRevision revision) {
+        CorosyncConfRevision takenBack = file.takenBack();
+        if (takenBack.isEmpty() || !(revision.isOlderThan(takenBack) || revision.isSameAs(takenBack))) {
             blocked = null;
             return true;
         }
-        blocked = candidate;
+        blocked = revision;
         log(
                 Level.CRIT,
-                name(candidate) + " was not installed, because this node has rejected or rolled back version "
+                name(revision) + " was not installed, because this node has rejected or rolled back version "
                         + takenBack.versionText() + ": correct /etc/pve/corosync.conf and raise config_version");
-        Opinion told = own;
-        if (told == null || !told.isOf(candidate) || told.stance() != Stance.REFUSED) {
-            tell(candidate, Stance.WITHDRAWN, "it was rolled back earlier");
+        ConfigVerdict told = own;
+        if (told == null || !told.isOf(revision) || told.stance() != Stance.REFUSED) {
+            publishVerdict(revision, Stance.WITHDRAWN, "it was rolled back earlier");
         }
         return false;
     }
 
-    private void judge(Candidate candidate, Candidate present, boolean reload, long now) {
-        ConfigurationCheck.Judgement judgement = check.judge(candidate, present);
-        judgement.remarks().forEach(remark -> log(Level.WARNING, name(candidate) + ": " + remark));
-        String refusal = judgement.refusal();
+    private void judge(CorosyncConfRevision revision, CorosyncConfRevision present, boolean reload, long now) {
+        CorosyncConfValidator.ValidationResult validationResult = check.judge(revision, present);
+        validationResult.remarks().forEach(remark -> log(Level.WARNING, name(revision) + ": " + remark));
+        String refusal = validationResult.refusal();
         if (refusal != null) {
             log(
                     Level.CRIT,
-                    name(candidate) + " was not installed, and '" + file + "' is unchanged: " + refusal
+                    name(revision) + " was not installed, and '" + file + "' is unchanged: " + refusal
                             + " (to fix: correct /etc/pve/corosync.conf and raise config_version)");
             // The refusal is recorded so that the file is not installed at this node's next start either, when it is
             // alone and whatever was missing here exists.
-            if (present.isEmpty() || file.refuse(candidate)) {
-                tell(candidate, Stance.REFUSED, refusal);
+            if (present.isEmpty() || file.refuse(revision)) {
+                publishVerdict(revision, Stance.REFUSED, refusal);
             }
             return;
         }
-        SortedMap<String, String> objections = Opinion.objections(others(), candidate);
+        SortedMap<String, String> objections = ConfigVerdict.objections(others(), revision);
         if (!objections.isEmpty() && !present.isEmpty()) {
             log(
                     Level.CRIT,
-                    name(candidate) + " was not installed: " + text(objections)
+                    name(revision) + " was not installed: " + text(objections)
                             + " (to fix: correct /etc/pve/corosync.conf and raise config_version)");
-            if (file.refuse(candidate)) {
-                tell(candidate, Stance.WITHDRAWN, text(objections));
+            if (file.refuse(revision)) {
+                publishVerdict(revision, Stance.WITHDRAWN, text(objections));
             }
             return;
         }
-        take(candidate, present, judgement.graceSeconds(), reload, now);
+        install(revision, present, validationResult.graceSeconds(), reload, now);
     }
 
-    private void take(Candidate candidate, Candidate present, int graceSeconds, boolean reload, long now) {
-        ReloadTrial running = trial;
+    private void install(
+            CorosyncConfRevision revision, CorosyncConfRevision present, int graceSeconds, boolean reload, long now) {
+        ReloadRollback running = trial;
         boolean proven = running == null || running.isReverted();
-        if (!file.take(candidate, present, proven)) {
+        if (!file.install(revision, present, proven)) {
             return;
         }
-        boolean quorate = (engine.state().quorate() || (running != null && running.wasQuorateBefore()))
-                && mayBeTakenBack(candidate);
+        boolean quorate = (corosync.state().quorate() || (running != null && running.wasQuorateBefore()))
+                && mayBeRolledBack(revision);
         superseded = proven ? null : running;
         // Without an older file, corosync is not running with anything, and there is nothing to roll back to.
         trial = present.version() == 0
                 ? null
-                : new ReloadTrial(candidate, present, reload, engine.state().loads(), quorate, graceSeconds, now);
-        tell(candidate, Stance.WILLING, "");
+                : new ReloadRollback(revision, present, reload, corosync.state().loads(), quorate, graceSeconds, now);
+        publishVerdict(revision, Stance.WILLING, "");
     }
 
     /**
      * Returns whether the revision may be rolled back automatically. It may not if that would change the votes, because
      * a split brain could result.
      */
-    private boolean mayBeTakenBack(Candidate candidate) {
-        boolean same = check.countVotesAlike(candidate, file.lastGood());
+    private boolean mayBeRolledBack(CorosyncConfRevision revision) {
+        boolean same = check.countVotesAlike(revision, file.lastGood());
         if (!same) {
-            log(Level.NOTICE, name(candidate) + " changes the votes, so it will not be rolled back automatically");
+            log(Level.NOTICE, name(revision) + " changes the votes, so it will not be rolled back automatically");
         }
         return same;
     }
@@ -202,32 +203,33 @@ public final class CorosyncConfGuard {
      * a restart.
      */
     private void takeWhatOthersKeep(long now) {
-        Candidate candidate = blocked;
-        if (candidate == null || !Opinion.isKept(others(), candidate)) {
+        CorosyncConfRevision revision = blocked;
+        if (revision == null || !ConfigVerdict.isKept(others(), revision)) {
             return;
         }
         blocked = null;
-        Candidate present = file.present();
-        ConfigurationCheck.Judgement judgement = check.judge(candidate, present);
-        if (judgement.refusal() == null && !candidate.isOlderThan(present)) {
-            log(Level.WARNING, name(candidate) + " is installed after all, because other nodes run with it");
-            take(candidate, present, judgement.graceSeconds(), false, now);
-            engine.reload();
+        CorosyncConfRevision present = file.present();
+        CorosyncConfValidator.ValidationResult validationResult = check.judge(revision, present);
+        if (validationResult.refusal() == null && !revision.isOlderThan(present)) {
+            log(Level.WARNING, name(revision) + " is installed after all, because other nodes run with it");
+            install(revision, present, validationResult.graceSeconds(), false, now);
+            corosync.reload();
         }
     }
 
-    private void tell(Candidate candidate, Stance stance, String reason) {
-        Opinion opinion = Opinion.of(candidate, stance, reason);
-        if (!opinion.equals(own)) {
-            own = opinion;
-            peers.tell(Opinion.KEY, opinion.encode());
+    private void publishVerdict(CorosyncConfRevision revision, Stance stance, String reason) {
+        ConfigVerdict configVerdict = ConfigVerdict.of(revision, stance, reason);
+        if (!configVerdict.equals(own)) {
+            own = configVerdict;
+            peers.publish(ConfigVerdict.KEY, configVerdict.encode());
         }
     }
 
-    private SortedMap<String, Opinion> others() {
-        SortedMap<String, Opinion> opinions = new TreeMap<>();
-        peers.told(Opinion.KEY)
-                .forEach((node, value) -> Opinion.decode(value).ifPresent(opinion -> opinions.put(node, opinion)));
+    private SortedMap<String, ConfigVerdict> others() {
+        SortedMap<String, ConfigVerdict> opinions = new TreeMap<>();
+        peers.published(ConfigVerdict.KEY)
+                .forEach((node, value) ->
+                        ConfigVerdict.decode(value).ifPresent(configVerdict -> opinions.put(node, configVerdict)));
         return opinions;
     }
 
@@ -243,15 +245,15 @@ public final class CorosyncConfGuard {
      * @param now milliseconds on a monotonic clock
      */
     public void observe(long now) {
-        EngineState state = engine.state();
+        LocalCorosyncState state = corosync.state();
         repeatMissedReload(state, now);
-        ReloadTrial running = trial;
+        ReloadRollback running = trial;
         if (running != null) {
-            SortedMap<String, Opinion> others = others();
-            ReloadTrial.Step step = running.observe(new ReloadTrial.Sight(now, state, others));
-            act(running, step, others, state);
+            SortedMap<String, ConfigVerdict> others = others();
+            ReloadRollback.Action action = running.observe(new ReloadRollback.Observation(now, state, others));
+            act(running, action, others, state);
             if (running.isOver()) {
-                trial = step == ReloadTrial.Step.WITHDRAW ? superseded : null;
+                trial = action == ReloadRollback.Action.WITHDRAW ? superseded : null;
                 superseded = null;
             }
             return;
@@ -259,15 +261,15 @@ public final class CorosyncConfGuard {
         if (state.connected()) {
             takeWhatOthersKeep(now);
         }
-        Opinion told = own;
+        ConfigVerdict told = own;
         if (told != null
                 && told.stance() == Stance.WILLING
                 && state.connected()
                 && state.quorate()
                 && state.configVersion() == told.version()) {
-            Candidate present = file.present();
+            CorosyncConfRevision present = file.present();
             if (told.isOf(present)) {
-                tell(present, Stance.KEPT, "");
+                publishVerdict(present, Stance.KEPT, "");
             } else {
                 // The file was edited by hand, and this node has no verdict on that content.
                 own = null;
@@ -275,21 +277,22 @@ public final class CorosyncConfGuard {
         }
     }
 
-    private void repeatMissedReload(EngineState state, long now) {
-        Opinion told = own;
+    private void repeatMissedReload(LocalCorosyncState state, long now) {
+        ConfigVerdict told = own;
         // Reading the other nodes' verdicts takes the owner thread's lock, which an idle node should avoid.
-        Map<String, Opinion> others = told != null && MissedReload.isBehind(told, state) ? others() : Map.of();
+        Map<String, ConfigVerdict> others =
+                told != null && MissedReloadDetector.isBehind(told, state) ? others() : Map.of();
         if (!missedReload.isDue(told, state, others, now)) {
             return;
         }
-        Candidate present = file.present();
+        CorosyncConfRevision present = file.present();
         // A file that was edited by hand in the meantime has not been validated.
         if (told != null && told.isOf(present)) {
             log(
                     Level.NOTICE,
                     "reloading %s: other nodes run with it, but this node still runs with version %s"
                             .formatted(name(present), Long.toUnsignedString(state.configVersion())));
-            engine.reload();
+            corosync.reload();
         }
     }
 
@@ -298,93 +301,96 @@ public final class CorosyncConfGuard {
      * been logged.
      */
     public boolean isSettled() {
-        ReloadTrial running = trial;
-        Reload reload = engine.lastReload();
+        ReloadRollback running = trial;
+        ReloadStatus reload = corosync.lastReload();
         return running == null
                 || running.isNotRead()
-                || (reload != Reload.ASKED && running.isLoaded(engine.state()))
-                || (reload == Reload.FAILED && running.hasReloaded());
+                || (reload != ReloadStatus.ASKED && running.isLoaded(corosync.state()))
+                || (reload == ReloadStatus.FAILED && running.hasReloaded());
     }
 
-    private void act(ReloadTrial running, ReloadTrial.Step step, SortedMap<String, Opinion> others, EngineState state) {
-        Candidate candidate = running.candidate();
-        switch (step) {
+    private void act(
+            ReloadRollback running,
+            ReloadRollback.Action action,
+            SortedMap<String, ConfigVerdict> others,
+            LocalCorosyncState state) {
+        CorosyncConfRevision revision = running.candidate();
+        switch (action) {
             case WAIT, LEAVE -> {}
             case RELOAD -> reload(running, others);
             case SAY_NOT_READ ->
                 log(
                         Level.WARNING,
                         "corosync has reloaded, but runs with version %s instead of %s: check that it reads '%s'"
-                                .formatted(
-                                        Long.toUnsignedString(state.configVersion()), candidate.versionText(), file));
+                                .formatted(Long.toUnsignedString(state.configVersion()), revision.versionText(), file));
             case WITHDRAW -> withdraw(running, others);
             case REVERT -> revert(running);
-            case TAKE_AGAIN -> takeAgain(candidate, state);
-            case KEEP -> keep(candidate);
+            case TAKE_AGAIN -> reinstall(revision, state);
+            case KEEP -> keep(revision);
         }
     }
 
     /** Announces that the revision is kept, unless the tree has a newer one by now, whose verdict takes precedence. */
-    private void keep(Candidate candidate) {
-        Opinion told = own;
-        if (told == null || told.isOf(candidate)) {
-            tell(candidate, Stance.KEPT, "");
+    private void keep(CorosyncConfRevision revision) {
+        ConfigVerdict told = own;
+        if (told == null || told.isOf(revision)) {
+            publishVerdict(revision, Stance.KEPT, "");
         }
     }
 
-    private void reload(ReloadTrial running, SortedMap<String, Opinion> others) {
+    private void reload(ReloadRollback running, SortedMap<String, ConfigVerdict> others) {
         if (!running.silent(others).isEmpty()) {
             log(
                     Level.WARNING,
                     name(running.candidate()) + " is being reloaded without confirmation from "
                             + String.join(", ", running.silent(others)));
         }
-        engine.reload();
+        corosync.reload();
     }
 
-    private void withdraw(ReloadTrial running, SortedMap<String, Opinion> others) {
-        Candidate candidate = running.candidate();
-        String why = text(Opinion.objections(others, candidate));
-        if (file.takeBack(candidate, running.before())) {
+    private void withdraw(ReloadRollback running, SortedMap<String, ConfigVerdict> others) {
+        CorosyncConfRevision revision = running.candidate();
+        String why = text(ConfigVerdict.objections(others, revision));
+        if (file.rollBack(revision, running.before())) {
             log(
                     Level.CRIT,
-                    name(candidate) + " was rolled back before the reload, and version "
+                    name(revision) + " was rolled back before the reload, and version "
                             + file.present().versionText() + " is in '" + file + "' again: " + why
                             + " (to fix: correct /etc/pve/corosync.conf and raise config_version)");
-            tell(candidate, Stance.WITHDRAWN, why);
+            publishVerdict(revision, Stance.WITHDRAWN, why);
         }
     }
 
-    private void revert(ReloadTrial running) {
-        Candidate candidate = running.candidate();
-        if (file.takeBack(candidate, file.lastGood())) {
+    private void revert(ReloadRollback running) {
+        CorosyncConfRevision revision = running.candidate();
+        if (file.rollBack(revision, file.lastGood())) {
             log(
                     Level.CRIT,
                     ("quorum was lost with %s and did not return within %d s: rolled back to version %s in '%s' and reloading"
                                     + " (to fix: correct /etc/pve/corosync.conf and raise config_version)")
                             .formatted(
-                                    name(candidate),
+                                    name(revision),
                                     running.graceSeconds(),
                                     file.present().versionText(),
                                     file));
-            tell(candidate, Stance.WITHDRAWN, "quorum was lost with it");
-            engine.reload();
+            publishVerdict(revision, Stance.WITHDRAWN, "quorum was lost with it");
+            corosync.reload();
         } else {
             trial = null;
         }
     }
 
-    private void takeAgain(Candidate candidate, EngineState state) {
-        if (file.takeAgain(candidate)) {
+    private void reinstall(CorosyncConfRevision revision, LocalCorosyncState state) {
+        if (file.reinstall(revision)) {
             log(
                     Level.CRIT,
-                    name(candidate) + " was reinstalled in '" + file + "' and is being reloaded: "
+                    name(revision) + " was reinstalled in '" + file + "' and is being reloaded: "
                             + (state.quorate()
                                     ? "the other nodes run with it"
                                     : "the rollback did not restore quorum, so the file was not the cause, or only this node"
                                             + " rolled back"));
-            tell(candidate, Stance.WILLING, "");
-            engine.reload();
+            publishVerdict(revision, Stance.WILLING, "");
+            corosync.reload();
         }
     }
 }

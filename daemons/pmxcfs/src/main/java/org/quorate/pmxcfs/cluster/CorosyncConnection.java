@@ -20,11 +20,11 @@ import org.quorate.client.Quorum;
 import org.quorate.client.RequestRefusedException;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
-import org.quorate.clusterfs.message.Group;
-import org.quorate.clusterfs.message.ProcessId;
-import org.quorate.clusterfs.node.ClusterWriting;
-import org.quorate.clusterfs.node.VoteRule;
-import org.quorate.clusterfs.replication.Delivered;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.PmxcfsGroup;
+import org.quorate.clusterfs.node.ReplicatedTreeWriter;
+import org.quorate.clusterfs.node.WriteQuorumRule;
+import org.quorate.clusterfs.replication.DeliveredMessage;
 import org.quorate.clusterfs.replication.GroupConnection;
 import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
@@ -34,7 +34,7 @@ import org.quorate.pmxcfs.files.ServiceStoppedException;
  * configured nodes and both groups (spec 60 §8). It runs one thread, which may block. If any part of the connection is
  * lost, all of it is closed and made again.
  */
-public final class CorosyncConnection implements GroupMembership.Events, CorosyncConfGuard.Engine, AutoCloseable {
+public final class CorosyncConnection implements CpgGroupSession.Events, CorosyncConfGuard.Corosync, AutoCloseable {
     private static final long RETRY_NANOS = 1_000_000_000L;
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(8);
 
@@ -45,24 +45,24 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
     private static final long VOTES_EVERY_NANOS = 10_000_000_000L;
 
     private final Supplier<Cluster> connecting;
-    private final ClusterWriting writing;
+    private final ReplicatedTreeWriter writing;
     private final Consumer<Runnable> owner;
     private final int pid;
     private final boolean needsMajority;
-    private final HomeCluster home;
+    private final ClusterIdentityFile home;
     private final LogSink log;
 
     private final BlockingQueue<Runnable> commands = new LinkedBlockingQueue<>();
     private final Thread thread;
     private volatile boolean stopping;
-    private volatile EngineState state = EngineState.UNKNOWN;
-    private volatile CorosyncConfGuard.Reload reload = CorosyncConfGuard.Reload.DONE;
+    private volatile LocalCorosyncState state = LocalCorosyncState.UNKNOWN;
+    private volatile CorosyncConfGuard.ReloadStatus reload = CorosyncConfGuard.ReloadStatus.DONE;
 
     /**
      * The current membership in each group; events of earlier memberships are ignored. The map belongs to the owner
      * thread.
      */
-    private final Map<Group, GroupMembership> current = new EnumMap<>(Group.class);
+    private final Map<PmxcfsGroup, CpgGroupSession> current = new EnumMap<>(PmxcfsGroup.class);
 
     // ---- owned by this thread
     private @Nullable Cluster cluster;
@@ -74,7 +74,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
     /** The ring that {@link #quorate} is about. */
     private RingId ring = RingId.NONE;
 
-    private MemberVersions memberVersions = new MemberVersions();
+    private MemberConfigVersions memberConfigVersions = new MemberConfigVersions();
     private int loads;
     private boolean isAtHome;
     private ClusterInformation information = new ClusterInformation("", 0, List.of());
@@ -92,11 +92,11 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
      */
     public CorosyncConnection(
             Supplier<Cluster> connecting,
-            ClusterWriting writing,
+            ReplicatedTreeWriter writing,
             Consumer<Runnable> owner,
             int pid,
             boolean needsMajority,
-            HomeCluster home,
+            ClusterIdentityFile home,
             LogSink log) {
         this.connecting = connecting;
         this.writing = writing;
@@ -106,7 +106,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         this.home = home;
         this.log = log;
         this.thread = Thread.ofPlatform().name("corosync").unstarted(this::run);
-        for (Group group : Group.values()) {
+        for (PmxcfsGroup group : PmxcfsGroup.values()) {
             writing.connectedBy(group, new Link(group));
         }
     }
@@ -147,7 +147,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
                 return;
             }
             unreachable = "";
-            ProcessId self = new ProcessId(made.localNode(), pid);
+            CpgProcessId self = new CpgProcessId(made.localNode(), pid);
             made.configuration()
                     .trackPrefix("nodelist.node.", (key, now, before) -> commands.add(this::readConfiguration));
             made.configuration()
@@ -169,24 +169,24 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
             showState();
             owner.accept(() -> writing.identified(self));
         } catch (ClusterException failure) {
-            sayUnreachable(String.valueOf(failure.getMessage()));
+            logUnreachable(String.valueOf(failure.getMessage()));
             disconnect();
         }
     }
 
     /** Each connection gets a table of its own, so that a queued notification of an earlier connection cannot change it. */
     private void trackMemberVersions(Cluster made) {
-        MemberVersions versions = new MemberVersions();
-        memberVersions = versions;
+        MemberConfigVersions versions = new MemberConfigVersions();
+        memberConfigVersions = versions;
         made.configuration()
                 .trackPrefix(
-                        MemberVersions.PREFIX,
+                        MemberConfigVersions.PREFIX,
                         (key, now, before) -> commands.add(() -> {
                             versions.onKey(key, now);
                             showState();
                         }));
         made.configuration()
-                .entries(MemberVersions.PREFIX)
+                .entries(MemberConfigVersions.PREFIX)
                 .forEach((key, value) -> versions.onKey(key, Optional.of(value)));
     }
 
@@ -194,8 +194,8 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
      * Returns whether corosync's cluster is the tree's cluster, as far as that is known before other members appear.
      */
     private boolean isOfHome(Cluster made) {
-        ClusterInformation engine = ConfiguredCluster.read(made.configuration());
-        byte[] key = ConfiguredCluster.key(made.configuration());
+        ClusterInformation engine = CmapClusterInfoReader.read(made.configuration());
+        byte[] key = CmapClusterInfoReader.key(made.configuration());
         switch (home.relationTo(engine, key)) {
             case HOME -> {
                 home.remember(engine, key);
@@ -203,10 +203,10 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
             }
             case DOUBTFUL -> {
                 isAtHome = false;
-                owner.accept(() -> writing.doubtTree(() -> commands.add(this::cameHome)));
+                owner.accept(() -> writing.requireRelatedTree(() -> commands.add(this::cameHome)));
             }
             case FOREIGN -> {
-                sayForeign("the local corosync belongs to cluster '%s', but the database belongs to cluster '%s'"
+                logForeign("the local corosync belongs to cluster '%s', but the database belongs to cluster '%s'"
                         .formatted(engine.name(), home.name()));
                 return false;
             }
@@ -214,7 +214,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         return true;
     }
 
-    private void sayForeign(String reason) {
+    private void logForeign(String reason) {
         if (!reason.equals(unreachable)) {
             unreachable = reason;
             log.log(
@@ -237,8 +237,8 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
             withCluster(
                     "reading the cluster's name",
                     present -> home.remember(
-                            ConfiguredCluster.read(present.configuration()),
-                            ConfiguredCluster.key(present.configuration())));
+                            CmapClusterInfoReader.read(present.configuration()),
+                            CmapClusterInfoReader.key(present.configuration())));
         }
     }
 
@@ -246,7 +246,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
      * Logs that corosync is unreachable, once for each service as pmxcfs does. The reason is logged whenever it
      * changes.
      */
-    private void sayUnreachable(String reason) {
+    private void logUnreachable(String reason) {
         if (unreachable.isEmpty()) {
             String text = "_initialize failed: CS_ERR_LIBRARY (failed to connect to corosync)";
             Map<Domain, String> services = new LinkedHashMap<>();
@@ -272,18 +272,18 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         ring = RingId.NONE;
         showState();
         if (lost != null) {
-            tellOwner(writing::quorumUnknown);
+            runOnOwner(writing::quorumUnknown);
             try {
                 lost.close();
             } catch (ClusterException e) {
                 log.log(Domain.MAIN, Level.DEBUG, "closing the connection to corosync: " + e.getMessage());
             }
-            tellOwner(() -> List.copyOf(current.values()).forEach(this::forget));
+            runOnOwner(() -> List.copyOf(current.values()).forEach(this::forget));
         }
     }
 
     /** Runs a task on the owner thread, which may have stopped already while this thread is ending. */
-    private void tellOwner(Runnable task) {
+    private void runOnOwner(Runnable task) {
         try {
             owner.accept(task);
         } catch (ServiceStoppedException over) {
@@ -312,18 +312,19 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         if (from == cluster) {
             quorate = now.quorate();
             ring = now.ring();
-            memberVersions.onMembers(now.nodes());
+            memberConfigVersions.onMembers(now.nodes());
             showState();
             readVotes();
         }
     }
 
     private void showState() {
-        state = new EngineState(cluster != null, quorate, information.version(), memberVersions.newest(), loads);
+        state = new LocalCorosyncState(
+                cluster != null, quorate, information.version(), memberConfigVersions.newest(), loads);
     }
 
     @Override
-    public EngineState state() {
+    public LocalCorosyncState state() {
         return state;
     }
 
@@ -332,12 +333,12 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         withCluster("reading votes", present -> {
             // corosync does not answer while a ring is synchronizing, and the loss of quorum must not wait for that.
             // Without a quorum provider there are no votes.
-            VoteRule rule = quorate && !ring.equals(RingId.NONE)
-                    ? EngineVotes.rule(present.votes().local(), information, needsMajority)
-                    : VoteRule.ofRing(information);
+            WriteQuorumRule rule = quorate && !ring.equals(RingId.NONE)
+                    ? VoteInfoConverter.rule(present.votes().local(), information, needsMajority)
+                    : WriteQuorumRule.ofRing(information);
             boolean now = quorate;
             RingId of = ring;
-            tellOwner(() -> writing.quorumChanged(of, now, rule));
+            runOnOwner(() -> writing.quorumChanged(of, now, rule));
         });
     }
 
@@ -349,11 +350,11 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
 
     private void readConfiguration() {
         withCluster("reading the configuration", present -> {
-            ClusterInformation read = ConfiguredCluster.read(present.configuration());
+            ClusterInformation read = CmapClusterInfoReader.read(present.configuration());
             if (!read.equals(information)) {
                 information = read;
                 showState();
-                tellOwner(() -> writing.clusterChanged(read));
+                runOnOwner(() -> writing.clusterChanged(read));
                 readVotes();
             }
         });
@@ -361,24 +362,24 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
 
     @Override
     public void reload() {
-        reload = CorosyncConfGuard.Reload.ASKED;
+        reload = CorosyncConfGuard.ReloadStatus.ASKED;
         commands.add(() -> {
             withCluster("reloading the configuration", present -> {
                 try {
                     present.administration().reload();
-                    reload = CorosyncConfGuard.Reload.DONE;
+                    reload = CorosyncConfGuard.ReloadStatus.DONE;
                 } catch (RequestRefusedException refused) {
                     log.log(Domain.DCDB, Level.CRIT, "corosync refused to reload: " + refused.getMessage());
                 }
             });
-            if (reload == CorosyncConfGuard.Reload.ASKED) {
-                reload = CorosyncConfGuard.Reload.FAILED;
+            if (reload == CorosyncConfGuard.ReloadStatus.ASKED) {
+                reload = CorosyncConfGuard.ReloadStatus.FAILED;
             }
         });
     }
 
     @Override
-    public CorosyncConfGuard.Reload lastReload() {
+    public CorosyncConfGuard.ReloadStatus lastReload() {
         return reload;
     }
 
@@ -386,22 +387,22 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
 
     /** Carries out a state machine's requests. It is called on the owner thread. */
     private final class Link implements GroupConnection {
-        private final Group group;
+        private final PmxcfsGroup group;
 
-        Link(Group group) {
+        Link(PmxcfsGroup group) {
             this.group = group;
         }
 
         @Override
         public void join() {
-            GroupMembership membership = new GroupMembership(group, CorosyncConnection.this);
+            CpgGroupSession membership = new CpgGroupSession(group, CorosyncConnection.this);
             current.put(group, membership);
             commands.add(() -> CorosyncConnection.this.join(membership));
         }
 
         @Override
         public void leave() {
-            GroupMembership membership = current.get(group);
+            CpgGroupSession membership = current.get(group);
             if (membership != null) {
                 commands.add(() -> CorosyncConnection.this.leave(membership));
             }
@@ -409,7 +410,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
 
         @Override
         public boolean multicast(byte[] message) {
-            GroupMembership membership = current.get(group);
+            CpgGroupSession membership = current.get(group);
             if (membership == null) {
                 return false;
             }
@@ -418,7 +419,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         }
     }
 
-    private void join(GroupMembership membership) {
+    private void join(CpgGroupSession membership) {
         Cluster present = cluster;
         if (present == null) {
             over(membership);
@@ -434,7 +435,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
         }
     }
 
-    private void leave(GroupMembership membership) {
+    private void leave(CpgGroupSession membership) {
         try {
             membership.leave();
         } catch (ClusterException e) {
@@ -444,18 +445,18 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
     }
 
     /** Notifies the state machine that the membership has ended, unless it already knows. */
-    private void over(GroupMembership membership) {
-        tellOwner(() -> forget(membership));
+    private void over(CpgGroupSession membership) {
+        runOnOwner(() -> forget(membership));
     }
 
-    private void forget(GroupMembership membership) {
+    private void forget(CpgGroupSession membership) {
         if (current.remove(membership.group(), membership)) {
             writing.connectionLost(membership.group());
         }
     }
 
     @Override
-    public void membersChanged(GroupMembership membership, List<ProcessId> members, boolean somebodyJoined) {
+    public void membersChanged(CpgGroupSession membership, List<CpgProcessId> members, boolean somebodyJoined) {
         owner.accept(() -> {
             if (current.get(membership.group()) == membership) {
                 writing.membersChanged(membership.group(), members, somebodyJoined);
@@ -464,7 +465,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
     }
 
     @Override
-    public void ringChanged(GroupMembership membership, RingId next) {
+    public void ringChanged(CpgGroupSession membership, RingId next) {
         owner.accept(() -> {
             if (current.get(membership.group()) == membership) {
                 writing.ringChanged(membership.group(), next);
@@ -473,7 +474,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
     }
 
     @Override
-    public void delivered(GroupMembership membership, List<Delivered> batch) {
+    public void delivered(CpgGroupSession membership, List<DeliveredMessage> batch) {
         owner.accept(() -> {
             if (current.get(membership.group()) == membership) {
                 writing.delivered(membership.group(), batch);
@@ -482,7 +483,7 @@ public final class CorosyncConnection implements GroupMembership.Events, Corosyn
     }
 
     @Override
-    public void lost(GroupMembership membership, String reason) {
+    public void lost(CpgGroupSession membership, String reason) {
         if (stopping) {
             return;
         }

@@ -17,11 +17,11 @@ import org.quorate.pmxcfs.control.RefusedException;
 
 /** Restores chosen paths of the running tree from a saved tree, by ordinary writes. An instance runs once. */
 final class ConflictRestore {
-    private final PathIndex kept;
-    private final PathIndex current;
+    private final TreePathIndex kept;
+    private final TreePathIndex current;
     private final FileSystemClient client;
     private final Consumer<String> progress;
-    private final NavigableMap<String, Conflict> chosen = new TreeMap<>();
+    private final NavigableMap<String, MergeConflict> chosen = new TreeMap<>();
     private final Set<String> createdDirectories = new HashSet<>();
     private final Set<String> removed = new HashSet<>();
     private final List<String> skipped = new ArrayList<>();
@@ -31,7 +31,7 @@ final class ConflictRestore {
      *
      * @param progress receives a line for each change, as soon as it is made
      */
-    ConflictRestore(PathIndex kept, PathIndex current, FileSystemClient client, Consumer<String> progress) {
+    ConflictRestore(TreePathIndex kept, TreePathIndex current, FileSystemClient client, Consumer<String> progress) {
         this.kept = kept;
         this.current = current;
         this.client = client;
@@ -45,14 +45,14 @@ final class ConflictRestore {
      * @return a line with the reason for each path that was skipped
      * @throws RefusedException if the file system refuses a write; the remaining paths are not tried
      */
-    List<String> run(List<Conflict> conflicts) throws IOException, RefusedException {
+    List<String> run(List<MergeConflict> conflicts) throws IOException, RefusedException {
         conflicts.forEach(conflict -> chosen.put(conflict.path(), conflict));
-        for (Conflict conflict : chosen.values()) {
+        for (MergeConflict conflict : chosen.values()) {
             if (conflict.kept() != null && !conflict.isCurrentDirectory()) {
                 write(conflict.path(), conflict.kept(), conflict.current());
             }
         }
-        for (Conflict conflict : chosen.descendingMap().values()) {
+        for (MergeConflict conflict : chosen.descendingMap().values()) {
             if (conflict.kept() == null || conflict.isCurrentDirectory()) {
                 boolean isGone = removed.contains(conflict.path()) || delete(conflict);
                 if (isGone && conflict.kept() != null) {
@@ -69,7 +69,7 @@ final class ConflictRestore {
             skip(
                     path,
                     "VMID %s is in use by '%s'. To replace that guest, name both paths; to keep both guests, copy this file to a free VMID"
-                            .formatted(PathIndex.vmid(path), guest));
+                            .formatted(TreePathIndex.vmid(path), guest));
             return;
         }
         if (!isAsCompared(path, replaced)
@@ -95,7 +95,7 @@ final class ConflictRestore {
     }
 
     private boolean createParents(String path) throws IOException, RefusedException {
-        for (String ancestor : PathIndex.ancestors(path)) {
+        for (String ancestor : TreePathIndex.ancestors(path)) {
             if (createdDirectories.contains(ancestor)) {
                 continue;
             }
@@ -116,7 +116,7 @@ final class ConflictRestore {
         progress.accept("created  " + path + "/");
     }
 
-    private boolean delete(Conflict conflict) throws IOException, RefusedException {
+    private boolean delete(MergeConflict conflict) throws IOException, RefusedException {
         String path = conflict.path();
         if (conflict.isCurrentDirectory()) {
             if (!client.list(path).isEmpty()) {

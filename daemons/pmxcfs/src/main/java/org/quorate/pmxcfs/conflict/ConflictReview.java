@@ -7,21 +7,22 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.TreePath;
-import org.quorate.pmxcfs.backup.StoredTree;
+import org.quorate.pmxcfs.backup.DatabaseTreeView;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.RefusedException;
 import org.quorate.pmxcfs.control.TreeSnapshot;
-import org.quorate.pmxcfs.store.ChangeHistory;
 import org.quorate.pmxcfs.store.ConflictFile;
+import org.quorate.pmxcfs.store.FileVersionReader;
 
 /** The comparison of a tree that was saved at a merge with a snapshot of the current tree. Both are in memory. */
 public final class ConflictReview {
     private final ConflictFile file;
-    private final PathIndex kept;
-    private final PathIndex current;
-    private final List<Conflict> conflicts;
+    private final TreePathIndex kept;
+    private final TreePathIndex current;
+    private final List<MergeConflict> conflicts;
 
-    private ConflictReview(ConflictFile file, PathIndex kept, PathIndex current, List<Conflict> conflicts) {
+    private ConflictReview(
+            ConflictFile file, TreePathIndex kept, TreePathIndex current, List<MergeConflict> conflicts) {
         this.file = file;
         this.kept = kept;
         this.current = current;
@@ -36,20 +37,20 @@ public final class ConflictReview {
      */
     public static ConflictReview of(ConflictFile file, TreeSnapshot now, Path database)
             throws IOException, RefusedException {
-        PathIndex kept =
-                new PathIndex(StoredTree.readKept(file.path()).snapshot().entries());
-        PathIndex current = new PathIndex(now.entries());
-        MergeHistory history =
-                new MergeHistory(ChangeHistory.read(database).records(), kept.root(), file.commonVersion());
+        TreePathIndex kept = new TreePathIndex(
+                DatabaseTreeView.readKept(file.path()).snapshot().entries());
+        TreePathIndex current = new TreePathIndex(now.entries());
+        MergeWalAnalysis history =
+                new MergeWalAnalysis(FileVersionReader.read(database).records(), kept.root(), file.commonVersion());
         return new ConflictReview(
-                file, kept, current, new TreeComparison(kept, current, file.commonVersion(), history).conflicts());
+                file, kept, current, new MergeConflictFinder(kept, current, file.commonVersion(), history).conflicts());
     }
 
     public ConflictFile file() {
         return file;
     }
 
-    public List<Conflict> conflicts() {
+    public List<MergeConflict> conflicts() {
         return conflicts;
     }
 
@@ -65,9 +66,9 @@ public final class ConflictReview {
      */
     public List<String> restore(List<String> paths, FileSystemClient client, Consumer<String> progress)
             throws IOException, RefusedException {
-        List<Conflict> chosen = new ArrayList<>();
+        List<MergeConflict> chosen = new ArrayList<>();
         if (paths.isEmpty()) {
-            conflicts.stream().filter(Conflict::isRestoredByDefault).forEach(chosen::add);
+            conflicts.stream().filter(MergeConflict::isRestoredByDefault).forEach(chosen::add);
         }
         for (String path : paths) {
             chosen.addAll(namedBy(path));
@@ -75,12 +76,12 @@ public final class ConflictReview {
         return new ConflictRestore(kept, current, client, progress).run(chosen);
     }
 
-    private List<Conflict> namedBy(String path) throws RefusedException {
+    private List<MergeConflict> namedBy(String path) throws RefusedException {
         if (TreePath.of(path + "/").isBelowLockDirectory()) {
             throw new RefusedException(
                     Errno.EINVAL.number(), "'" + path + "': locks are never restored. Nothing was changed.");
         }
-        List<Conflict> within = conflicts.stream()
+        List<MergeConflict> within = conflicts.stream()
                 .filter(each -> path.isEmpty() || (each.path() + "/").startsWith(path + "/"))
                 .toList();
         if (within.isEmpty()) {
@@ -93,7 +94,7 @@ public final class ConflictReview {
         return within.stream()
                 .filter(each -> each.path().equals(path)
                         || each.isRestoredByDefault()
-                        || (each.current() == null && each.currentEdit() == Conflict.Edit.UNKNOWN))
+                        || (each.current() == null && each.currentEdit() == MergeConflict.Edit.UNKNOWN))
                 .toList();
     }
 }

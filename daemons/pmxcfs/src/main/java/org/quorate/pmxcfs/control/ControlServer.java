@@ -32,11 +32,11 @@ public final class ControlServer implements AutoCloseable {
 
     private final Path socket;
     private final ServerSocketChannel listener;
-    private final ControlRequests requests;
+    private final FsControlRequestHandler requests;
     private final LogSink log;
     private final Semaphore free = new Semaphore(TOOLS);
 
-    private ControlServer(Path socket, ServerSocketChannel listener, ControlRequests requests, LogSink log) {
+    private ControlServer(Path socket, ServerSocketChannel listener, FsControlRequestHandler requests, LogSink log) {
         this.socket = socket;
         this.listener = listener;
         this.requests = requests;
@@ -61,7 +61,8 @@ public final class ControlServer implements AutoCloseable {
             listener.close();
             throw e;
         }
-        ControlServer server = new ControlServer(socket, listener, new ControlRequests(service, files, database), log);
+        ControlServer server =
+                new ControlServer(socket, listener, new FsControlRequestHandler(service, files, database), log);
         Thread.ofPlatform().daemon().name("tools").start(server::accept);
         return server;
     }
@@ -90,7 +91,7 @@ public final class ControlServer implements AutoCloseable {
             DataInputStream in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(tool)));
             DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(tool)));
             while (true) {
-                Iterator<Frame> answers = answers(Frame.read(in, Frame.LARGEST_REQUEST));
+                Iterator<FsControlFrame> answers = answers(FsControlFrame.read(in, FsControlFrame.LARGEST_REQUEST));
                 while (answers.hasNext()) {
                     answers.next().write(out);
                 }
@@ -104,19 +105,19 @@ public final class ControlServer implements AutoCloseable {
         }
     }
 
-    private Iterator<Frame> answers(Frame request) {
+    private Iterator<FsControlFrame> answers(FsControlFrame request) {
         try {
-            return request.word().equals(ControlRequests.SNAPSHOT)
+            return request.word().equals(FsControlRequestHandler.SNAPSHOT)
                     ? requests.snapshot()
                     : one(requests.answer(request));
         } catch (ServiceStoppedException ending) {
-            return one(Frame.refusal(Errno.EIO.number(), String.valueOf(ending.getMessage())));
+            return one(FsControlFrame.refusal(Errno.EIO.number(), String.valueOf(ending.getMessage())));
         } catch (NumberFormatException malformed) {
-            return one(Frame.refusal(Errno.EINVAL.number(), "not a number: " + malformed.getMessage()));
+            return one(FsControlFrame.refusal(Errno.EINVAL.number(), "not a number: " + malformed.getMessage()));
         }
     }
 
-    private static Iterator<Frame> one(Frame answer) {
+    private static Iterator<FsControlFrame> one(FsControlFrame answer) {
         return List.of(answer).iterator();
     }
 

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.clusterfs.journal.PathHistory;
-import org.quorate.clusterfs.message.EntryBody;
+import org.quorate.clusterfs.message.EntryUpdateCodec;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 
@@ -48,13 +48,13 @@ public final class FileSystemClient implements AutoCloseable {
         }
     }
 
-    private byte[] ask(Frame request) throws IOException, RefusedException {
+    private byte[] ask(FsControlFrame request) throws IOException, RefusedException {
         request.write(out);
         return answer().data();
     }
 
-    private Frame answer() throws IOException, RefusedException {
-        Frame answer = Frame.read(in, Frame.LARGEST_ANSWER);
+    private FsControlFrame answer() throws IOException, RefusedException {
+        FsControlFrame answer = FsControlFrame.read(in, FsControlFrame.LARGEST_ANSWER);
         if (answer.number() != 0) {
             throw new RefusedException(answer.number(), answer.word());
         }
@@ -63,45 +63,45 @@ public final class FileSystemClient implements AutoCloseable {
 
     /** Lists the entries of a directory; for a file, the file itself. */
     public List<Listing.Line> list(String path) throws IOException, RefusedException {
-        return Listing.decode(ask(Frame.request("list", path)));
+        return Listing.decode(ask(FsControlFrame.request("list", path)));
     }
 
     /** Lists everything below a directory, each directory before its entries. */
     public List<Listing.Line> tree(String path) throws IOException, RefusedException {
-        return Listing.decode(ask(Frame.request("tree", path)));
+        return Listing.decode(ask(FsControlFrame.request("tree", path)));
     }
 
     /** Returns a file's content. */
     public byte[] read(String path) throws IOException, RefusedException {
-        return ask(Frame.request("read", path));
+        return ask(FsControlFrame.request("read", path));
     }
 
     /** Creates or replaces a file atomically. */
     public void put(String path, byte[] content) throws IOException, RefusedException {
-        if (content.length > Frame.LARGEST_REQUEST) {
+        if (content.length > FsControlFrame.LARGEST_REQUEST) {
             throw new RefusedException(Errno.EFBIG.number(), "'%s': larger than 1 MiB".formatted(path));
         }
-        byte[] _ = ask(Frame.request(content, "put", path));
+        byte[] _ = ask(FsControlFrame.request(content, "put", path));
     }
 
     /** Creates a directory. Below {@code priv/lock}, that takes a lock. */
     public void makeDirectory(String path) throws IOException, RefusedException {
-        byte[] _ = ask(Frame.request("mkdir", path));
+        byte[] _ = ask(FsControlFrame.request("mkdir", path));
     }
 
     /** Removes a file or an empty directory. */
     public void remove(String path) throws IOException, RefusedException {
-        byte[] _ = ask(Frame.request("remove", path));
+        byte[] _ = ask(FsControlFrame.request("remove", path));
     }
 
     /** Moves a file or an empty directory. */
     public void rename(String from, String to) throws IOException, RefusedException {
-        byte[] _ = ask(Frame.request("rename", from, to));
+        byte[] _ = ask(FsControlFrame.request("rename", from, to));
     }
 
     /** Sets the modification time, in seconds since 1970. The value 0 requests the removal of an expired lock. */
     public void setTime(String path, long seconds) throws IOException, RefusedException {
-        byte[] _ = ask(Frame.request("time", path, Long.toString(seconds)));
+        byte[] _ = ask(FsControlFrame.request("time", path, Long.toString(seconds)));
     }
 
     /**
@@ -110,12 +110,12 @@ public final class FileSystemClient implements AutoCloseable {
      * @param user only this user's entries are shown; all entries if empty
      */
     public String log(int most, String user) throws IOException, RefusedException {
-        return SurrogateEscape.decode(ask(Frame.request("log", Integer.toString(most), user)));
+        return SurrogateEscape.decode(ask(FsControlFrame.request("log", Integer.toString(most), user)));
     }
 
     /** Returns the retained versions of a path, oldest first. */
     public List<PathHistory.Version> history(String path) throws IOException, RefusedException {
-        return HistoryLines.decode(ask(Frame.request("history", path)));
+        return FileVersionsCodec.decode(ask(FsControlFrame.request("history", path)));
     }
 
     /**
@@ -124,12 +124,12 @@ public final class FileSystemClient implements AutoCloseable {
      * @throws RefusedException if the file did not exist or its content is no longer kept; the message says which
      */
     public byte[] content(String path, long version) throws IOException, RefusedException {
-        return ask(Frame.request("content", path, Long.toUnsignedString(version)));
+        return ask(FsControlFrame.request("content", path, Long.toUnsignedString(version)));
     }
 
     /** Returns the content of {@code .members}. */
     public String members() throws IOException, RefusedException {
-        return SurrogateEscape.decode(ask(Frame.request("members")));
+        return SurrogateEscape.decode(ask(FsControlFrame.request("members")));
     }
 
     /**
@@ -138,23 +138,23 @@ public final class FileSystemClient implements AutoCloseable {
      * @throws RefusedException with ENOSYS if the process is of a release that does not report it
      */
     public Path database() throws IOException, RefusedException {
-        return Path.of(new String(ask(Frame.request("database")), UTF_8));
+        return Path.of(new String(ask(FsControlFrame.request("database")), UTF_8));
     }
 
     /** Returns the tree's version, size and checksum. The server reads the whole tree for it. */
     public TreeReport state() throws IOException, RefusedException {
-        return TreeReport.parse(new String(ask(Frame.request("state")), UTF_8));
+        return TreeReport.parse(new String(ask(FsControlFrame.request("state")), UTF_8));
     }
 
     /** Returns a consistent snapshot of the whole tree. */
     public TreeSnapshot snapshot() throws IOException, RefusedException {
-        Frame.request(ControlRequests.SNAPSHOT).write(out);
-        Frame first = answer();
+        FsControlFrame.request(FsControlRequestHandler.SNAPSHOT).write(out);
+        FsControlFrame first = answer();
         List<Entry> entries = new ArrayList<>();
         try {
             int count = Integer.parseInt(String.join("", first.texts()));
             for (int i = 0; i < count; i++) {
-                entries.add(EntryBody.decode(answer().data()).orThrow());
+                entries.add(EntryUpdateCodec.decode(answer().data()).orThrow());
             }
         } catch (IllegalArgumentException malformed) {
             throw new IOException("malformed response: " + malformed.getMessage(), malformed);

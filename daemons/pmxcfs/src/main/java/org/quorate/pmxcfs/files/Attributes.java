@@ -2,7 +2,7 @@ package org.quorate.pmxcfs.files;
 
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.EntryType;
-import org.quorate.clusterfs.tree.Permissions;
+import org.quorate.clusterfs.tree.FileModeRules;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.Usage;
 
@@ -32,11 +32,11 @@ public record Attributes(int mode, int links, long size, long blocks, long secon
     }
 
     static Attributes ofMountRoot() {
-        return new Attributes(DIRECTORY | Permissions.mountRootMode(), 2, 0, 0, 0);
+        return new Attributes(DIRECTORY | FileModeRules.mountRootMode(), 2, 0, 0, 0);
     }
 
     static Attributes ofEntry(TreePath path, Entry entry, boolean quorate) {
-        int permissions = Permissions.mode(path, entry.type(), quorate);
+        int permissions = FileModeRules.mode(path, entry.type(), quorate);
         boolean directory = entry.type() == EntryType.DIRECTORY;
         return new Attributes(
                 (directory ? DIRECTORY : FILE) | permissions,
@@ -47,7 +47,7 @@ public record Attributes(int mode, int links, long size, long blocks, long secon
     }
 
     static Attributes ofLink(String target, boolean quorate) {
-        return new Attributes(LINK | Permissions.linkMode(quorate), 1, target.length(), 0, 0);
+        return new Attributes(LINK | FileModeRules.linkMode(quorate), 1, target.length(), 0, 0);
     }
 
     static Attributes ofGenerated(int permissions, int size) {

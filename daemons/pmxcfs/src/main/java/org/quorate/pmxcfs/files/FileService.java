@@ -38,7 +38,7 @@ public interface FileService {
      *
      * @throws ServiceStoppedException if the thread that owns the tree has ended
      */
-    Result await(Intent intent);
+    Result await(Intent request);
 
     /** Applies an operation, like {@link #await}. */
     default Result change(Operation operation) {
@@ -60,7 +60,7 @@ public interface FileService {
      * @param caller receives the result while it has exclusive access to the tree; it must begin its next change in a
      *     separate task
      */
-    void begin(Intent intent, Consumer<Result> caller);
+    void begin(Intent request, Consumer<Result> caller);
 
     /**
      * Sets the watcher, from within {@link #takeTurn}. It is notified before entries change, and when a quorum change

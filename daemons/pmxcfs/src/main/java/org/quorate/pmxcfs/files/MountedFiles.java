@@ -12,9 +12,9 @@ import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.clusterfs.node.Writing;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.tree.FileModeRules;
 import org.quorate.clusterfs.tree.FileName;
 import org.quorate.clusterfs.tree.Operation;
-import org.quorate.clusterfs.tree.Permissions;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.Usage;
@@ -308,7 +308,7 @@ public final class MountedFiles {
      * @param mode only the bits 07777 are used
      */
     public Result changeMode(TreePath path, int mode) {
-        return new Result(Permissions.chmod(path, mode & 07777), 0);
+        return new Result(FileModeRules.chmod(path, mode & 07777), 0);
     }
 
     /** Returns the result of chown(2), which changes nothing. An ID of -1 means unchanged. */
@@ -316,7 +316,7 @@ public final class MountedFiles {
         if (uid == Owner.ROOT && owner.user() != Owner.ROOT) {
             return Result.refused(Errno.EPERM);
         }
-        return new Result(Permissions.chown(uid == owner.user() ? Owner.ROOT : uid, gid, owner.group()), 0);
+        return new Result(FileModeRules.chown(uid == owner.user() ? Owner.ROOT : uid, gid, owner.group()), 0);
     }
 
     /** Implements fsync(2): all completed changes are on this node's disk afterwards. */

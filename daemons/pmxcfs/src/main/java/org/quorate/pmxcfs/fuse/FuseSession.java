@@ -4,7 +4,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.quorate.pmxcfs.files.MountedFiles;
-import org.quorate.pmxcfs.owner.ThreadEnd;
+import org.quorate.pmxcfs.owner.UninterruptibleJoin;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
@@ -22,7 +22,7 @@ final class FuseSession implements AutoCloseable {
 
     private final FuseDevice device;
     private final Consumer<String> problems;
-    private final FuseCalls calls;
+    private final FuseRequestDispatcher calls;
     private final EventFd end = new EventFd();
     private final Thread thread;
     private volatile boolean stopping;
@@ -34,7 +34,8 @@ final class FuseSession implements AutoCloseable {
     FuseSession(FuseDevice device, MountedFiles files, Consumer<String> problems) throws PosixException {
         this.device = device;
         this.problems = problems;
-        this.calls = new FuseCalls(files, new Answers(device, files.owner(), problems), waiting, problems);
+        this.calls =
+                new FuseRequestDispatcher(files, new FuseReplies(device, files.owner(), problems), waiting, problems);
         this.thread = Thread.ofPlatform().daemon().name("mount").unstarted(this::run);
     }
 
@@ -50,7 +51,7 @@ final class FuseSession implements AutoCloseable {
             while (!stopping) {
                 byte[] request = device.read();
                 if (request != null) {
-                    calls.onRequest(new Request(request));
+                    calls.onRequest(new FuseRequest(request));
                     lastNanos = System.nanoTime();
                 } else if (System.nanoTime() - lastNanos < LINGER_NANOS) {
                     Thread.yield();
@@ -72,10 +73,10 @@ final class FuseSession implements AutoCloseable {
     /** Ends the session. Programs that still use the mount get errors from now on. */
     @Override
     public void close() {
-        calls.stopRecalling();
+        calls.stopInvalidating();
         stopping = true;
         end.signal();
-        ThreadEnd.await(thread);
+        UninterruptibleJoin.await(thread);
         device.close();
         end.close();
     }

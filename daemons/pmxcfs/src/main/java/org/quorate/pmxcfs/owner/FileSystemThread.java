@@ -15,8 +15,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.message.KvStoreUpdate;
 import org.quorate.clusterfs.message.LogEntry;
-import org.quorate.clusterfs.message.StatusUpdate;
 import org.quorate.clusterfs.node.Writing;
 import org.quorate.clusterfs.status.NodeStatus;
 import org.quorate.clusterfs.tree.Result;
@@ -57,7 +57,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
     private TreeWatcher watcher = TreeWatcher.NONE;
     private boolean wasQuorate;
     private final View view;
-    private final Writing writing;
+    private final Writing treeWriter;
     private final WallClock clock;
     private final BooleanSupplier disk;
     private final Consumer<Throwable> onFailure;
@@ -72,8 +72,8 @@ public final class FileSystemThread implements FileService, AutoCloseable {
      * @param onFailure is notified of an internal error, after which the file system does no more work
      */
     public FileSystemThread(
-            Tree tree, NodeStatus status, Writing writing, WallClock clock, Consumer<Throwable> onFailure) {
-        this(tree, status, writing, clock, () -> true, onFailure);
+            Tree tree, NodeStatus status, Writing treeWriter, WallClock clock, Consumer<Throwable> onFailure) {
+        this(tree, status, treeWriter, clock, () -> true, onFailure);
     }
 
     /**
@@ -85,15 +85,15 @@ public final class FileSystemThread implements FileService, AutoCloseable {
     public FileSystemThread(
             Tree tree,
             NodeStatus status,
-            Writing writing,
+            Writing treeWriter,
             WallClock clock,
             BooleanSupplier disk,
             Consumer<Throwable> onFailure) {
-        this.writing = writing;
+        this.treeWriter = treeWriter;
         this.clock = clock;
         this.disk = disk;
         this.onFailure = onFailure;
-        this.view = new OwnView(tree, status, writing, clock);
+        this.view = new OwnView(tree, status, treeWriter, clock);
         this.thread = Thread.ofPlatform().daemon().name("file system").unstarted(this::run);
     }
 
@@ -126,7 +126,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
                 }
                 if (System.nanoTime() - nextTick >= 0) {
                     nextTick = System.nanoTime() + TICK_NANOS;
-                    own(writing::tick);
+                    own(treeWriter::tick);
                 }
             }
         } catch (InterruptedException stop) {
@@ -155,7 +155,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
         }
         try {
             task.run();
-            if (wasQuorate != writing.isQuorate()) {
+            if (wasQuorate != treeWriter.isQuorate()) {
                 wasQuorate = !wasQuorate;
                 watcher.changingAll();
             }
@@ -207,11 +207,11 @@ public final class FileSystemThread implements FileService, AutoCloseable {
     }
 
     @Override
-    public void begin(Intent intent, Consumer<Result> caller) {
-        if (writing.onlySends()) {
-            intent.carryOut(writing, caller);
+    public void begin(Intent request, Consumer<Result> caller) {
+        if (treeWriter.onlySends()) {
+            request.carryOut(treeWriter, caller);
         } else {
-            queue(() -> intent.carryOut(writing, caller));
+            queue(() -> request.carryOut(treeWriter, caller));
         }
     }
 
@@ -282,9 +282,9 @@ public final class FileSystemThread implements FileService, AutoCloseable {
     }
 
     @Override
-    public Result await(Intent intent) {
+    public Result await(Intent request) {
         CompletableFuture<Result> answer = new CompletableFuture<>();
-        execute(() -> intent.carryOut(writing, answer::complete), answer);
+        execute(() -> request.carryOut(treeWriter, answer::complete), answer);
         return await(answer);
     }
 
@@ -298,7 +298,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
         return ask(all -> {
             boolean taken = all.status().setOwn(key, value, all.elapsed());
             if (taken) {
-                writing.tellOthers(StatusUpdate.SUBTYPE, new StatusUpdate(key, value).encode());
+                treeWriter.tellOthers(KvStoreUpdate.SUBTYPE, new KvStoreUpdate(key, value).encode());
             }
             return taken;
         });
@@ -315,7 +315,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
                             line.priority(),
                             clock.now().clock(),
                             line.message());
-            writing.tellOthers(LogEntry.SUBTYPE, entry.encode());
+            treeWriter.tellOthers(LogEntry.SUBTYPE, entry.encode());
             return entry;
         });
     }
@@ -348,6 +348,6 @@ public final class FileSystemThread implements FileService, AutoCloseable {
     public void close() {
         stopping = true;
         queue(() -> {});
-        ThreadEnd.await(thread);
+        UninterruptibleJoin.await(thread);
     }
 }

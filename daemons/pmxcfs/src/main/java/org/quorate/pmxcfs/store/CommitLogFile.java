@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import org.quorate.clusterfs.commit.LogStorage;
+import org.quorate.clusterfs.commit.CommitLogStorage;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.posix.file.DurableFile;
 
@@ -14,16 +14,16 @@ import org.quorate.posix.file.DurableFile;
  * The file of the commit log, {@code changes/commit.log}. It is in the directory of the write-ahead log, so that it
  * moves along whenever a database and that directory are moved aside. It is confined to one thread.
  */
-public final class CommitLogFile implements LogStorage, AutoCloseable {
+public final class CommitLogFile implements CommitLogStorage, AutoCloseable {
     private final Path directory;
     private final Path file;
-    private final Disk disk = new Disk();
+    private final DiskOperations disk = new DiskOperations();
     private @Nullable FileChannel channel;
     private long length;
 
     /** Locates the log that belongs to a database. Nothing is opened yet. */
     public CommitLogFile(Path database) {
-        this.directory = JournaledDatabase.journalOf(database);
+        this.directory = WalBackedDatabase.walDirectoryOf(database);
         this.file = directory.resolve("commit.log");
     }
 

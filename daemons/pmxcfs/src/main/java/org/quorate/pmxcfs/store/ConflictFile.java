@@ -89,7 +89,7 @@ public record ConflictFile(Path path, int number, Instant time, long commonVersi
      * @throws IOException if it cannot be deleted
      */
     public void delete() throws IOException {
-        DatabaseCopy.delete(path);
+        DatabaseCopyWriter.delete(path);
         DurableFile.syncDirectory(directoryOf(path));
     }
 

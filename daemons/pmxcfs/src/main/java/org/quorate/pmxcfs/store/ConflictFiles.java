@@ -7,15 +7,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.quorate.clusterfs.tree.Checksum;
+import org.quorate.clusterfs.tree.ConflictArchive;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
-import org.quorate.clusterfs.tree.TreeArchive;
 import org.quorate.posix.file.DurableFile;
 
 /**
  * Saves each tree that loses a merge as a {@link ConflictFile}. Only the process that holds pmxcfs's lock may use it.
  */
-public final class ConflictFiles implements TreeArchive {
+public final class ConflictFiles implements ConflictArchive {
     /** The number of trees that are kept. When one more is on disk, the oldest is deleted. */
     public static final int LIMIT = 10;
 
@@ -65,12 +65,12 @@ public final class ConflictFiles implements TreeArchive {
         int number = earlier.isEmpty() ? 1 : earlier.getLast().number() + 1;
         ConflictFile file =
                 ConflictFile.of(database, number, Instant.ofEpochSecond(epochSeconds.getAsLong()), commonVersion);
-        DatabaseCopy.write(tree.entries(), checksum, file.path());
+        DatabaseCopyWriter.write(tree.entries(), checksum, file.path());
         return file;
     }
 
     private static boolean has(ConflictFile file, Checksum checksum) {
-        try (TreeDatabase kept = TreeDatabase.open(file.path())) {
+        try (SqliteTreeDatabase kept = SqliteTreeDatabase.open(file.path())) {
             return kept.checksum().equals(checksum);
         } catch (DatabaseException damaged) {
             // An unreadable file does not count as a copy of the tree, so the caller writes a new one.

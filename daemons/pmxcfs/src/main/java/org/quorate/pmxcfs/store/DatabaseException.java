@@ -34,7 +34,7 @@ public final class DatabaseException extends Exception {
     }
 
     /** Returns advice on how to fix the problem. */
-    public String remedy() {
+    public String fix() {
         return remedy;
     }
 }

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.pmxcfs.cluster.Opinion.Stance;
+import org.quorate.pmxcfs.cluster.ConfigVerdict.Stance;
 
 /**
  * Tests the local files of several nodes, whose simulated corosyncs reach each other if their files name the same port
@@ -37,16 +37,16 @@ class CorosyncConfGuardTest {
     private long now = 1_000_000;
 
     /** A machine with corosync. It publishes no verdict unless it has a guard. */
-    private final class Node implements CorosyncConfGuard.Engine, CorosyncConfGuard.Peers {
+    private final class Node implements CorosyncConfGuard.Corosync, CorosyncConfGuard.Peers {
         final String name;
         final Path file;
         final List<String> lines = new ArrayList<>();
         final Map<String, byte[]> keys = new HashMap<>();
         final CorosyncConfGuard guard;
-        byte[] running = ConfText.GOOD.bytes();
+        byte[] running = CorosyncConfFixture.GOOD.bytes();
         int reloads;
         int loads;
-        CorosyncConfGuard.Reload lastReload = CorosyncConfGuard.Reload.DONE;
+        CorosyncConfGuard.ReloadStatus lastReload = CorosyncConfGuard.ReloadStatus.DONE;
         boolean isolated;
         boolean refusesReload;
         boolean readsAnotherFile;
@@ -75,20 +75,20 @@ class CorosyncConfGuardTest {
         }
 
         @Override
-        public EngineState state() {
+        public LocalCorosyncState state() {
             long ringVersion = ring().stream().mapToLong(Node::version).max().orElseThrow();
-            return new EngineState(true, ring().size() * 2 > nodes.size(), version(), ringVersion, loads);
+            return new LocalCorosyncState(true, ring().size() * 2 > nodes.size(), version(), ringVersion, loads);
         }
 
         long version() {
-            return new Candidate(running).version();
+            return new CorosyncConfRevision(running).version();
         }
 
         @Override
         public void reload() {
             reloads++;
             if (refusesReload) {
-                lastReload = CorosyncConfGuard.Reload.FAILED;
+                lastReload = CorosyncConfGuard.ReloadStatus.FAILED;
                 return;
             }
             for (Node each : ring()) {
@@ -98,17 +98,17 @@ class CorosyncConfGuardTest {
         }
 
         @Override
-        public CorosyncConfGuard.Reload lastReload() {
+        public CorosyncConfGuard.ReloadStatus lastReload() {
             return lastReload;
         }
 
         @Override
-        public void tell(String key, byte[] value) {
+        public void publish(String key, byte[] value) {
             keys.put(key, value);
         }
 
         @Override
-        public Map<String, byte[]> told(String key) {
+        public Map<String, byte[]> published(String key) {
             Map<String, byte[]> told = new HashMap<>();
             ring().forEach(each -> {
                 byte[] value = each.keys.get(key);
@@ -127,13 +127,15 @@ class CorosyncConfGuardTest {
             }
         }
 
-        void says(Candidate candidate, Stance stance, String reason) {
-            keys.put(Opinion.KEY, Opinion.of(candidate, stance, reason).encode());
+        void says(CorosyncConfRevision revision, Stance stance, String reason) {
+            keys.put(
+                    ConfigVerdict.KEY,
+                    ConfigVerdict.of(revision, stance, reason).encode());
         }
 
         Stance stance() {
-            byte[] told = Objects.requireNonNull(keys.get(Opinion.KEY), "what it tells");
-            return Opinion.decode(told).orElseThrow().stance();
+            byte[] told = Objects.requireNonNull(keys.get(ConfigVerdict.KEY), "what it tells");
+            return ConfigVerdict.decode(told).orElseThrow().stance();
         }
 
         Path lastGood() {
@@ -154,7 +156,7 @@ class CorosyncConfGuardTest {
     /** Returns three Quorate nodes that run with the good file. */
     private List<Node> three() throws IOException {
         List<Node> all = List.of(node("n1"), node("n2"), node("n3"));
-        all.forEach(each -> each.guard.follow(ConfText.GOOD.bytes(), true, now));
+        all.forEach(each -> each.guard.follow(CorosyncConfFixture.GOOD.bytes(), true, now));
         pass(1);
         assertThat(all).extracting(Node::stance).containsOnly(Stance.KEPT);
         return all;
@@ -214,7 +216,8 @@ class CorosyncConfGuardTest {
     void aNewOneIsTakenByAllReloadedByOneAndKept() throws IOException {
         List<Node> all = three();
         Files.setPosixFilePermissions(all.get(1).file, PosixFilePermissions.fromString("rw-r-----"));
-        byte[] changed = ConfText.GOOD.withVersion(2).with("  token: 5000\n").bytes();
+        byte[] changed =
+                CorosyncConfFixture.GOOD.withVersion(2).with("  token: 5000\n").bytes();
         change(all, changed);
         pass(0.75);
         assertThat(all).extracting(each -> each.reloads).containsOnly(0);
@@ -222,7 +225,7 @@ class CorosyncConfGuardTest {
         assertThat(all).extracting(each -> each.reloads).containsExactly(1, 0, 0);
         for (Node each : all) {
             assertThat(each.file).hasBinaryContent(changed);
-            assertThat(each.lastGood()).hasBinaryContent(ConfText.GOOD.bytes());
+            assertThat(each.lastGood()).hasBinaryContent(CorosyncConfFixture.GOOD.bytes());
             assertThat(each.takenBack()).doesNotExist();
             assertThat(each.running).isEqualTo(changed);
             assertThat(each.stance()).isEqualTo(Stance.WILLING);
@@ -249,7 +252,7 @@ class CorosyncConfGuardTest {
     @Test
     void aNodeThatGetsTheFileAfterTheReloadReloadsOnce() throws IOException {
         List<Node> all = three();
-        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        byte[] changed = CorosyncConfFixture.GOOD.withVersion(2).bytes();
         Node late = missReload(all, changed);
 
         late.guard.follow(changed, false, now);
@@ -266,7 +269,7 @@ class CorosyncConfGuardTest {
     @Test
     void aMissedReloadIsRepeatedWithoutOpinionsOfOthers() throws IOException {
         List<Node> all = List.of(node("n1"), node("n2"), node("n3"));
-        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        byte[] changed = CorosyncConfFixture.GOOD.withVersion(2).bytes();
         Files.write(all.get(0).file, changed);
         Files.write(all.get(1).file, changed);
         all.getFirst().reload();
@@ -280,7 +283,7 @@ class CorosyncConfGuardTest {
     /** After a restart pmxcfs finds the machine's file equal to the tree's, and starts no trial. */
     @Test
     void aMissedReloadIsRepeatedIfTheFileWasWrittenBeforeARestart() throws IOException {
-        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        byte[] changed = CorosyncConfFixture.GOOD.withVersion(2).bytes();
         Node late = missReload(three(), changed);
         Files.write(late.file, changed);
 
@@ -293,7 +296,7 @@ class CorosyncConfGuardTest {
     @Test
     void aNodeThatWasPartitionedDuringTheChangeReloads() throws IOException {
         List<Node> all = three();
-        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        byte[] changed = CorosyncConfFixture.GOOD.withVersion(2).bytes();
         all.getLast().isolated = true;
         Node late = missReload(all, changed);
         pass(100);
@@ -308,7 +311,8 @@ class CorosyncConfGuardTest {
     @Test
     void aFileThatNoMemberRunsWithIsNotReloadedByOthers() throws IOException {
         List<Node> all = three();
-        all.forEach(each -> each.guard.follow(ConfText.GOOD.withVersion(2).bytes(), false, now));
+        all.forEach(each ->
+                each.guard.follow(CorosyncConfFixture.GOOD.withVersion(2).bytes(), false, now));
         pass(100);
         assertThat(all).extracting(each -> each.reloads).containsOnly(0);
     }
@@ -317,9 +321,9 @@ class CorosyncConfGuardTest {
     @Test
     void aMissedReloadWaitsWhileAnotherNodeHasANewerFile() throws IOException {
         List<Node> all = three();
-        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        byte[] changed = CorosyncConfFixture.GOOD.withVersion(2).bytes();
         Node late = missReload(all, changed);
-        Candidate next = ConfText.GOOD.withVersion(3).candidate();
+        CorosyncConfRevision next = CorosyncConfFixture.GOOD.withVersion(3).candidate();
         all.get(1).guard.follow(next.content(), false, now);
 
         late.guard.follow(changed, false, now);
@@ -334,7 +338,7 @@ class CorosyncConfGuardTest {
     @Test
     void aMissedReloadIsNotRepeatedAgainstAnObjection() throws IOException {
         List<Node> all = three();
-        Candidate changed = ConfText.GOOD.withVersion(2).candidate();
+        CorosyncConfRevision changed = CorosyncConfFixture.GOOD.withVersion(2).candidate();
         Node late = missReload(all, changed.content());
         Files.write(late.file, changed.content());
         all.get(1).says(changed, Stance.WITHDRAWN, "quorum was lost with it");
@@ -347,10 +351,10 @@ class CorosyncConfGuardTest {
 
     @Test
     void aMissedReloadDoesNotLoadAFileThatWasEditedByHand() throws IOException {
-        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        byte[] changed = CorosyncConfFixture.GOOD.withVersion(2).bytes();
         Node late = missReload(three(), changed);
         late.guard.follow(changed, false, now);
-        Files.write(late.file, ConfText.GOOD.withVersion(9).bytes());
+        Files.write(late.file, CorosyncConfFixture.GOOD.withVersion(9).bytes());
 
         pass(100);
 
@@ -359,7 +363,7 @@ class CorosyncConfGuardTest {
 
     @Test
     void anEngineThatStaysBehindCausesOnlyOneReload() throws IOException {
-        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        byte[] changed = CorosyncConfFixture.GOOD.withVersion(2).bytes();
         Node late = missReload(three(), changed);
         late.readsAnotherFile = true;
 
@@ -377,26 +381,30 @@ class CorosyncConfGuardTest {
         List<Node> all = three();
         CorosyncConfGuard first = all.getFirst().guard;
         assertThat(first.isSettled()).isTrue();
-        change(all, ConfText.GOOD.withVersion(2).with("  token: 5000\n").bytes());
+        change(
+                all,
+                CorosyncConfFixture.GOOD.withVersion(2).with("  token: 5000\n").bytes());
         assertThat(first.isSettled()).as("while the nodes are asked").isFalse();
         pass(1.25);
         assertThat(all.getFirst().reloads).isEqualTo(1);
         assertThat(first.isSettled()).isTrue();
 
-        all.getFirst().lastReload = CorosyncConfGuard.Reload.ASKED;
+        all.getFirst().lastReload = CorosyncConfGuard.ReloadStatus.ASKED;
         assertThat(first.isSettled()).as("not answered yet").isFalse();
-        all.getFirst().lastReload = CorosyncConfGuard.Reload.DONE;
+        all.getFirst().lastReload = CorosyncConfGuard.ReloadStatus.DONE;
 
         change(
                 all,
-                ConfText.GOOD
+                CorosyncConfFixture.GOOD
                         .withVersion(3)
                         .with("  token: 5\n  token_coefficient: 0\n")
                         .bytes());
         assertThat(first.isSettled()).as("refused").isTrue();
 
         all.getFirst().refusesReload = true;
-        change(all, ConfText.GOOD.withVersion(4).with("  token: 6000\n").bytes());
+        change(
+                all,
+                CorosyncConfFixture.GOOD.withVersion(4).with("  token: 6000\n").bytes());
         assertThat(first.isSettled()).isFalse();
         pass(1.25);
         assertThat(first.isSettled()).as("the engine refuses to reload").isTrue();
@@ -407,7 +415,9 @@ class CorosyncConfGuardTest {
     void itIsSettledWhenTheEngineReadsAnotherFile() throws IOException {
         List<Node> all = three();
         all.forEach(each -> each.readsAnotherFile = true);
-        change(all, ConfText.GOOD.withVersion(2).with("  token: 5000\n").bytes());
+        change(
+                all,
+                CorosyncConfFixture.GOOD.withVersion(2).with("  token: 5000\n").bytes());
         pass(1.25);
         assertThat(all.getFirst().reloads).isEqualTo(1);
         pass(0.25);
@@ -425,13 +435,13 @@ class CorosyncConfGuardTest {
         List<Node> all = three();
         change(
                 all,
-                ConfText.GOOD
+                CorosyncConfFixture.GOOD
                         .withVersion(2)
                         .with("  token: 5\n  token_coefficient: 0\n")
                         .bytes());
         pass(30);
         for (Node each : all) {
-            assertThat(each.file).hasBinaryContent(ConfText.GOOD.bytes());
+            assertThat(each.file).hasBinaryContent(CorosyncConfFixture.GOOD.bytes());
             assertThat(each.lastGood()).doesNotExist();
             assertThat(each.stance()).isEqualTo(Stance.REFUSED);
             assertThat(each.lines)
@@ -440,7 +450,8 @@ class CorosyncConfGuardTest {
                             + "' is unchanged: parse error in config: The token timeout parameter (5 ms) may not be less than"
                             + " (30 ms). (to fix: correct /etc/pve/corosync.conf and raise config_version)");
         }
-        byte[] good = ConfText.GOOD.withVersion(3).with("  token: 5000\n").bytes();
+        byte[] good =
+                CorosyncConfFixture.GOOD.withVersion(3).with("  token: 5000\n").bytes();
         change(all, good);
         pass(3);
         for (Node each : all) {
@@ -452,7 +463,7 @@ class CorosyncConfGuardTest {
     @Test
     void whatOneNodeRefusesTheOthersPutBackUnread() throws IOException {
         List<Node> all = three();
-        Candidate changed = ConfText.GOOD.withVersion(2).candidate();
+        CorosyncConfRevision changed = CorosyncConfFixture.GOOD.withVersion(2).candidate();
         List<Node> ours = all.subList(0, 2);
         change(ours, changed.content());
         pass(0.5);
@@ -460,9 +471,9 @@ class CorosyncConfGuardTest {
         all.get(2).says(changed, Stance.REFUSED, "Could not open key");
         pass(20);
         for (Node each : ours) {
-            assertThat(each.file).hasBinaryContent(ConfText.GOOD.bytes());
+            assertThat(each.file).hasBinaryContent(CorosyncConfFixture.GOOD.bytes());
             assertThat(each.takenBack()).hasBinaryContent(changed.content());
-            assertThat(each.running).isEqualTo(ConfText.GOOD.bytes());
+            assertThat(each.running).isEqualTo(CorosyncConfFixture.GOOD.bytes());
             assertThat(each.stance()).isEqualTo(Stance.WITHDRAWN);
             assertThat(each.reloads).isZero();
             assertThat(each.lines.getLast())
@@ -473,11 +484,11 @@ class CorosyncConfGuardTest {
         // This happens at each membership change.
         all.getFirst().guard.follow(changed.content(), false, now);
         pass(5);
-        assertThat(all.getFirst().file).hasBinaryContent(ConfText.GOOD.bytes());
+        assertThat(all.getFirst().file).hasBinaryContent(CorosyncConfFixture.GOOD.bytes());
         assertThat(all.getFirst().lines.getLast())
                 .contains("has rejected or rolled back version 2")
                 .contains("raise config_version");
-        byte[] next = ConfText.GOOD.withVersion(3).bytes();
+        byte[] next = CorosyncConfFixture.GOOD.withVersion(3).bytes();
         change(all, next);
         pass(3);
         for (Node each : all) {
@@ -490,10 +501,13 @@ class CorosyncConfGuardTest {
     @Test
     void whatChangesVotesIsNotTakenBack() throws IOException {
         List<Node> all = three();
-        byte[] larger = ConfText.GOOD
+        byte[] larger = CorosyncConfFixture.GOOD
                 .withVersion(2)
                 .withPort(Integer.parseInt(BLOCKED))
-                .withNodes(ConfText.node(1) + ConfText.node(2) + ConfText.node(3) + ConfText.node(4))
+                .withNodes(CorosyncConfFixture.node(1)
+                        + CorosyncConfFixture.node(2)
+                        + CorosyncConfFixture.node(3)
+                        + CorosyncConfFixture.node(4))
                 .bytes();
         change(all, larger);
         pass(300);
@@ -509,7 +523,7 @@ class CorosyncConfGuardTest {
     @Test
     void whatWasRefusedIsNotTakenAtTheNextStart() throws IOException {
         Node one = three().getFirst();
-        byte[] bad = ConfText.GOOD
+        byte[] bad = CorosyncConfFixture.GOOD
                 .withVersion(2)
                 .with("  token: 5\n  token_coefficient: 0\n")
                 .bytes();
@@ -521,8 +535,9 @@ class CorosyncConfGuardTest {
         CorosyncConfGuard restarted =
                 new CorosyncConfGuard(one.file, one.name, one, one, (domain, level, text) -> one.lines.add(text));
         restarted.follow(bad, true, now);
-        assertThat(one.file).hasBinaryContent(ConfText.GOOD.bytes());
-        byte[] corrected = ConfText.GOOD.withVersion(2).with("  token: 2000\n").bytes();
+        assertThat(one.file).hasBinaryContent(CorosyncConfFixture.GOOD.bytes());
+        byte[] corrected =
+                CorosyncConfFixture.GOOD.withVersion(2).with("  token: 2000\n").bytes();
         restarted.follow(corrected, true, now);
         assertThat(one.file).hasBinaryContent(corrected);
         assertThat(one.takenBack()).doesNotExist();
@@ -531,12 +546,12 @@ class CorosyncConfGuardTest {
     @Test
     void aMachineThatHasLeftItsClusterTakesTheNextOnesFile() throws IOException {
         Node one = node("n1");
-        Files.write(one.takenBack(), ConfText.GOOD.withVersion(7).bytes());
+        Files.write(one.takenBack(), CorosyncConfFixture.GOOD.withVersion(7).bytes());
         Files.delete(one.file);
 
-        one.guard.follow(ConfText.GOOD.bytes(), false, now);
+        one.guard.follow(CorosyncConfFixture.GOOD.bytes(), false, now);
 
-        assertThat(one.content()).isEqualTo(ConfText.GOOD.bytes());
+        assertThat(one.content()).isEqualTo(CorosyncConfFixture.GOOD.bytes());
         assertThat(one.takenBack()).doesNotExist();
     }
 
@@ -545,14 +560,14 @@ class CorosyncConfGuardTest {
     void whatOthersKeepIsTakenAfterAll() throws IOException {
         List<Node> all = three();
         Node one = all.getFirst();
-        byte[] second = ConfText.GOOD.withVersion(2).bytes();
+        byte[] second = CorosyncConfFixture.GOOD.withVersion(2).bytes();
         Files.write(one.takenBack(), second);
         one.isolated = true;
         one.guard.follow(second, false, now);
         change(all.subList(1, 3), second);
         pass(75);
         assertThat(all.get(1).stance()).isEqualTo(Stance.KEPT);
-        assertThat(one.file).hasBinaryContent(ConfText.GOOD.bytes());
+        assertThat(one.file).hasBinaryContent(CorosyncConfFixture.GOOD.bytes());
         one.isolated = false;
         pass(5);
         assertThat(one.file).hasBinaryContent(second);
@@ -564,10 +579,10 @@ class CorosyncConfGuardTest {
     @Test
     void twoChangesWithinAMinute() throws IOException {
         List<Node> all = three();
-        byte[] second = ConfText.GOOD.withVersion(2).bytes();
+        byte[] second = CorosyncConfFixture.GOOD.withVersion(2).bytes();
         change(all, second);
         pass(5);
-        Candidate third = ConfText.GOOD.withVersion(3).candidate();
+        CorosyncConfRevision third = CorosyncConfFixture.GOOD.withVersion(3).candidate();
         change(all.subList(0, 2), third.content());
         all.get(2).says(third, Stance.REFUSED, "Could not open key");
         pass(1);
@@ -575,16 +590,16 @@ class CorosyncConfGuardTest {
             assertThat(each.file).hasBinaryContent(second);
             assertThat(each.running).isEqualTo(second);
         }
-        change(all, ConfText.GOOD.withVersion(4).bytes());
+        change(all, CorosyncConfFixture.GOOD.withVersion(4).bytes());
         pass(5);
         assertThat(all)
-                .allMatch(each ->
-                        Arrays.equals(each.running, ConfText.GOOD.withVersion(4).bytes()));
-        change(all, ConfText.GOOD.withVersion(5).withPort(5999).bytes());
+                .allMatch(each -> Arrays.equals(
+                        each.running, CorosyncConfFixture.GOOD.withVersion(4).bytes()));
+        change(all, CorosyncConfFixture.GOOD.withVersion(5).withPort(5999).bytes());
         pass(40);
         for (Node each : all) {
             assertThat(each.lines).anyMatch(line -> line.contains("quorum was lost with corosync.conf version 5"));
-            assertThat(each.running).isEqualTo(ConfText.GOOD.bytes());
+            assertThat(each.running).isEqualTo(CorosyncConfFixture.GOOD.bytes());
             assertThat(each.state().quorate()).isTrue();
         }
     }
@@ -592,11 +607,11 @@ class CorosyncConfGuardTest {
     @Test
     void whoComesLaterDoesNotTakeWhatTheOthersPutBack() throws IOException {
         List<Node> all = three();
-        Candidate changed = ConfText.GOOD.withVersion(2).candidate();
+        CorosyncConfRevision changed = CorosyncConfFixture.GOOD.withVersion(2).candidate();
         all.getFirst().says(changed, Stance.WITHDRAWN, "quorum was lost with it");
         Node late = all.get(2);
         late.guard.follow(changed.content(), false, now);
-        assertThat(late.file).hasBinaryContent(ConfText.GOOD.bytes());
+        assertThat(late.file).hasBinaryContent(CorosyncConfFixture.GOOD.bytes());
         assertThat(late.takenBack()).hasBinaryContent(changed.content());
         assertThat(late.stance()).isEqualTo(Stance.WITHDRAWN);
         assertThat(late.lines.getLast()).contains("n1 rolled it back: quorum was lost with it");
@@ -607,13 +622,13 @@ class CorosyncConfGuardTest {
         Node ours = node("n1");
         Node original = node("n2");
         Node silent = node("n3");
-        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        byte[] changed = CorosyncConfFixture.GOOD.withVersion(2).bytes();
         ours.guard.follow(changed, true, now);
         pass(1);
         assertThat(ours.reloads).isEqualTo(1);
         assertThat(original.keys).isEmpty();
-        silent.says(ConfText.GOOD.candidate(), Stance.KEPT, "");
-        ours.guard.follow(ConfText.GOOD.withVersion(3).bytes(), true, now);
+        silent.says(CorosyncConfFixture.GOOD.candidate(), Stance.KEPT, "");
+        ours.guard.follow(CorosyncConfFixture.GOOD.withVersion(3).bytes(), true, now);
         pass(4.75);
         assertThat(ours.reloads).isEqualTo(1);
         pass(0.25);
@@ -625,7 +640,7 @@ class CorosyncConfGuardTest {
     @Test
     void whatCostsTheRingItsQuorumIsTakenBackByAll() throws IOException {
         List<Node> all = three();
-        byte[] breaking = ConfText.GOOD.withVersion(2).withPort(5999).bytes();
+        byte[] breaking = CorosyncConfFixture.GOOD.withVersion(2).withPort(5999).bytes();
         change(all, breaking);
         pass(20);
         for (Node each : all) {
@@ -634,8 +649,8 @@ class CorosyncConfGuardTest {
         }
         pass(10);
         for (Node each : all) {
-            assertThat(each.running).isEqualTo(ConfText.GOOD.bytes());
-            assertThat(each.file).hasBinaryContent(ConfText.GOOD.bytes());
+            assertThat(each.running).isEqualTo(CorosyncConfFixture.GOOD.bytes());
+            assertThat(each.file).hasBinaryContent(CorosyncConfFixture.GOOD.bytes());
             assertThat(each.takenBack()).hasBinaryContent(breaking);
             assertThat(each.state().quorate()).isTrue();
             assertThat(each.lines.getLast())
@@ -647,13 +662,13 @@ class CorosyncConfGuardTest {
         // A joining node makes all nodes look at the tree's file again.
         all.forEach(each -> each.guard.follow(breaking, false, now));
         pass(10);
-        byte[] good = ConfText.GOOD.withVersion(3).withPort(5407).bytes();
+        byte[] good = CorosyncConfFixture.GOOD.withVersion(3).withPort(5407).bytes();
         assertThat(all).extracting(Node::stance).containsOnly(Stance.WITHDRAWN);
         change(all, good);
         pass(100);
         for (Node each : all) {
             assertThat(each.running).isEqualTo(good);
-            assertThat(each.lastGood()).hasBinaryContent(ConfText.GOOD.bytes());
+            assertThat(each.lastGood()).hasBinaryContent(CorosyncConfFixture.GOOD.bytes());
             assertThat(each.takenBack()).doesNotExist();
             assertThat(each.stance()).isEqualTo(Stance.KEPT);
         }
@@ -662,13 +677,13 @@ class CorosyncConfGuardTest {
     @Test
     void aNodeThatIsCutOffMeanwhileComesBackToWhatTheOthersHave() throws IOException {
         List<Node> all = three();
-        byte[] changed = ConfText.GOOD.withVersion(2).bytes();
+        byte[] changed = CorosyncConfFixture.GOOD.withVersion(2).bytes();
         change(all, changed);
         pass(5);
         Node cutOff = all.get(2);
         cutOff.isolated = true;
         pass(26);
-        assertThat(cutOff.file).as("taken back").hasBinaryContent(ConfText.GOOD.bytes());
+        assertThat(cutOff.file).as("taken back").hasBinaryContent(CorosyncConfFixture.GOOD.bytes());
         cutOff.isolated = false;
         pass(60);
         assertThat(cutOff.file).hasBinaryContent(changed);
@@ -681,9 +696,9 @@ class CorosyncConfGuardTest {
     @Test
     void whatSomebodyElseChangedMeanwhileIsLeft() throws IOException {
         List<Node> all = three();
-        change(all, ConfText.GOOD.withVersion(2).withPort(5999).bytes());
+        change(all, CorosyncConfFixture.GOOD.withVersion(2).withPort(5999).bytes());
         pass(5);
-        byte[] byHand = ConfText.GOOD.withVersion(9).bytes();
+        byte[] byHand = CorosyncConfFixture.GOOD.withVersion(9).bytes();
         Files.write(all.getFirst().file, byHand);
         pass(100);
         assertThat(all.getFirst().file).hasBinaryContent(byHand);

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.client.VoteInfo;
-import org.quorate.clusterfs.commit.Authority;
-import org.quorate.clusterfs.message.ProcessId;
-import org.quorate.clusterfs.node.VoteRule;
+import org.quorate.clusterfs.commit.WriteAuthority;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.node.WriteQuorumRule;
 import org.quorate.clusterfs.status.ClusterInformation;
 
 /** Tests which members are enough to write. */
@@ -29,27 +29,29 @@ class VoteRuleTest {
         return new VoteInfo(1, VoteInfo.State.MEMBER, 3, 5, 5, 5, 3, Set.of(flags), 0, "");
     }
 
-    private static List<ProcessId> members(int... nodes) {
-        return Arrays.stream(nodes).mapToObj(node -> new ProcessId(node, 7)).toList();
+    private static List<CpgProcessId> members(int... nodes) {
+        return Arrays.stream(nodes).mapToObj(node -> new CpgProcessId(node, 7)).toList();
     }
 
     @Test
     void votesCount() {
-        VoteRule rule = EngineVotes.rule(info(VoteInfo.Flag.QUORATE, VoteInfo.Flag.WAIT_FOR_ALL), CLUSTER, true);
+        WriteQuorumRule rule =
+                VoteInfoConverter.rule(info(VoteInfo.Flag.QUORATE, VoteInfo.Flag.WAIT_FOR_ALL), CLUSTER, true);
         assertThat(rule.holdsWith(members(1))).isTrue();
         assertThat(rule.holdsWith(members(2, 3))).isFalse();
-        assertThat(rule.holdsWith(List.of(new ProcessId(2, 1), new ProcessId(2, 2), new ProcessId(2, 3))))
+        assertThat(rule.holdsWith(List.of(new CpgProcessId(2, 1), new CpgProcessId(2, 2), new CpgProcessId(2, 3))))
                 .as("a node counts once")
                 .isFalse();
-        assertThat(new VoteRule(2, Map.of(), VoteRule.Count.UNKNOWN).holdsWith(members(8, 9)))
+        assertThat(new WriteQuorumRule(2, Map.of(), WriteQuorumRule.Count.UNKNOWN).holdsWith(members(8, 9)))
                 .isTrue();
     }
 
     @Test
     void whereTheyDoNotDecideAnyMembersWillDo() {
-        assertThat(EngineVotes.rule(info(VoteInfo.Flag.TWO_NODE), CLUSTER, true).holdsWith(members(2)))
+        assertThat(VoteInfoConverter.rule(info(VoteInfo.Flag.TWO_NODE), CLUSTER, true)
+                        .holdsWith(members(2)))
                 .isTrue();
-        assertThat(EngineVotes.rule(info(VoteInfo.Flag.DEVICE_REGISTERED), CLUSTER, true)
+        assertThat(VoteInfoConverter.rule(info(VoteInfo.Flag.DEVICE_REGISTERED), CLUSTER, true)
                         .holdsWith(members(3)))
                 .isTrue();
     }
@@ -68,35 +70,35 @@ class VoteRuleTest {
         "DEVICE_MASTER_WINS, 3, false"
     })
     void eachFlagHasItsMeaning(VoteInfo.Flag flag, int needed, boolean needsMajority) {
-        VoteRule rule = EngineVotes.rule(info(flag), CLUSTER, true);
+        WriteQuorumRule rule = VoteInfoConverter.rule(info(flag), CLUSTER, true);
         assertThat(rule.needed()).isEqualTo(needed);
         assertThat(rule.count().needsMajority()).isEqualTo(needsMajority);
     }
 
-    private static VoteRule counted(int expected, int present, int device, VoteInfo.Flag... flags) {
+    private static WriteQuorumRule counted(int expected, int present, int device, VoteInfo.Flag... flags) {
         VoteInfo info =
                 new VoteInfo(1, VoteInfo.State.MEMBER, 1, expected, expected, present, 1, Set.of(flags), device, "");
-        return EngineVotes.rule(info, CLUSTER, false);
+        return VoteInfoConverter.rule(info, CLUSTER, false);
     }
 
     @Test
     void loweredVotesAreNoRealQuorum() {
-        assertThat(counted(1, 1, 0).authority(members(2))).isEqualTo(Authority.FORCED);
+        assertThat(counted(1, 1, 0).authority(members(2))).isEqualTo(WriteAuthority.FORCED);
         assertThat(counted(3, 3, 0).authority(members(1)))
                 .as("a majority needs no lowered votes")
-                .isEqualTo(Authority.MAJORITY);
+                .isEqualTo(WriteAuthority.MAJORITY);
         assertThat(counted(5, 5, 0).authority(members(2)))
                 .as("the other nodes run no file system")
-                .isEqualTo(Authority.QUORUM);
-        assertThat(counted(9, 5, 4).authority(members(2))).as("with a QDevice").isEqualTo(Authority.QUORUM);
+                .isEqualTo(WriteAuthority.QUORUM);
+        assertThat(counted(9, 5, 4).authority(members(2))).as("with a QDevice").isEqualTo(WriteAuthority.QUORUM);
         assertThat(counted(1, 1, 4).authority(members(2)))
                 .as("without the QDevice's vote")
-                .isEqualTo(Authority.FORCED);
+                .isEqualTo(WriteAuthority.FORCED);
         assertThat(counted(2, 2, 0, VoteInfo.Flag.LAST_MAN_STANDING).authority(members(2, 3)))
-                .isEqualTo(Authority.FORCED);
+                .isEqualTo(WriteAuthority.FORCED);
         assertThat(counted(3, 3, 4).authority(members(1)))
                 .as("most of the nodes, but the others may have the QDevice's votes")
-                .isEqualTo(Authority.FORCED);
+                .isEqualTo(WriteAuthority.FORCED);
     }
 
     @Test

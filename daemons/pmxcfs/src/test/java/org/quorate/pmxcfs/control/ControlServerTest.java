@@ -28,7 +28,7 @@ import org.quorate.pmxcfs.files.DebugSwitch;
 import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.files.Owner;
 import org.quorate.pmxcfs.owner.FileSystemThread;
-import org.quorate.pmxcfs.owner.LocalWriting;
+import org.quorate.pmxcfs.owner.LocalModeTreeWriter;
 import org.quorate.pmxcfs.owner.WallClock;
 
 /** Tests a client of the control socket on a file system that is not mounted. */
@@ -45,7 +45,7 @@ class ControlServerTest {
         Tree tree = Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, 1, 0));
         NodeStatus status = new NodeStatus("n", 1, 1, LogSink.NONE);
         thread = new FileSystemThread(
-                        tree, status, new LocalWriting(tree, WallClock.SYSTEM), WallClock.SYSTEM, failure -> {
+                        tree, status, new LocalModeTreeWriter(tree, WallClock.SYSTEM), WallClock.SYSTEM, failure -> {
                             throw new AssertionError(failure);
                         })
                 .start();

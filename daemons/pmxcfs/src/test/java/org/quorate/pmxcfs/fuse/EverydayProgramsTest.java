@@ -29,11 +29,11 @@ class EverydayProgramsTest {
 
     private MountedTree mounted;
     private Path top;
-    private Programs programs;
+    private ShellCommandRunner shellCommandRunner;
 
     @BeforeEach
     void mount(@TempDir Path directory) throws Exception {
-        assumeTrue(Mount.obstacle().isEmpty(), Mount.obstacle());
+        assumeTrue(FuseMount.obstacle().isEmpty(), FuseMount.obstacle());
         assumeTrue(System.getProperty("user.name").equals("root"), "mounting for all users needs root");
         source = Files.createDirectory(directory.resolve("source"));
         Files.createDirectory(source.resolve("inner"));
@@ -45,7 +45,7 @@ class EverydayProgramsTest {
         }
         mounted = MountedTree.grouped(directory.resolve("mnt"), "n", GROUP);
         top = mounted.directory();
-        programs = new Programs(top, Files.createDirectory(directory.resolve("home")));
+        shellCommandRunner = new ShellCommandRunner(top, Files.createDirectory(directory.resolve("home")));
     }
 
     @AfterEach
@@ -55,8 +55,8 @@ class EverydayProgramsTest {
         }
     }
 
-    private Programs.Outcome run(String line) throws Exception {
-        return programs.run(line.replace("SOURCE", source.toString()));
+    private ShellCommandRunner.Outcome run(String line) throws Exception {
+        return shellCommandRunner.run(line.replace("SOURCE", source.toString()));
     }
 
     private void assertCopied(String name) {
@@ -95,7 +95,7 @@ class EverydayProgramsTest {
 
     @Test
     void vimWritesWithItsSwapAndBackupFiles() throws Exception {
-        Programs.require("vim", "vim");
+        ShellCommandRunner.require("vim", "vim");
         Files.writeString(top.resolve("f"), "first\n");
         for (String how : List.of("auto", "no", "yes")) {
             run("vim -es -u NONE -c 'set swapfile updatecount=1 backupskip= backup writebackup backupcopy=%s undofile undodir=.'"
@@ -141,7 +141,7 @@ class EverydayProgramsTest {
         assertCopied("in");
         assertTimeIsKept("in/inner/b.conf");
         run("tar cf ../in.tar in").succeeded();
-        Programs.Outcome asRoot = run("mkdir root && tar xf ../source.tar -C root");
+        ShellCommandRunner.Outcome asRoot = run("mkdir root && tar xf ../source.tar -C root");
         assertThat(asRoot.status()).isEqualTo(2);
         assertThat(asRoot.complaints())
                 .hasSizeGreaterThan(1)
@@ -190,7 +190,7 @@ class EverydayProgramsTest {
 
     @Test
     void rsyncInAndOut() throws Exception {
-        Programs.require("rsync", "rsync");
+        ShellCommandRunner.require("rsync", "rsync");
         run("rsync -rt --inplace --chmod=D755,F640 SOURCE/ in/").succeeded();
         assertCopied("in");
         assertTimeIsKept("in/inner/b.conf");
@@ -199,7 +199,7 @@ class EverydayProgramsTest {
                 .succeeded();
         assertCopied("in");
         // rsync tries to set a special mode on its temporary file.
-        Programs.Outcome archive = run("rsync -a SOURCE/ archive/");
+        ShellCommandRunner.Outcome archive = run("rsync -a SOURCE/ archive/");
         assertThat(archive.status()).isEqualTo(23);
         assertThat(archive.complaints())
                 .anyMatch(line -> line.contains("mkstemp") && line.endsWith(NOT_PERMITTED + " (1)"));
@@ -217,7 +217,7 @@ class EverydayProgramsTest {
 
     @Test
     void gitKeepsARepository() throws Exception {
-        Programs.require("git", "git");
+        ShellCommandRunner.require("git", "git");
         run("git init -q repo 2> ../hints && cp SOURCE/a.conf repo && cd repo && git add . && git commit -q -m one")
                 .succeeded();
         run("cd repo && echo changed >> a.conf && git commit -q -a -m two && git gc -q && git fsck --no-progress")
@@ -233,8 +233,8 @@ class EverydayProgramsTest {
 
     @Test
     void pythonReplacesFilesAndKeepsADataBase() throws Exception {
-        Programs.require("python3", "python3");
-        Files.writeString(programs.home().resolve("script"), """
+        ShellCommandRunner.require("python3", "python3");
+        Files.writeString(shellCommandRunner.home().resolve("script"), """
                 import os, sqlite3, tempfile
                 with tempfile.NamedTemporaryFile('w', dir='.', delete=False) as new:
                     new.write('whole')
@@ -281,8 +281,8 @@ class EverydayProgramsTest {
         run("cp -p SOURCE/a.conf kept").refused(NOT_PERMITTED, "kept");
         assertThat(top.resolve("kept")).hasContent("a\n");
         assertTimeIsKept("kept");
-        Programs.require("python3", "python3");
-        Programs.Outcome copied = python("shutil.copy('" + source + "/a.conf', 'copied')");
+        ShellCommandRunner.require("python3", "python3");
+        ShellCommandRunner.Outcome copied = python("shutil.copy('" + source + "/a.conf', 'copied')");
         assertThat(copied.complaints().getLast())
                 .isEqualTo("PermissionError: [Errno 1] Operation not permitted: 'copied'");
         assertThat(top.resolve("copied")).hasContent("a\n");
@@ -290,8 +290,9 @@ class EverydayProgramsTest {
         assertThat(top.resolve("content")).hasContent("a\n");
     }
 
-    private Programs.Outcome python(String statement) throws Exception {
-        Files.writeString(programs.home().resolve("script"), "import os, shutil, sqlite3\n" + statement + "\n");
+    private ShellCommandRunner.Outcome python(String statement) throws Exception {
+        Files.writeString(
+                shellCommandRunner.home().resolve("script"), "import os, shutil, sqlite3\n" + statement + "\n");
         return run("python3 ../home/script");
     }
 
@@ -312,7 +313,7 @@ class EverydayProgramsTest {
 
     @Test
     void withoutQuorumPythonGetsItsErrors() throws Exception {
-        Programs.require("python3", "python3");
+        ShellCommandRunner.require("python3", "python3");
         run("echo x > f; echo y > g").succeeded();
         mounted.quorate(false);
         String denied = "PermissionError: [Errno 13] Permission denied: ";
@@ -331,14 +332,14 @@ class EverydayProgramsTest {
 
     @Test
     void withoutQuorumRsyncReadsOnly() throws Exception {
-        Programs.require("rsync", "rsync");
+        ShellCommandRunner.require("rsync", "rsync");
         run("cp -r SOURCE d && echo x > f").succeeded();
         List<String> before = names("");
         mounted.quorate(false);
         run("rsync -rt d/ ../out/ && diff -r d ../out").succeeded();
         for (String how :
                 List.of("rsync -c --inplace SOURCE/a.conf f", "rsync SOURCE/a.conf f", "rsync SOURCE/a.conf new")) {
-            Programs.Outcome in = run(how);
+            ShellCommandRunner.Outcome in = run(how);
             assertThat(in.status()).as(how).isNotZero();
             assertThat(in.complaints()).as(how).anyMatch(line -> line.contains(DENIED + " (13)"));
         }
@@ -350,7 +351,7 @@ class EverydayProgramsTest {
 
     @Test
     void withoutQuorumGitReadsOnly() throws Exception {
-        Programs.require("git", "git");
+        ShellCommandRunner.require("git", "git");
         run("git init -q repo 2> ../hints && cp SOURCE/a.conf repo && cd repo && git add . && git commit -q -m one")
                 .succeeded();
         mounted.quorate(false);
@@ -358,7 +359,7 @@ class EverydayProgramsTest {
                         .output())
                 .isEqualTo("one\na\n");
         run("git clone -q repo ../clone && diff repo/a.conf ../clone/a.conf").succeeded();
-        Programs.Outcome commit = run("cd repo && git commit -q --allow-empty -m two");
+        ShellCommandRunner.Outcome commit = run("cd repo && git commit -q --allow-empty -m two");
         assertThat(commit.status()).isEqualTo(128);
         assertThat(commit.complaints()).anyMatch(line -> line.contains(DENIED));
         assertThat(run("git -C repo log --format=%s").output()).isEqualTo("one\n");
@@ -366,11 +367,11 @@ class EverydayProgramsTest {
 
     @Test
     void withoutQuorumVimDoesNotWrite() throws Exception {
-        Programs.require("vim", "vim");
+        ShellCommandRunner.require("vim", "vim");
         run("echo x > f").succeeded();
         List<String> before = names("");
         mounted.quorate(false);
-        Programs.Outcome written = run("vim -es -u NONE -c 'normal Gomore' -c 'w!' -c 'q!' f");
+        ShellCommandRunner.Outcome written = run("vim -es -u NONE -c 'normal Gomore' -c 'w!' -c 'q!' f");
         assertThat(written.status()).isNotZero();
         assertThat(run("printf '%s\\n' 's/x/y/' 'w!' 'q!' | ex -s f").status()).isNotZero();
         assertThat(top.resolve("f")).hasContent("x\n");

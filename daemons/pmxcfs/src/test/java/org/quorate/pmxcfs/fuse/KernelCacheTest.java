@@ -40,7 +40,7 @@ class KernelCacheTest {
 
     @BeforeEach
     void mount() throws Exception {
-        assumeTrue(Mount.obstacle().isEmpty(), Mount.obstacle());
+        assumeTrue(FuseMount.obstacle().isEmpty(), FuseMount.obstacle());
         assumeTrue(System.getProperty("user.name").equals("root"), "mounting for all users needs root");
         mounts.add(MountedTree.grouped(directory.resolve("mnt"), "n", 33));
     }
@@ -259,7 +259,8 @@ class KernelCacheTest {
             try {
                 return Files.readString(file);
             } catch (FileSystemException e) {
-                if (!"Stale file handle".equals(e.getReason()) || System.nanoTime() - start < StaleNames.CALL_NANOS) {
+                if (!"Stale file handle".equals(e.getReason())
+                        || System.nanoTime() - start < EstaleRetryTracker.CALL_NANOS) {
                     throw e;
                 }
             }

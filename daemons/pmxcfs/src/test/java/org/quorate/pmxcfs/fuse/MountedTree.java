@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.node.Writing;
-import org.quorate.clusterfs.replication.Now;
+import org.quorate.clusterfs.replication.ClockReading;
 import org.quorate.clusterfs.status.NodeStatus;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Stamp;
@@ -18,21 +18,21 @@ import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
-import org.quorate.pmxcfs.GroupOfOne;
+import org.quorate.pmxcfs.SingleNodeTreeWriter;
 import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.files.DebugSwitch;
 import org.quorate.pmxcfs.files.FileService;
 import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.files.Owner;
 import org.quorate.pmxcfs.owner.FileSystemThread;
-import org.quorate.pmxcfs.owner.LocalWriting;
+import org.quorate.pmxcfs.owner.LocalModeTreeWriter;
 import org.quorate.pmxcfs.owner.WallClock;
 
 /** A tree in memory, mounted in this process. */
 final class MountedTree implements AutoCloseable {
     private final Writing writing;
     private final FileSystemThread thread;
-    private final Mount mount;
+    private final FuseMount mount;
     private final List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
     private final List<String> lines;
     private final AtomicInteger forced = new AtomicInteger();
@@ -45,7 +45,7 @@ final class MountedTree implements AutoCloseable {
         NodeStatus status = new NodeStatus(node, 1795332920L, 24897, LogSink.NONE);
         thread = new FileSystemThread(tree, status, writing, WallClock.SYSTEM, this::forced, failures::add).start();
         MountedFiles files = new MountedFiles(thread, node, new Owner(Owner.ROOT, group), new Switch());
-        mount = Mount.at(directory, files, (domain, level, text) -> lines.add(text));
+        mount = FuseMount.at(directory, files, (domain, level, text) -> lines.add(text));
     }
 
     private static final class Switch implements DebugSwitch {
@@ -67,8 +67,8 @@ final class MountedTree implements AutoCloseable {
     }
 
     private static Stamp stamp() {
-        Now now = WallClock.SYSTEM.now();
-        return new Stamp(0, now.clock(), now.elapsed());
+        ClockReading clockReading = WallClock.SYSTEM.now();
+        return new Stamp(0, clockReading.clock(), clockReading.elapsed());
     }
 
     static MountedTree local(Path directory, String node, int group) throws Exception {
@@ -80,7 +80,7 @@ final class MountedTree implements AutoCloseable {
         Tree tree = newTree();
         return new MountedTree(
                 tree,
-                new LocalWriting(tree, WallClock.SYSTEM),
+                new LocalModeTreeWriter(tree, WallClock.SYSTEM),
                 directory,
                 node,
                 group,
@@ -91,7 +91,12 @@ final class MountedTree implements AutoCloseable {
         Tree tree = newTree();
         assertThat(tree.importCorosyncConf(new byte[596], stamp()).isOk()).isTrue();
         return new MountedTree(
-                tree, new GroupOfOne(tree), directory, node, group, Collections.synchronizedList(new ArrayList<>()));
+                tree,
+                new SingleNodeTreeWriter(tree),
+                directory,
+                node,
+                group,
+                Collections.synchronizedList(new ArrayList<>()));
     }
 
     private boolean forced() {
@@ -133,7 +138,7 @@ final class MountedTree implements AutoCloseable {
     }
 
     void quorate(boolean value) {
-        thread.execute(() -> ((GroupOfOne) writing).setQuorate(value));
+        thread.execute(() -> ((SingleNodeTreeWriter) writing).setQuorate(value));
         boolean quorate = thread.ask(FileService.View::quorate);
         assertThat(quorate).isEqualTo(value);
     }

@@ -35,7 +35,7 @@ class RecordedMountTest {
 
     @BeforeEach
     void aMountIsPossible() {
-        assumeTrue(Mount.obstacle().isEmpty(), Mount.obstacle());
+        assumeTrue(FuseMount.obstacle().isEmpty(), FuseMount.obstacle());
         assumeTrue(
                 System.getProperty("user.name").equals("root"),
                 "mounting for all users and acting as some of them needs root");
@@ -116,7 +116,7 @@ class RecordedMountTest {
             Object value = null;
             String result;
             try {
-                value = new RecordedStep(mounted.directory(), node, step).perform();
+                value = new RecordedSyscallStep(mounted.directory(), node, step).perform();
                 result = "OK";
             } catch (SystemCalls.Failed failed) {
                 result = failed.error();

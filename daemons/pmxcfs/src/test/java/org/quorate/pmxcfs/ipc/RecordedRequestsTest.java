@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.base.wire.Endian;
+import org.quorate.clusterfs.message.KvStoreUpdate;
 import org.quorate.clusterfs.message.LogEntry;
-import org.quorate.clusterfs.message.StatusUpdate;
 
 /** Replays recorded client requests, and compares the answers with those of pmxcfs (spec 60 §7). */
 class RecordedRequestsTest {
@@ -38,20 +38,23 @@ class RecordedRequestsTest {
         }
     }
 
-    private int replay(RecordedNode node, String name, Access access) throws IOException {
-        Requests requests = new Requests(node.service(), (domain, level, text) -> lines.add(text));
+    private int replay(RecordedPve2Node node, String name, Pve2AccessLevel access) throws IOException {
+        Pve2RequestHandler requests = new Pve2RequestHandler(node.service(), (domain, level, text) -> lines.add(text));
         List<JsonNode> steps = recorded(name);
         for (JsonNode step : steps) {
             byte[] request = HEX.parseHex(step.get("req").asText());
             byte[] expected = HEX.parseHex(step.get("res").asText());
             int id = Endian.LITTLE.getInt(request, 0);
-            Answer answer = requests.answer(id, Arrays.copyOfRange(request, 16, request.length), access, PID);
-            byte[] encoded = answer.encode(id);
+            Pve2Response pve2Response =
+                    requests.answer(id, Arrays.copyOfRange(request, 16, request.length), access, PID);
+            byte[] encoded = pve2Response.encode(id);
             String what = "%s %d %s".formatted(name, id, printable(request));
-            assertThat(answer.error()).as(what).isEqualTo(step.get("res_error").asInt());
+            assertThat(pve2Response.error())
+                    .as(what)
+                    .isEqualTo(step.get("res_error").asInt());
             assertThat(Endian.LITTLE.getInt(encoded, 0)).as(what).isEqualTo(Endian.LITTLE.getInt(expected, 0));
             assertThat(Endian.LITTLE.getInt(encoded, 8)).as(what).isEqualTo(encoded.length);
-            assertThat(comparable(id, answer.data())).as(what).isEqualTo(comparable(id, data(expected)));
+            assertThat(comparable(id, pve2Response.data())).as(what).isEqualTo(comparable(id, data(expected)));
         }
         return steps.size();
     }
@@ -84,7 +87,7 @@ class RecordedRequestsTest {
 
     @Test
     void ofRootAndOfTheGroup() throws Exception {
-        try (RecordedNode node = new RecordedNode()) {
+        try (RecordedPve2Node node = new RecordedPve2Node()) {
             node.file("datacenter.cfg", "keyboard: en-us\n");
             node.file(
                     "priv/token.cfg",
@@ -98,17 +101,17 @@ class RecordedRequestsTest {
                     "name: vm100\nmemory:  512 \ntags: a\"b\\c\nlock: backup\n[snap]\nlock: other\n");
             node.file("nodes/pxn1/lxc/200.conf", "hostname: ct\nlock: mounted");
 
-            assertThat(replay(node, "root", Access.FULL)).isEqualTo(100);
+            assertThat(replay(node, "root", Pve2AccessLevel.FULL)).isEqualTo(100);
             assertThat(lines).containsExactly("clog_pack: assertion 'priority < 8' failed");
             assertThat(node.sent())
                     .filteredOn(sent -> sent.subtype() == LogEntry.SUBTYPE)
                     .hasSize(6);
             // Every accepted update is sent, including removals.
             assertThat(node.sent())
-                    .filteredOn(sent -> sent.subtype() == StatusUpdate.SUBTYPE)
+                    .filteredOn(sent -> sent.subtype() == KvStoreUpdate.SUBTYPE)
                     .hasSize(13);
             int before = node.sent().size();
-            assertThat(replay(node, "www-data", Access.READ_ONLY)).isEqualTo(11);
+            assertThat(replay(node, "www-data", Pve2AccessLevel.READ_ONLY)).isEqualTo(11);
             assertThat(node.sent()).hasSize(before);
         }
     }
@@ -116,25 +119,27 @@ class RecordedRequestsTest {
     /** The configuration was not recorded, so it is built from the specification's description. */
     @Test
     void ofRepeatedProperties() throws Exception {
-        try (RecordedNode node = new RecordedNode()) {
+        try (RecordedPve2Node node = new RecordedPve2Node()) {
             node.file(
                     "nodes/pxn1/qemu-server/100.conf",
                     "lock: a\nlock: b\nlock: c\nempty:\nsp:   \n tags: x\nnotag\n[snap]\ntags: y\n");
-            assertThat(replay(node, "properties", Access.FULL)).isEqualTo(6);
+            assertThat(replay(node, "properties", Pve2AccessLevel.FULL)).isEqualTo(6);
         }
     }
 
     @Test
     void aSlashTooManyOpensNothingPrivate() throws Exception {
-        try (RecordedNode node = new RecordedNode()) {
+        try (RecordedPve2Node node = new RecordedPve2Node()) {
             node.file("nodes/pxn1/priv/key", "secret");
-            Requests requests = new Requests(node.service(), (domain, level, text) -> lines.add(text));
+            Pve2RequestHandler requests =
+                    new Pve2RequestHandler(node.service(), (domain, level, text) -> lines.add(text));
             for (String path : List.of("nodes//pxn1/priv/key", "//nodes/pxn1//priv/key", "nodes/pxn1/priv/key")) {
                 byte[] data = (path + "\0").getBytes(UTF_8);
-                assertThat(requests.answer(6, data, Access.READ_ONLY, PID).error())
+                assertThat(requests.answer(6, data, Pve2AccessLevel.READ_ONLY, PID)
+                                .error())
                         .as(path)
                         .isEqualTo(-1);
-                assertThat(requests.answer(6, data, Access.FULL, PID).data())
+                assertThat(requests.answer(6, data, Pve2AccessLevel.FULL, PID).data())
                         .asString()
                         .isEqualTo("secret");
             }

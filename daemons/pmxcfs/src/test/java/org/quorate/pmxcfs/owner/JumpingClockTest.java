@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.node.Writing;
-import org.quorate.clusterfs.replication.Now;
+import org.quorate.clusterfs.replication.ClockReading;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
@@ -35,8 +35,8 @@ class JumpingClockTest {
     @BeforeEach
     void makeTree() throws Exception {
         tree = Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, clock, elapsed));
-        WallClock machine = () -> new Now(clock, elapsed);
-        writing = new UpkeepWriting(new LocalWriting(tree, machine), upkeep::add, machine);
+        WallClock machine = () -> new ClockReading(clock, elapsed);
+        writing = new StoreTickingTreeWriter(new LocalModeTreeWriter(tree, machine), upkeep::add, machine);
         for (String each : List.of("priv", "priv/lock", "priv/lock/l")) {
             assertThat(change(new Operation.MakeDirectory(TreePath.of(each))).isOk())
                     .isTrue();

@@ -14,7 +14,7 @@ import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeStore;
 
-/** The file keeps the contract of {@code LogStorage}, on which the tests of {@code CommitLog} rely. */
+/** The file keeps the contract of {@code CommitLogStorage}, on which the tests of {@code CommitLog} rely. */
 class CommitLogFileTest {
     @TempDir
     Path directory;

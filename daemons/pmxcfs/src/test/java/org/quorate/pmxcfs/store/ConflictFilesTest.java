@@ -55,7 +55,7 @@ class ConflictFilesTest {
         assertThat(Files.getPosixFilePermissions(kept)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(ConflictFile.list(database))
                 .containsExactly(new ConflictFile(kept, 1, Instant.ofEpochSecond(now), 2));
-        try (TreeDatabase copy = TreeDatabase.open(kept)) {
+        try (SqliteTreeDatabase copy = SqliteTreeDatabase.open(kept)) {
             assertThat(copy.loadTree(NO_LOG, STAMP).entries()).isEqualTo(tree.entries());
         }
     }

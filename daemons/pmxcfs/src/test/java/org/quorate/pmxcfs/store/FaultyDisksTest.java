@@ -63,8 +63,8 @@ class FaultyDisksTest {
         boolean _ = run("umount", disk().toString());
     }
 
-    private JournaledDatabase open() throws Exception {
-        return JournaledDatabase.open(disk().resolve("config.db"), JournaledDatabase.Settings.DEFAULT, log);
+    private WalBackedDatabase open() throws Exception {
+        return WalBackedDatabase.open(disk().resolve("config.db"), WalBackedDatabase.Settings.DEFAULT, log);
     }
 
     private static Result write(Tree tree, int size) {
@@ -77,7 +77,7 @@ class FaultyDisksTest {
         Path ballast = disk().resolve("ballast");
         Files.write(ballast, new byte[300_000]);
         Checksum sum;
-        try (JournaledDatabase database = open()) {
+        try (WalBackedDatabase database = open()) {
             Tree tree = database.loadTree(STAMP);
             assertThat(tree.apply(new Operation.Create(PATH), STAMP).isOk()).isTrue();
             int size = 1000;
@@ -105,7 +105,7 @@ class FaultyDisksTest {
             assertThat(write(tree, size).isOk()).isTrue();
             sum = tree.checksum();
         }
-        try (JournaledDatabase database = open()) {
+        try (WalBackedDatabase database = open()) {
             assertThat(database.loadTree(STAMP).checksum()).isEqualTo(sum);
         }
     }
@@ -123,7 +123,7 @@ class FaultyDisksTest {
         Path trigger = Path.of("/sys/fs/ext4", device(), "trigger_fs_error");
         assumeTrue(Files.exists(trigger), "the kernel has no " + trigger);
         Checksum sum;
-        JournaledDatabase database = open();
+        WalBackedDatabase database = open();
         Tree tree = database.loadTree(STAMP);
         assertThat(tree.apply(new Operation.Create(PATH), STAMP).isOk()).isTrue();
         assertThat(write(tree, 5000).isOk()).isTrue();
@@ -146,7 +146,7 @@ class FaultyDisksTest {
         assertThat(run("umount", disk().toString())).isTrue();
         boolean _ = run("fsck.ext4", "-y", image.toString());
         mount("mount", "-o", "loop", image.toString(), disk().toString());
-        try (JournaledDatabase again = open()) {
+        try (WalBackedDatabase again = open()) {
             assertThat(again.loadTree(STAMP).checksum()).isEqualTo(sum);
         }
     }

@@ -25,18 +25,18 @@ class KilledProcessTest {
         Random random = new Random();
         Path temporary = Files.createDirectory(aside.resolve("tmp"));
         for (int round = 0; round < 4; round++) {
-            Path directory = InMemory.directory(aside);
+            Path directory = TmpfsDirectories.directory(aside);
             long seed = random.nextLong();
             int acknowledged =
                     killedAfter(200 + random.nextInt(600), random.nextInt(5_000_000), directory, seed, temporary);
             List<Checksum> expected = sums(seed, acknowledged + 1);
-            try (JournaledDatabase database =
-                    JournaledDatabase.open(directory.resolve("config.db"), KilledWriter.SETTINGS, LogSink.NONE)) {
+            try (WalBackedDatabase database =
+                    WalBackedDatabase.open(directory.resolve("config.db"), KilledWriter.SETTINGS, LogSink.NONE)) {
                 assertThat(database.loadTree(KilledWriter.STAMP).checksum())
                         .as("seed %s after change %s", seed, acknowledged)
                         .isIn(expected.get(acknowledged), expected.get(acknowledged + 1));
             }
-            InMemory.remove(directory);
+            TmpfsDirectories.remove(directory);
         }
         assertThat(temporary)
                 .as("SQLite's library is in no file, which would stay")
@@ -74,10 +74,10 @@ class KilledProcessTest {
 
     private static List<Checksum> sums(long seed, int changes) throws Exception {
         Tree tree = Tree.create(TreeStore.NONE, LogSink.NONE, KilledWriter.STAMP);
-        Storm storm = new Storm(seed);
+        RandomTreeChanges randomTreeChanges = new RandomTreeChanges(seed);
         List<Checksum> sums = new ArrayList<>(List.of(tree.checksum()));
         for (int i = 0; i < changes; i++) {
-            storm.change(tree);
+            randomTreeChanges.change(tree);
             sums.add(tree.checksum());
         }
         return sums;

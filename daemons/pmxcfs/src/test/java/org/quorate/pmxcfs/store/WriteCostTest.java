@@ -37,12 +37,12 @@ class WriteCostTest {
 
     @BeforeEach
     void makeDirectory() throws IOException {
-        directory = InMemory.directory(aside);
+        directory = TmpfsDirectories.directory(aside);
     }
 
     @AfterEach
     void removeDirectory() throws IOException {
-        InMemory.remove(directory);
+        TmpfsDirectories.remove(directory);
     }
 
     private static long written() throws IOException {
@@ -87,7 +87,7 @@ class WriteCostTest {
 
     private long costOfJournal(String name, Consumer<Tree> changes) throws Exception {
         Path file = Files.createDirectory(directory.resolve(name)).resolve("config.db");
-        JournaledDatabase database = JournaledDatabase.open(file, JournaledDatabase.Settings.DEFAULT, LogSink.NONE);
+        WalBackedDatabase database = WalBackedDatabase.open(file, WalBackedDatabase.Settings.DEFAULT, LogSink.NONE);
         Tree tree = database.loadTree(STAMP);
         long before = written();
         changes.accept(tree);
@@ -98,7 +98,7 @@ class WriteCostTest {
     /** Measures the baseline, which is pmxcfs's approach: one row and one transaction for each change. */
     private long costOfRows(String name, Consumer<Tree> changes) throws Exception {
         Path file = Files.createDirectory(directory.resolve(name)).resolve("config.db");
-        TreeDatabase database = TreeDatabase.open(file);
+        SqliteTreeDatabase database = SqliteTreeDatabase.open(file);
         Tree tree = database.loadTree(LogSink.NONE, STAMP);
         long before = written();
         changes.accept(tree);
@@ -130,8 +130,8 @@ class WriteCostTest {
         assumeTrue(Files.isReadable(COUNTERS), "the kernel does not count what a thread writes");
         int times = 20;
         Path file = directory.resolve("config.db");
-        try (JournaledDatabase database =
-                JournaledDatabase.open(file, JournaledDatabase.Settings.DEFAULT, LogSink.NONE)) {
+        try (WalBackedDatabase database =
+                WalBackedDatabase.open(file, WalBackedDatabase.Settings.DEFAULT, LogSink.NONE)) {
             Tree tree = database.loadTree(STAMP);
             replace(tree, times, 100);
             database.flush();

@@ -3,11 +3,11 @@ package org.quorate.agent.dashboard;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.diagnosis.fact.Answer;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.diagnosis.fact.Echo;
-import org.quorate.diagnosis.fact.Link;
+import org.quorate.diagnosis.fact.LinkFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.NodeQueryResult;
+import org.quorate.diagnosis.fact.PingResult;
 
 /**
  * The state of one link between all pairs of nodes.
@@ -56,9 +56,9 @@ record LinkMatrix(int link, List<List<Cell>> rows) {
                 .toList();
     }
 
-    private static Cell cell(Answer from, long to, int number) {
+    private static Cell cell(NodeQueryResult from, long to, int number) {
         NodeFacts told = from.facts();
-        Link link = told == null ? null : told.link(to, number).orElse(null);
+        LinkFacts link = told == null ? null : told.link(to, number).orElse(null);
         if (told == null || link == null) {
             return Cell.bare(from.id() == to ? State.SELF : State.UNKNOWN);
         }
@@ -67,14 +67,16 @@ record LinkMatrix(int link, List<List<Cell>> rows) {
         }
         // If a working link answers no ping at all, ICMP is filtered. Only then use knet's latency, which includes the
         // daemons' delays.
-        Echo echo = told.echo(to, number).filter(each -> each.answered() > 0).orElse(null);
-        if (echo == null) {
+        PingResult pingResult =
+                told.echo(to, number).filter(each -> each.answered() > 0).orElse(null);
+        if (pingResult == null) {
             return new Cell(State.UP, link.latencyUs(), -1, link.mtu(), link.downCount());
         }
-        State state = echo.sent() - echo.answered() >= LEAST_LOST
+        State state = pingResult.sent() - pingResult.answered() >= LEAST_LOST
                 ? State.LOSSY
-                : echo.medianUs() > SLOW_US ? State.SLOW : State.UP;
-        return new Cell(state, echo.medianUs(), Math.round(100 * echo.loss()), link.mtu(), link.downCount());
+                : pingResult.medianUs() > SLOW_US ? State.SLOW : State.UP;
+        return new Cell(
+                state, pingResult.medianUs(), Math.round(100 * pingResult.loss()), link.mtu(), link.downCount());
     }
 
     /** Returns the worse of the states that the two ends report. A report from one end is enough. */

@@ -8,10 +8,10 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
-import org.quorate.agent.http.Responses;
+import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
 import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.management.Refusal;
+import org.quorate.management.OperationException;
 
 /**
  * Answers Prometheus scrapes. It counts events from its first scrape onwards, so all listeners of a process must share
@@ -21,7 +21,7 @@ public final class MetricsHandler {
     public static final String PATH = "/metrics";
 
     private final Supplier<NodeFacts> facts;
-    private final EventCounters events = new EventCounters();
+    private final EventLogCounters events = new EventLogCounters();
 
     /**
      * Creates a handler.
@@ -34,33 +34,33 @@ public final class MetricsHandler {
 
     public List<Route> routes() {
         return List.of(Route.page(PATH, this::serve), Route.fallback(Route.ANY_METHOD, PATH, exchange -> {
-            Responses.forbidCachingAndSniffing(exchange);
-            Responses.allowOnlyReading(exchange);
-            Responses.line(exchange, HttpURLConnection.HTTP_BAD_METHOD, "metrics are read with GET");
+            HttpResponses.forbidCachingAndSniffing(exchange);
+            HttpResponses.allowOnlyReading(exchange);
+            HttpResponses.line(exchange, HttpURLConnection.HTTP_BAD_METHOD, "metrics are read with GET");
         }));
     }
 
     private void serve(HttpExchange exchange) throws IOException {
-        Responses.forbidCachingAndSniffing(exchange);
-        Format format =
-                Format.accepted(String.join(",", exchange.getRequestHeaders().getOrDefault("Accept", List.of())));
+        HttpResponses.forbidCachingAndSniffing(exchange);
+        ScrapeFormat format = ScrapeFormat.accepted(
+                String.join(",", exchange.getRequestHeaders().getOrDefault("Accept", List.of())));
         String text;
         try {
             text = scrape().text(format);
         } catch (RuntimeException e) {
-            Responses.line(
+            HttpResponses.line(
                     exchange,
                     HttpURLConnection.HTTP_INTERNAL_ERROR,
-                    Refusal.of(e).text());
+                    OperationException.of(e).text());
             return;
         }
-        Responses.send(exchange, HttpURLConnection.HTTP_OK, format.contentType(), text.getBytes(UTF_8));
+        HttpResponses.send(exchange, HttpURLConnection.HTTP_OK, format.contentType(), text.getBytes(UTF_8));
     }
 
-    Samples scrape() {
+    ScrapeSamples scrape() {
         long start = System.nanoTime();
         NodeFacts node = facts.get();
-        Samples samples = new Samples();
+        ScrapeSamples samples = new ScrapeSamples();
         HaClusterMetrics.add(node, Duration.ofNanos(System.nanoTime() - start), samples);
         RingMetrics.add(node, samples);
         LinkMetrics.add(node, samples);

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 class HaClusterMetricsTest {
     private static final Path RECORDINGS = Path.of("src/test/resources/ha_cluster_exporter");
 
-    private record Situation(String name, Consumer<ExampleNode> trouble, List<String> firing) {
+    private record Situation(String name, Consumer<ExampleNodeFacts> trouble, List<String> firing) {
         Map<String, String> theirs() throws IOException {
-            return ExampleNode.samples(Files.readString(RECORDINGS.resolve(name + ".prom")));
+            return ExampleNodeFacts.samples(Files.readString(RECORDINGS.resolve(name + ".prom")));
         }
 
         Map<String, String> ours() {
-            ExampleNode node = new ExampleNode();
+            ExampleNodeFacts node = new ExampleNodeFacts();
             node.hasDevice = false;
             trouble.accept(node);
             return node.samples();
@@ -55,13 +55,13 @@ class HaClusterMetricsTest {
 
     @Test
     void theQuorumDeviceIsAMemberWithTheId0() {
-        assertThat(new ExampleNode().samples())
+        assertThat(new ExampleNodeFacts().samples())
                 .containsEntry("ha_cluster_corosync_member_votes{local=\"false\",node=\"Qdevice\",node_id=\"0\"}", "2");
     }
 
     @Test
     void theUsualAlertsFireOnOursAsOnTheirs(@TempDir Path directory) throws IOException, InterruptedException {
-        RuleTrials trials = new RuleTrials(RECORDINGS.resolve("usual-alerts.yml"));
+        AlertRuleCases trials = new AlertRuleCases(RECORDINGS.resolve("usual-alerts.yml"));
         for (Situation situation : SITUATIONS) {
             String[] firing = situation.firing.toArray(String[]::new);
             trials.add(situation.name + ", theirs", situation.theirs(), firing);

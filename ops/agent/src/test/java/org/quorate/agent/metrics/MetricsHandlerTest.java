@@ -23,13 +23,13 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.http.Router;
-import org.quorate.diagnosis.fact.Event;
+import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NodeFacts;
 
 class MetricsHandlerTest {
     private static final String LINK = "{link=\"1\",peer=\"pve2\",peer_id=\"2\"}";
 
-    private final ExampleNode node = new ExampleNode();
+    private final ExampleNodeFacts node = new ExampleNodeFacts();
 
     private record Reply(int status, String type, String text) {}
 
@@ -74,8 +74,8 @@ class MetricsHandlerTest {
                                 ";",
                                 "application/openmetrics-text; q=0",
                                 "application/openmetrics-text;q=0.5, text/plain")
-                        .map(Format::accepted))
-                .containsOnly(Format.PROMETHEUS);
+                        .map(ScrapeFormat::accepted))
+                .containsOnly(ScrapeFormat.PROMETHEUS);
     }
 
     @Test
@@ -97,7 +97,7 @@ class MetricsHandlerTest {
         node.clusterName = "a\"b\\c\nd";
         node.unknown = Map.of(NodeFacts.PROGRAMS, "no /proc");
         String text = node.text();
-        assertThat(Metric.values())
+        assertThat(PrometheusMetric.values())
                 .allSatisfy(metric -> assertThat(text).contains("# TYPE " + metric.sampleName() + ' '));
         assertThat(text).contains("cluster=\"a\\\"b\\\\c\\nd\"");
         Promtool.accepts(text, "check", "metrics");
@@ -144,22 +144,23 @@ class MetricsHandlerTest {
     @Test
     void anEventCountsOnceAndForGood() {
         MetricsHandler handler = new MetricsHandler(node::facts);
-        Function<List<Event>, Map<String, String>> scrape = events -> {
+        Function<List<LoggedEvent>, Map<String, String>> scrape = events -> {
             node.events = events;
-            return ExampleNode.samples(handler.scrape().text(Format.PROMETHEUS));
+            return ExampleNodeFacts.samples(handler.scrape().text(ScrapeFormat.PROMETHEUS));
         };
         String joins = "quorate_membership_changes_total{cause=\"join\"}";
-        Event old = ExampleNode.event(-1, Event.Kind.RING, "join");
-        Event first = ExampleNode.event(5000, Event.Kind.RING, "join");
-        Event clockSetBack = ExampleNode.event(2000, Event.Kind.RING, "join");
+        LoggedEvent old = ExampleNodeFacts.event(-1, LoggedEvent.Kind.RING, "join");
+        LoggedEvent first = ExampleNodeFacts.event(5000, LoggedEvent.Kind.RING, "join");
+        LoggedEvent clockSetBack = ExampleNodeFacts.event(2000, LoggedEvent.Kind.RING, "join");
         assertThat(scrape.apply(List.of(old))).containsEntry(joins, "0");
         assertThat(scrape.apply(List.of(old, first))).containsEntry(joins, "1");
         assertThat(scrape.apply(List.of())).containsEntry(joins, "1");
-        assertThat(scrape.apply(List.of(first, clockSetBack, ExampleNode.event(3000, Event.Kind.STALLED, ""))))
+        assertThat(scrape.apply(
+                        List.of(first, clockSetBack, ExampleNodeFacts.event(3000, LoggedEvent.Kind.STALLED, ""))))
                 .containsEntry(joins, "2")
                 .containsEntry("quorate_engine_stalled_seconds_total", "1.5");
-        List<Event> flood = LongStream.range(6000, 9000)
-                .mapToObj(at -> ExampleNode.event(at, Event.Kind.RING, "join"))
+        List<LoggedEvent> flood = LongStream.range(6000, 9000)
+                .mapToObj(at -> ExampleNodeFacts.event(at, LoggedEvent.Kind.RING, "join"))
                 .toList();
         assertThat(scrape.apply(flood)).containsEntry(joins, "3002");
         assertThat(scrape.apply(flood)).containsEntry(joins, "3002");
@@ -169,7 +170,7 @@ class MetricsHandlerTest {
     void theManualHasEveryMetric() throws IOException {
         assertThat(Files.readAllLines(Path.of("../../docs/reference/metrics.md")).stream()
                         .filter(line -> line.matches("\\| `(ha_cluster|quorate)_.*")))
-                .containsExactlyInAnyOrderElementsOf(Stream.of(Metric.values())
+                .containsExactlyInAnyOrderElementsOf(Stream.of(PrometheusMetric.values())
                         .map(metric -> "| `%s` | %s | %s |"
                                 .formatted(metric.sampleName(), String.join(", ", metric.labels()), metric.help()))
                         .toList());

@@ -29,8 +29,8 @@ class MonitoringFilesTest {
     @TempDir
     Path directory;
 
-    private final RuleTrials trials = new RuleTrials(RULES);
-    private final Map<String, String> well = new ExampleNode().samples();
+    private final AlertRuleCases trials = new AlertRuleCases(RULES);
+    private final Map<String, String> well = new ExampleNodeFacts().samples();
     private final Set<String> tried = new HashSet<>();
 
     private static List<String> found(String regex, Path file) throws IOException {
@@ -43,7 +43,9 @@ class MonitoringFilesTest {
 
     @Test
     void everyMetricThatTheyNameExists() throws IOException {
-        List<String> names = Stream.of(Metric.values()).map(Metric::sampleName).toList();
+        List<String> names = Stream.of(PrometheusMetric.values())
+                .map(PrometheusMetric::sampleName)
+                .toList();
         for (Path file : List.of(RULES, DASHBOARD)) {
             assertThat(found("\\b((?:quorate|ha_cluster)_\\w+)", file))
                     .isNotEmpty()

@@ -2,7 +2,7 @@ package org.quorate.cli.command;
 
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.quorate.base.Spelling;
+import org.quorate.base.SpellingSuggestions;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -47,7 +47,7 @@ public final class HelpCommand implements Callable<Integer> {
                 throw new CommandFailure(
                         ExitCode.USAGE,
                         "there is no command '" + shown.getCommandSpec().qualifiedName() + " " + word + "'"
-                                + Spelling.hint(word, WrongUse.commands(shown)));
+                                + SpellingSuggestions.hint(word, UsageErrorReporter.commands(shown)));
             }
             shown = next;
         }

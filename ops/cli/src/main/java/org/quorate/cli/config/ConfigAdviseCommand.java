@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.report.AdviceText;
-import org.quorate.cli.target.Patient;
-import org.quorate.diagnosis.advice.Measurements;
+import org.quorate.cli.report.TimeoutAdviceFormatter;
+import org.quorate.cli.selection.DiagnosisTargetOptions;
+import org.quorate.diagnosis.advice.LatencyMeasurements;
 import org.quorate.diagnosis.advice.TimeoutAdvice;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.diagnosis.fact.Settings;
-import org.quorate.diagnosis.fact.Words;
+import org.quorate.diagnosis.fact.TextFormatting;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,24 +31,24 @@ final class ConfigAdviseCommand implements Callable<Integer> {
     private static final Duration BUDGET = Duration.ofSeconds(10);
 
     @Mixin
-    private final Patient patient = new Patient();
+    private final DiagnosisTargetOptions diagnosisTargetOptions = new DiagnosisTargetOptions();
 
     @Option(names = "--json", description = "Print one JSON object instead of text.")
     private boolean json;
 
     @Override
     public Integer call() throws CommandFailure {
-        ClusterFacts cluster = patient.survey().take(BUDGET);
-        Settings settings = cluster.own().facts().settings();
+        ClusterFacts cluster = diagnosisTargetOptions.survey().take(BUDGET);
+        CorosyncSettings settings = cluster.own().facts().settings();
         if (settings.nodes().isEmpty()) {
             String late = cluster.own().facts().unknown().get(NodeFacts.CONF);
             throw new CommandFailure("nothing could be measured: no daemon answers, and "
                     + (late == null
                             ? "there is no corosync.conf with a node list; see 'quorate config check'"
-                            : "corosync.conf could not be read: " + Words.printable(late)));
+                            : "corosync.conf could not be read: " + TextFormatting.printable(late)));
         }
-        TimeoutAdvice advice = TimeoutAdvice.of(settings, Measurements.of(cluster));
-        System.out.print(json ? AdviceText.json(advice) + '\n' : AdviceText.text(advice));
+        TimeoutAdvice advice = TimeoutAdvice.of(settings, LatencyMeasurements.of(cluster));
+        System.out.print(json ? TimeoutAdviceFormatter.json(advice) + '\n' : TimeoutAdviceFormatter.text(advice));
         return switch (advice.verdict()) {
             case FITS -> ExitCode.OK;
             case TOO_SHORT, TOO_LONG, NONE_FITS -> ExitCode.DEGRADED;

@@ -2,10 +2,10 @@ package org.quorate.cli.config;
 
 import java.util.concurrent.Callable;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.report.AuditText;
+import org.quorate.cli.report.ConfigCheckFormatter;
 import org.quorate.config.audit.ConfigurationAudit;
-import org.quorate.daemon.StartProspect;
-import org.quorate.host.LocalMachine;
+import org.quorate.daemon.StartupPrediction;
+import org.quorate.host.LocalHostEnvironment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,11 +32,11 @@ final class ConfigCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        LocalMachine machine = new LocalMachine(null, null);
+        LocalHostEnvironment machine = new LocalHostEnvironment(null, null);
         ConfigurationAudit audit = anyMachine
-                ? ConfigurationAudit.anywhere(file, machine, StartProspect::rehearse)
-                : ConfigurationAudit.here(file, machine, StartProspect::rehearse);
-        AuditText report = new AuditText(file, audit, anyMachine);
+                ? ConfigurationAudit.anywhere(file, machine, StartupPrediction::rehearse)
+                : ConfigurationAudit.here(file, machine, StartupPrediction::rehearse);
+        ConfigCheckFormatter report = new ConfigCheckFormatter(file, audit, anyMachine);
         System.out.print(json ? report.json() + '\n' : report.text());
         return audit.hasErrors() ? ExitCode.ERROR : ExitCode.OK;
     }

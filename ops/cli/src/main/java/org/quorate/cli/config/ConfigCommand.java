@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.report.ConfigurationText;
+import org.quorate.cli.report.ConfigShowFormatter;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.error.ConfigurationError;
 import org.quorate.config.file.ConfSyntaxException;
-import org.quorate.config.file.ConfigurationFiles;
+import org.quorate.config.file.ConfigurationFileLoader;
 import org.quorate.config.host.DefaultPaths;
 import org.quorate.config.key.EffectiveValue;
-import org.quorate.host.LocalMachine;
+import org.quorate.host.LocalHostEnvironment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -44,12 +44,12 @@ public final class ConfigCommand {
         public Integer call() throws CommandFailure {
             Cmap configured;
             try {
-                configured = ConfigurationFiles.load(file, new LocalMachine(null, null));
+                configured = ConfigurationFileLoader.load(file, new LocalHostEnvironment(null, null));
             } catch (ConfSyntaxException unreadable) {
                 throw new CommandFailure(unreadable.text());
             }
             List<EffectiveValue> values = EffectiveValue.allOf(configured);
-            System.out.print(json ? ConfigurationText.json(file, values) + '\n' : ConfigurationText.table(values));
+            System.out.print(json ? ConfigShowFormatter.json(file, values) + '\n' : ConfigShowFormatter.table(values));
             ConfigurationError violation = EffectiveValue.valuesOf(configured).violation();
             if (violation != null) {
                 throw new CommandFailure("no node can start with " + file + ": " + violation.text());

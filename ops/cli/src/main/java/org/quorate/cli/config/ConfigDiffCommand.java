@@ -3,11 +3,11 @@ package org.quorate.cli.config;
 import java.util.concurrent.Callable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.report.DiffText;
+import org.quorate.cli.report.ConfigDiffFormatter;
 import org.quorate.config.audit.ConfigurationDiff;
-import org.quorate.daemon.StartProspect;
-import org.quorate.diagnosis.fact.Words;
-import org.quorate.host.LocalMachine;
+import org.quorate.daemon.StartupPrediction;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.host.LocalHostEnvironment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,12 +32,13 @@ final class ConfigDiffCommand implements Callable<Integer> {
     public Integer call() throws CommandFailure {
         ConfigurationDiff diff;
         try {
-            diff = ConfigurationDiff.of(before, after, new LocalMachine(null, null), StartProspect::rehearse);
-        } catch (ConfigurationDiff.Unusable unusable) {
-            throw new CommandFailure(Words.printable(String.valueOf(unusable.getMessage()))
+            diff = ConfigurationDiff.of(
+                    before, after, new LocalHostEnvironment(null, null), StartupPrediction::rehearse);
+        } catch (ConfigurationDiff.InvalidFileException exception) {
+            throw new CommandFailure(TextFormatting.printable(String.valueOf(exception.getMessage()))
                     + "\nNo node can start with that file; 'quorate config check --any-machine FILE' lists all errors");
         }
-        System.out.print(json ? DiffText.json(before, after, diff) + '\n' : DiffText.text(diff));
+        System.out.print(json ? ConfigDiffFormatter.json(before, after, diff) + '\n' : ConfigDiffFormatter.text(diff));
         return switch (diff.effect()) {
             case NONE, RELOAD -> ExitCode.OK;
             case RESTART, RESTART_ALL -> ExitCode.DEGRADED;

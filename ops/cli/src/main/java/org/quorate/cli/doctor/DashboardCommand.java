@@ -6,12 +6,12 @@ import java.net.UnknownHostException;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.quorate.agent.PlainServer;
+import org.quorate.agent.ReadOnlyHttpServer;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.target.Patient;
-import org.quorate.diagnosis.gather.Gatherer;
-import org.quorate.diagnosis.gather.Survey;
+import org.quorate.cli.selection.DiagnosisTargetOptions;
+import org.quorate.diagnosis.gather.ClusterFactsCollector;
+import org.quorate.diagnosis.gather.NodeFactsCollector;
 import org.quorate.posix.net.NameResolver;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,7 +24,7 @@ public final class DashboardCommand implements Callable<Integer> {
     private static final int LAST_PORT = 65_535;
 
     @Mixin
-    private final Patient patient = new Patient();
+    private final DiagnosisTargetOptions diagnosisTargetOptions = new DiagnosisTargetOptions();
 
     @Option(
             names = "--listen",
@@ -51,9 +51,10 @@ public final class DashboardCommand implements Callable<Integer> {
         if (address.isUnresolved()) {
             throw new CommandFailure("cannot listen on " + listen + ": '" + host + "' resolves to no address");
         }
-        Survey survey = patient.survey();
-        Gatherer gatherer = patient.gatherer();
-        try (PlainServer server = new PlainServer(address, survey, () -> gatherer.gather(Gatherer.USUAL_BUDGET))) {
+        ClusterFactsCollector collector = diagnosisTargetOptions.survey();
+        NodeFactsCollector nodeFactsCollector = diagnosisTargetOptions.gatherer();
+        try (ReadOnlyHttpServer server = new ReadOnlyHttpServer(
+                address, collector, () -> nodeFactsCollector.gather(NodeFactsCollector.USUAL_BUDGET))) {
             System.out.println("http://" + host + ':' + server.address().getPort() + '/');
             System.out.flush();
             if (!address.getAddress().isLoopbackAddress()) {

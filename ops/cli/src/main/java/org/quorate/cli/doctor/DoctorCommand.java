@@ -1,18 +1,18 @@
 package org.quorate.cli.doctor;
 
 import java.util.concurrent.Callable;
-import org.quorate.cli.command.Colours;
+import org.quorate.cli.command.ColorOption;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.command.Repetition;
-import org.quorate.cli.report.DoctorText;
-import org.quorate.cli.target.Patient;
+import org.quorate.cli.command.WatchOption;
+import org.quorate.cli.report.DoctorReportFormatter;
+import org.quorate.cli.selection.DiagnosisTargetOptions;
 import org.quorate.diagnosis.DiagnosisJson;
 import org.quorate.diagnosis.Doctor;
-import org.quorate.diagnosis.Report;
+import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.diagnosis.gather.FactsAnswer;
-import org.quorate.diagnosis.gather.Survey;
+import org.quorate.diagnosis.gather.ClusterFactsCollector;
+import org.quorate.diagnosis.gather.FactsResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,13 +33,13 @@ public final class DoctorCommand implements Callable<Integer> {
     private static final int FAILURES = 2;
 
     @Mixin
-    private final Patient patient = new Patient();
+    private final DiagnosisTargetOptions diagnosisTargetOptions = new DiagnosisTargetOptions();
 
     @Mixin
-    private final Repetition repetition = new Repetition();
+    private final WatchOption watchOption = new WatchOption();
 
     @Mixin
-    private final Colours colours = new Colours();
+    private final ColorOption colorOption = new ColorOption();
 
     @Option(
             names = "--cluster",
@@ -65,21 +65,21 @@ public final class DoctorCommand implements Callable<Integer> {
                     ExitCode.USAGE, "--cluster queries all nodes and --local only this one; give only one of them");
         }
         if (facts) {
-            System.out.println(FactsAnswer.of(patient.gatherer()));
+            System.out.println(FactsResponse.of(diagnosisTargetOptions.gatherer()));
             return ExitCode.OK;
         }
         // Load the checks on another CPU while the nodes are being queried.
         Thread.ofPlatform().daemon().start(Doctor::checks);
-        Survey survey = patient.survey(!local);
-        return repetition.run(json, () -> show(survey.take(patient.nextBudget())));
+        ClusterFactsCollector collector = diagnosisTargetOptions.survey(!local);
+        return watchOption.run(json, () -> show(collector.take(diagnosisTargetOptions.nextBudget())));
     }
 
     private int show(ClusterFacts found) {
-        Report report = Doctor.examine(found, cluster);
+        DoctorReport report = Doctor.examine(found, cluster);
         System.out.print(
                 json
                         ? DiagnosisJson.report(report) + "\n"
-                        : new DoctorText(colours.areOn()).of(found, report, cluster));
+                        : new DoctorReportFormatter(colorOption.areOn()).of(found, report, cluster));
         return switch (report.status()) {
             case WELL -> ExitCode.OK;
             case UNKNOWN, WARNING -> WARNINGS;

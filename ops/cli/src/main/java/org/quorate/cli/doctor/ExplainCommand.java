@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
 import org.quorate.diagnosis.Doctor;
-import org.quorate.diagnosis.fact.Words;
-import org.quorate.diagnosis.finding.Check;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.HealthCheck;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -21,20 +21,21 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure {
-        List<Check> checks = Doctor.checks().stream()
-                .sorted(Comparator.comparing(Check::code))
+        List<HealthCheck> checks = Doctor.checks().stream()
+                .sorted(Comparator.comparing(HealthCheck::code))
                 .toList();
         if (code == null) {
             checks.forEach(check -> System.out.printf("%-14s %s%n", check.code(), check.title()));
             return ExitCode.OK;
         }
         String wanted = code.toUpperCase(Locale.ROOT);
-        Check check = checks.stream()
+        HealthCheck check = checks.stream()
                 .filter(each -> each.code().equals(wanted) || each.code().equals("QR-" + wanted))
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.USAGE,
-                        "there is no code '" + Words.printable(wanted) + "'; 'quorate explain' lists all codes"));
+                        "there is no code '" + TextFormatting.printable(wanted)
+                                + "'; 'quorate explain' lists all codes"));
         System.out.println(check.code() + "  " + check.title() + "\n\n" + check.explanation());
         return ExitCode.OK;
     }

@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.quorate.cli.command.Colours;
+import org.quorate.cli.command.ColorOption;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.report.DoctorText;
-import org.quorate.cli.target.Patient;
+import org.quorate.cli.report.DoctorReportFormatter;
+import org.quorate.cli.selection.DiagnosisTargetOptions;
 import org.quorate.diagnosis.DiagnosisJson;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.diagnosis.fact.Words;
-import org.quorate.diagnosis.history.Story;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.history.ClusterTimeline;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,10 +25,10 @@ public final class HistoryCommand implements Callable<Integer> {
     private static final Pattern AGE = Pattern.compile("([0-9]{1,6})([smhd])");
 
     @Mixin
-    private final Patient patient = new Patient();
+    private final DiagnosisTargetOptions diagnosisTargetOptions = new DiagnosisTargetOptions();
 
     @Mixin
-    private final Colours colours = new Colours();
+    private final ColorOption colorOption = new ColorOption();
 
     @Option(
             names = "--since",
@@ -45,20 +45,20 @@ public final class HistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure {
         Duration age = age(since);
-        ClusterFacts cluster = patient.survey(!local).take(patient.nextBudget());
-        List<Story.Entry> entries = Story.of(cluster).stream()
+        ClusterFacts cluster = diagnosisTargetOptions.survey(!local).take(diagnosisTargetOptions.nextBudget());
+        List<ClusterTimeline.Entry> entries = ClusterTimeline.of(cluster).stream()
                 .filter(entry -> cluster.nowMs() - entry.atMs() <= age.toMillis())
                 .toList();
-        Map<Long, String> missing = Story.missing(cluster);
+        Map<Long, String> missing = ClusterTimeline.missing(cluster);
         if (json) {
             System.out.println(DiagnosisJson.history(entries, List.copyOf(missing.keySet())));
         } else {
-            missing.forEach((id, why) -> System.err.println(
-                    Words.printable("quorate: the events of " + cluster.title(id) + " could not be read: " + why)));
+            missing.forEach((id, why) -> System.err.println(TextFormatting.printable(
+                    "quorate: the events of " + cluster.title(id) + " could not be read: " + why)));
             System.out.print(
                     entries.isEmpty()
                             ? "No events were recorded in the last " + since + ".\n"
-                            : new DoctorText(colours.areOn()).story(entries, cluster.nowMs()));
+                            : new DoctorReportFormatter(colorOption.areOn()).story(entries, cluster.nowMs()));
         }
         return missing.containsKey(cluster.own().id()) ? ExitCode.ERROR : ExitCode.OK;
     }
@@ -68,7 +68,8 @@ public final class HistoryCommand implements Callable<Integer> {
         if (!age.matches()) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    "--since takes a number with s, m, h or d, such as 12h; not '" + Words.printable(text) + '\'');
+                    "--since takes a number with s, m, h or d, such as 12h; not '" + TextFormatting.printable(text)
+                            + '\'');
         }
         return Duration.parse((age.group(2).equals("d") ? "P" : "PT") + text);
     }

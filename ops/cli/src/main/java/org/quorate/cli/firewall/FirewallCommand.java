@@ -10,17 +10,17 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.command.Repetition;
-import org.quorate.cli.report.FirewallText;
-import org.quorate.cli.target.Target;
+import org.quorate.cli.command.WatchOption;
+import org.quorate.cli.report.FirewallOutputFormatter;
+import org.quorate.cli.selection.DaemonTargetOptions;
 import org.quorate.config.audit.ConfigurationAudit;
-import org.quorate.diagnosis.fact.Words;
-import org.quorate.management.Refusal;
-import org.quorate.management.firewall.AllowList;
-import org.quorate.management.firewall.Dialect;
-import org.quorate.management.firewall.LoadedRules;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.management.OperationException;
+import org.quorate.management.firewall.FirewallAllowList;
+import org.quorate.management.firewall.FirewallDialect;
+import org.quorate.management.firewall.FirewallRollbackTimer;
+import org.quorate.management.firewall.LoadedFirewallRules;
 import org.quorate.management.firewall.PacketFilter;
-import org.quorate.management.firewall.Trial;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +40,7 @@ public final class FirewallCommand implements Callable<Integer> {
     private static final int MAX_SECONDS = 3600;
 
     /** The actions, of which at most one may be given. */
-    static final class Act {
+    static final class ActionOptions {
         @Option(
                 names = "--apply",
                 description = "Load the rules. They are rolled back unless you confirm them in time.")
@@ -60,7 +60,7 @@ public final class FirewallCommand implements Callable<Integer> {
     }
 
     @ArgGroup
-    private Act act = new Act();
+    private ActionOptions act = new ActionOptions();
 
     @Option(
             names = "--format",
@@ -70,7 +70,7 @@ public final class FirewallCommand implements Callable<Integer> {
     private @Nullable String format;
 
     @Mixin
-    private final FirewallScope scope = new FirewallScope();
+    private final FirewallScopeOptions scope = new FirewallScopeOptions();
 
     @Option(
             names = "--revert-after",
@@ -88,7 +88,7 @@ public final class FirewallCommand implements Callable<Integer> {
     private boolean json;
 
     @Mixin
-    private final Target target = new Target();
+    private final DaemonTargetOptions target = new DaemonTargetOptions();
 
     @Override
     public Integer call() throws CommandFailure {
@@ -108,30 +108,33 @@ public final class FirewallCommand implements Callable<Integer> {
                 apply();
             } else if (act.confirm) {
                 requireRoot();
-                FirewallTrial.confirm(Trial.pending()
-                        .orElseThrow(() -> new Refusal(
+                FirewallApplyDialog.confirm(FirewallRollbackTimer.pending()
+                        .orElseThrow(() -> new OperationException(
                                 "no rules are waiting for confirmation: they were already confirmed or rolled back;"
                                         + " 'quorate firewall --check' shows what is loaded")));
             } else if (act.remove) {
                 remove();
             } else {
-                AllowList rules = scope.allowList(scope.clusters());
-                System.out.print(json ? FirewallText.json(named(), rules) + '\n' : FirewallText.script(named(), rules));
+                FirewallAllowList rules = scope.allowList(scope.clusters());
+                System.out.print(
+                        json
+                                ? FirewallOutputFormatter.json(named(), rules) + '\n'
+                                : FirewallOutputFormatter.script(named(), rules));
             }
             return ExitCode.OK;
         } catch (IOException failed) {
-            throw new CommandFailure(Refusal.of(failed).text());
+            throw new CommandFailure(OperationException.of(failed).text());
         }
     }
 
-    private Dialect named() throws CommandFailure {
+    private FirewallDialect named() throws CommandFailure {
         String name = Objects.requireNonNullElse(format, "nftables");
-        return Dialect.ALL.stream()
+        return FirewallDialect.ALL.stream()
                 .filter(dialect -> dialect.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.USAGE,
-                        "--format takes nftables, iptables or ebtables, not '" + Words.printable(name) + "'"));
+                        "--format takes nftables, iptables or ebtables, not '" + TextFormatting.printable(name) + "'"));
     }
 
     private static List<PacketFilter> inUse() throws IOException {
@@ -153,9 +156,9 @@ public final class FirewallCommand implements Callable<Integer> {
 
     private void apply() throws CommandFailure, IOException {
         List<ConfigurationAudit> clusters = scope.clusters();
-        AllowList rules = scope.allowList(clusters);
+        FirewallAllowList rules = scope.allowList(clusters);
         if (dryRun) {
-            new FirewallTrial(chosen(isRoot() ? inUse() : List.of()), rules, seconds).tellPlan();
+            new FirewallApplyDialog(chosen(isRoot() ? inUse() : List.of()), rules, seconds).printPlan();
             return;
         }
         requireConsent();
@@ -165,44 +168,46 @@ public final class FirewallCommand implements Callable<Integer> {
         if (!others(inUse, filter).isEmpty()) {
             throw new CommandFailure(others(inUse, filter).getFirst());
         }
-        FirewallTrial trial = new FirewallTrial(filter, rules, seconds);
-        trial.tellPlan();
+        FirewallApplyDialog trial = new FirewallApplyDialog(filter, rules, seconds);
+        trial.printPlan();
         filter.loaded()
                 .ifPresent(loaded -> loaded.allowList()
                         .differencesTo(rules)
                         .forEach(difference -> System.out.println("Currently, " + difference + '.')));
         trial.run(
                 scope.guardsRing() ? target : null,
-                RingReach.noticeTime(clusters.getFirst().cluster()),
+                PeerReachability.noticeTime(clusters.getFirst().cluster()),
                 !yes);
     }
 
     private int check() throws CommandFailure, IOException {
-        AllowList rules = scope.allowList(scope.clusters());
+        FirewallAllowList rules = scope.allowList(scope.clusters());
         requireRoot();
         List<PacketFilter> inUse = inUse();
         PacketFilter filter = chosen(inUse);
-        LoadedRules loaded = filter.loaded().orElse(null);
+        LoadedFirewallRules loaded = filter.loaded().orElse(null);
         List<String> differences = new ArrayList<>(
                 loaded == null
                         ? List.of("no rules are loaded")
                         : loaded.allowList().differencesTo(rules));
-        differences.addAll(loaded == null ? List.of() : loaded.oddities());
+        differences.addAll(loaded == null ? List.of() : loaded.foreignChanges());
         differences.addAll(others(inUse, filter));
         List<String> down = null;
         CommandFailure unknown = null;
         try {
-            down = scope.guardsRing() ? RingReach.down(target) : null;
+            down = scope.guardsRing() ? PeerReachability.down(target) : null;
         } catch (CommandFailure failed) {
             unknown = failed;
         }
-        FirewallText.State state = new FirewallText.State(
+        FirewallOutputFormatter.CheckResult checkResult = new FirewallOutputFormatter.CheckResult(
                 filter.dialect(),
                 loaded != null,
                 differences,
-                Trial.pending().map(FirewallTrial::secondsLeft).orElse(null),
+                FirewallRollbackTimer.pending()
+                        .map(FirewallApplyDialog::secondsLeft)
+                        .orElse(null),
                 down);
-        System.out.print(json ? state.json() + '\n' : state.text());
+        System.out.print(json ? checkResult.json() + '\n' : checkResult.text());
         if (unknown != null && differences.isEmpty()) {
             throw new CommandFailure(unknown.exitCode(), "links: " + unknown.getMessage());
         }
@@ -214,18 +219,18 @@ public final class FirewallCommand implements Callable<Integer> {
      * rules have cut the cluster's links.
      */
     private void remove() throws CommandFailure, IOException {
-        Dialect named = named();
+        FirewallDialect named = named();
         requireRoot();
         List<PacketFilter> filters = inUse().stream()
                 .filter(filter -> format == null || filter.dialect().equals(named))
                 .toList();
         for (PacketFilter filter : filters) {
-            Trial trial = Trial.pending()
+            FirewallRollbackTimer timer = FirewallRollbackTimer.pending()
                     .filter(open -> open.dialect().equals(filter.dialect()))
                     .orElse(null);
             if (!dryRun) {
                 // Confirm a pending trial first, or its rollback timer would restore the earlier rules.
-                boolean _ = trial != null && trial.confirm();
+                boolean _ = timer != null && timer.confirm();
                 filter.remove();
             }
             System.out.println(
@@ -237,7 +242,7 @@ public final class FirewallCommand implements Callable<Integer> {
     }
 
     private void requireConsent() throws CommandFailure {
-        if (!yes && !(Repetition.isTerminal(0) && Repetition.isTerminal())) {
+        if (!yes && !(WatchOption.isTerminal(0) && WatchOption.isTerminal())) {
             throw new CommandFailure(
                     ExitCode.NEEDS_CONSENT,
                     "there is no terminal to ask for confirmation; preview --apply with --dry-run, then add --yes");

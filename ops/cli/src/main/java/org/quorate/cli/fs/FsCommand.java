@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.command.HelpCommand;
-import org.quorate.pmxcfs.backup.BackupFile;
-import org.quorate.pmxcfs.backup.Restoration;
-import org.quorate.pmxcfs.backup.TreeCopy;
+import org.quorate.pmxcfs.backup.BackupRestorer;
+import org.quorate.pmxcfs.backup.BackupWriter;
+import org.quorate.pmxcfs.backup.TreeImportExport;
 import org.quorate.pmxcfs.backup.TreeView;
+import org.quorate.pmxcfs.control.ClusterLockHolder;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.Listing;
-import org.quorate.pmxcfs.control.LockHolder;
 import org.quorate.pmxcfs.control.RefusedException;
 import org.quorate.pmxcfs.control.TreeReport;
 import picocli.CommandLine.Command;
@@ -69,31 +69,31 @@ public final class FsCommand implements Callable<Integer> {
         return path;
     }
 
-    interface Work {
+    interface ClientAction {
         void with(FileSystemClient client) throws IOException, RefusedException, CommandFailure, InterruptedException;
     }
 
-    interface Reading {
+    interface ViewAction {
         void from(TreeView view) throws IOException, RefusedException, CommandFailure;
     }
 
     /** The base class of the subcommands. It selects the file system and reports errors. */
-    abstract static class OnTree implements Callable<Integer> {
+    abstract static class FsSubcommand implements Callable<Integer> {
         @Mixin
-        private final FileSystemTarget target = new FileSystemTarget();
+        private final PmxcfsTargetOptions target = new PmxcfsTargetOptions();
 
-        final int run(Work work) throws CommandFailure, InterruptedException {
+        final int run(ClientAction clientAction) throws CommandFailure, InterruptedException {
             try (FileSystemClient client = target.connect()) {
-                work.with(client);
+                clientAction.with(client);
                 return ExitCode.OK;
             } catch (RefusedException | IOException failed) {
                 throw new CommandFailure(String.valueOf(failed.getMessage()));
             }
         }
 
-        final int read(Reading reading) throws CommandFailure {
+        final int read(ViewAction viewAction) throws CommandFailure {
             try (TreeView view = target.view()) {
-                reading.from(view);
+                viewAction.from(view);
                 return ExitCode.OK;
             } catch (RefusedException | IOException failed) {
                 throw new CommandFailure(String.valueOf(failed.getMessage()));
@@ -105,7 +105,7 @@ public final class FsCommand implements Callable<Integer> {
     @Command(
             name = "ls",
             description = "List a directory, with each entry's size and the time, version and node of its last change.")
-    static final class Ls extends OnTree {
+    static final class Ls extends FsSubcommand {
         @Parameters(
                 arity = "0..1",
                 paramLabel = "PATH",
@@ -125,14 +125,14 @@ public final class FsCommand implements Callable<Integer> {
         public Integer call() throws CommandFailure {
             return read(view -> {
                 List<Listing.Line> lines = recursive ? view.tree(path(path)) : view.list(path(path));
-                System.out.print(json ? TreeText.json(lines) : TreeText.table(lines));
+                System.out.print(json ? FsListingFormatter.json(lines) : FsListingFormatter.table(lines));
             });
         }
     }
 
     /** {@code quorate fs cat}. */
     @Command(name = "cat", description = "Print files.")
-    static final class Cat extends OnTree {
+    static final class Cat extends FsSubcommand {
         @Parameters(arity = "1..*", paramLabel = "PATH", description = "Files.")
         private List<String> paths = List.of();
 
@@ -148,7 +148,7 @@ public final class FsCommand implements Callable<Integer> {
 
     /** {@code quorate fs put}. */
     @Command(name = "put", description = "Create or replace a file atomically.")
-    static final class Put extends OnTree {
+    static final class Put extends FsSubcommand {
         @Parameters(index = "0", paramLabel = "PATH", description = "The path below /etc/pve.")
         private String path = "";
 
@@ -175,7 +175,7 @@ public final class FsCommand implements Callable<Integer> {
 
     /** {@code quorate fs mkdir}. */
     @Command(name = "mkdir", description = "Create a directory.")
-    static final class Mkdir extends OnTree {
+    static final class Mkdir extends FsSubcommand {
         @Parameters(paramLabel = "PATH", description = "Directory.")
         private String path = "";
 
@@ -187,7 +187,7 @@ public final class FsCommand implements Callable<Integer> {
 
     /** {@code quorate fs rm}. */
     @Command(name = "rm", description = "Remove files and empty directories.")
-    static final class Rm extends OnTree {
+    static final class Rm extends FsSubcommand {
         @Parameters(arity = "1..*", paramLabel = "PATH", description = "Files and empty directories.")
         private List<String> paths = List.of();
 
@@ -203,7 +203,7 @@ public final class FsCommand implements Callable<Integer> {
 
     /** {@code quorate fs mv}. */
     @Command(name = "mv", description = "Move a file or an empty directory; an existing file is replaced.")
-    static final class Mv extends OnTree {
+    static final class Mv extends FsSubcommand {
         @Parameters(index = "0", paramLabel = "FROM", description = "The file or directory to move.")
         private String from = "";
 
@@ -222,7 +222,7 @@ public final class FsCommand implements Callable<Integer> {
             description = "Run a command while holding a cluster-wide lock, and exit with the command's status."
                     + " The lock is renewed while the command runs."
                     + " If this process is killed, others can take the lock after 120 s.")
-    static final class Lock extends OnTree {
+    static final class Lock extends FsSubcommand {
         @Option(
                 names = "--timeout",
                 paramLabel = "SECONDS",
@@ -251,8 +251,8 @@ public final class FsCommand implements Callable<Integer> {
                     throw new CommandFailure(
                             ExitCode.USAGE, "a lock name must not be empty or contain a slash: '" + name + "'");
                 }
-                LockHolder holder = new LockHolder(
-                        client, name, LockHolder.RENEWAL, warning -> System.err.println("quorate: " + warning));
+                ClusterLockHolder holder = new ClusterLockHolder(
+                        client, name, ClusterLockHolder.RENEWAL, warning -> System.err.println("quorate: " + warning));
                 if (!holder.take(timeout)) {
                     throw new CommandFailure(
                             ExitCode.TIMEOUT,
@@ -271,7 +271,7 @@ public final class FsCommand implements Callable<Integer> {
                 "List the stored versions of a file or directory, newest first.",
                 "Without a path, print the cluster log as JSON."
             })
-    static final class Log extends OnTree {
+    static final class Log extends FsSubcommand {
         @Parameters(
                 arity = "0..1",
                 paramLabel = "PATH",
@@ -307,7 +307,7 @@ public final class FsCommand implements Callable<Integer> {
                 return run(client -> System.out.print(client.log(count, user)));
             }
             return read(view -> {
-                HistoryText history = HistoryText.of(view, path(wanted));
+                FileVersionsFormatter history = FileVersionsFormatter.of(view, path(wanted));
                 System.out.print(json ? history.json(count) : history.table(count, diff));
             });
         }
@@ -321,7 +321,7 @@ public final class FsCommand implements Callable<Integer> {
                         + " from 'fs log PATH', or any other version of the file system.",
                 "To restore a deleted file: quorate fs show PATH@VERSION | quorate fs put PATH"
             })
-    static final class Show extends OnTree {
+    static final class Show extends FsSubcommand {
         @Parameters(
                 paramLabel = "PATH@VERSION",
                 description = "The file, and the file system version at which to read it.")
@@ -343,7 +343,7 @@ public final class FsCommand implements Callable<Integer> {
 
     /** {@code quorate fs export}. */
     @Command(name = "export", description = "Copy all files into a new directory.")
-    static final class Export extends OnTree {
+    static final class Export extends FsSubcommand {
         @Parameters(
                 paramLabel = "DIR",
                 description = "The directory to create. It must not exist, and only its owner gets access.")
@@ -352,7 +352,7 @@ public final class FsCommand implements Callable<Integer> {
         @Override
         public Integer call() throws CommandFailure {
             return read(view -> {
-                int files = TreeCopy.export(view, directory);
+                int files = TreeImportExport.export(view, directory);
                 System.out.println(files + " files copied to " + directory);
             });
         }
@@ -363,7 +363,7 @@ public final class FsCommand implements Callable<Integer> {
             name = "import",
             description = "Copy a directory's files into the cluster file system. Identical files are skipped,"
                     + " and files that exist only in the cluster are kept.")
-    static final class Import extends OnTree {
+    static final class Import extends FsSubcommand {
         @Option(names = "--dry-run", description = "Only show what would be written.")
         private boolean dryRun;
 
@@ -373,7 +373,7 @@ public final class FsCommand implements Callable<Integer> {
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
             return run(client -> {
-                List<String> written = TreeCopy.read(client, directory, dryRun);
+                List<String> written = TreeImportExport.read(client, directory, dryRun);
                 written.forEach(System.out::println);
                 System.out.println(written.size() + (dryRun ? " would be written" : " written"));
             });
@@ -387,14 +387,14 @@ public final class FsCommand implements Callable<Integer> {
                     "Write a consistent snapshot of all files to a database file."
                             + " Both Quorate's pmxcfs and that of Proxmox VE"
                             + " can use it as config.db. An existing file is replaced only after the new one has been verified.")
-    static final class Backup extends OnTree {
+    static final class Backup extends FsSubcommand {
         @Parameters(paramLabel = "FILE", description = "The backup file. Only its owner can read it.")
         private Path file = Path.of("");
 
         @Override
         public Integer call() throws CommandFailure {
             return read(view -> {
-                TreeReport report = BackupFile.write(view.snapshot(), file);
+                TreeReport report = BackupWriter.write(view.snapshot(), file);
                 System.out.printf(
                         "version %s, %d entries, %d bytes, checksum %s in %s%n",
                         Long.toUnsignedString(report.version()),
@@ -421,7 +421,7 @@ public final class FsCommand implements Callable<Integer> {
             })
     static final class Restore implements Callable<Integer> {
         @Mixin
-        private final FileSystemTarget target = new FileSystemTarget();
+        private final PmxcfsTargetOptions target = new PmxcfsTargetOptions();
 
         @Option(
                 names = "--dry-run",
@@ -444,11 +444,11 @@ public final class FsCommand implements Callable<Integer> {
             if (newerThan != null && newerThan < 0) {
                 throw new CommandFailure(ExitCode.USAGE, "a version cannot be negative: " + newerThan);
             }
-            Restoration restoration = new Restoration(target.database(), newerThan);
+            BackupRestorer backupRestorer = new BackupRestorer(target.database(), newerThan);
             try {
                 List<String> lines = dryRun
-                        ? restoration.dryRun(file, target::runningView)
-                        : restoration.run(file, LocalDateTime.now(ZoneId.systemDefault()));
+                        ? backupRestorer.dryRun(file, target::runningView)
+                        : backupRestorer.run(file, LocalDateTime.now(ZoneId.systemDefault()));
                 lines.forEach(System.out::println);
                 return ExitCode.OK;
             } catch (RefusedException | IOException failed) {
@@ -459,7 +459,7 @@ public final class FsCommand implements Callable<Integer> {
 
     /** {@code quorate fs watch}. */
     @Command(name = "watch", description = "Print a line for each change, until interrupted.")
-    static final class Watch extends OnTree {
+    static final class Watch extends FsSubcommand {
         private static final int PAUSE_MILLIS = 500;
 
         @Parameters(
@@ -471,7 +471,7 @@ public final class FsCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
-            return run(client -> new TreeWatcher(client, path(path))
+            return run(client -> new FsChangePoller(client, path(path))
                     .run(
                             () -> {
                                 System.out.flush();
@@ -489,7 +489,7 @@ public final class FsCommand implements Callable<Integer> {
                     + " or print the checksum of the running file"
                     + " system. Nodes with the same version must have the same checksum."
                     + " Exit status 2 if the node is not quorate.")
-    static final class Verify extends OnTree {
+    static final class Verify extends FsSubcommand {
         @Option(names = "--json", description = "Print one JSON document instead of text.")
         private boolean json;
 
@@ -500,7 +500,9 @@ public final class FsCommand implements Callable<Integer> {
                 TreeReport report = view.report();
                 quorate[0] = report.quorate();
                 System.out.print(
-                        json ? TreeText.json(report, view.isRunning()) : TreeText.report(report, view.isRunning()));
+                        json
+                                ? FsListingFormatter.json(report, view.isRunning())
+                                : FsListingFormatter.report(report, view.isRunning()));
             });
             return status == ExitCode.OK && !quorate[0] ? ExitCode.NOT_QUORATE : status;
         }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         })
 final class FsConflictsCommand implements Callable<Integer> {
     @Mixin
-    private final FileSystemTarget target = new FileSystemTarget();
+    private final PmxcfsTargetOptions target = new PmxcfsTargetOptions();
 
     @Option(names = "--tree", paramLabel = "N", description = "Number of the kept tree (default: the newest).")
     private @Nullable Integer number;
@@ -106,13 +106,13 @@ final class FsConflictsCommand implements Callable<Integer> {
 
     private void list(List<ConflictFile> all, Path database) throws IOException, RefusedException, CommandFailure {
         if (all.isEmpty() && number == null) {
-            System.out.print(json ? ConflictText.json(null, all) : noTree(database) + "\n");
+            System.out.print(json ? FsConflictsFormatter.json(null, all) : noTree(database) + "\n");
             return;
         }
         ConflictFile file = choose(all, database);
         try (TreeView view = target.view()) {
             ConflictReview review = ConflictReview.of(file, view.snapshot(), database);
-            System.out.print(json ? ConflictText.json(review, all) : ConflictText.table(review, all));
+            System.out.print(json ? FsConflictsFormatter.json(review, all) : FsConflictsFormatter.table(review, all));
         }
     }
 

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.playground.LocalNode;
-import org.quorate.cli.playground.Playground;
-import org.quorate.cli.target.LocalCluster;
+import org.quorate.cli.playground.LocalClusterDaemon;
+import org.quorate.cli.playground.LocalClusterDirectory;
+import org.quorate.cli.selection.LocalClusterOption;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.process.Execution;
+import org.quorate.posix.process.ProcessExec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -31,7 +31,7 @@ public final class ExecCommand implements Callable<Integer> {
     private static final String SCRIPT = "exec.sh";
 
     @Mixin
-    private final LocalCluster local = new LocalCluster();
+    private final LocalClusterOption local = new LocalClusterOption();
 
     @Parameters(index = "0", paramLabel = "N", description = "Node id.")
     private int id;
@@ -50,10 +50,10 @@ public final class ExecCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     "options must come before the node id: quorate exec " + command.getFirst() + " ... " + id);
         }
-        LocalNode node = LocalCluster.node(local.playground(), id);
+        LocalClusterDaemon node = LocalClusterOption.node(local.playground(), id);
         ProcessHandle _ = local.daemon(node);
         List<String> words = new ArrayList<>(List.of("unshare", "--mount"));
-        if (!Playground.isRoot()) {
+        if (!LocalClusterDirectory.isRoot()) {
             // An unprivileged user may mount in a user namespace in which it is mapped to root.
             words.add("--map-root-user");
         }
@@ -61,13 +61,13 @@ public final class ExecCommand implements Callable<Integer> {
         words.addAll(command.isEmpty() ? shell(node) : command);
         System.out.flush();
         try {
-            throw Execution.become(words);
+            throw ProcessExec.exec(words);
         } catch (PosixException missing) {
             throw new CommandFailure("cannot run unshare (from the package util-linux): " + missing.errnoText());
         }
     }
 
-    private static List<String> shell(LocalNode node) {
+    private static List<String> shell(LocalClusterDaemon node) {
         System.err.println("quorate: programs in this shell connect to " + node.name() + "; type 'exit' to leave it");
         String shell = System.getenv("SHELL");
         return List.of(shell == null || shell.isEmpty() ? "sh" : shell);

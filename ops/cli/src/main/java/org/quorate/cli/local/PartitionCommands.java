@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.playground.LocalNode;
-import org.quorate.cli.playground.Observation;
-import org.quorate.cli.playground.Playground;
-import org.quorate.cli.target.LocalCluster;
+import org.quorate.cli.playground.LocalClusterDaemon;
+import org.quorate.cli.playground.LocalClusterDirectory;
+import org.quorate.cli.playground.LocalClusterSnapshot;
+import org.quorate.cli.selection.LocalClusterOption;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.ControlClient;
 import org.quorate.tools.corosync.ToolEnvironment;
@@ -32,10 +32,10 @@ public final class PartitionCommands {
                     + " 'partition 1,2/3' isolates node 3. Nodes that are not named form one more group.")
     public static final class Partition implements Callable<Integer> {
         @Mixin
-        private final LocalCluster local = new LocalCluster();
+        private final LocalClusterOption local = new LocalClusterOption();
 
         @Mixin
-        private final Aftermath aftermath = new Aftermath();
+        private final MembershipWait membershipWait = new MembershipWait();
 
         @Parameters(
                 paramLabel = "GROUPS",
@@ -44,10 +44,10 @@ public final class PartitionCommands {
 
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
-            Playground playground = local.playground();
-            Map<Integer, Integer> groupOf = parse(groups, playground.nodes().size());
-            Observation before = Observation.of(playground);
-            for (LocalNode node : running(local, playground)) {
+            LocalClusterDirectory directory = local.playground();
+            Map<Integer, Integer> groupOf = parse(groups, directory.nodes().size());
+            LocalClusterSnapshot before = LocalClusterSnapshot.of(directory);
+            for (LocalClusterDaemon node : running(local, directory)) {
                 List<Integer> cut = new ArrayList<>();
                 for (Map.Entry<Integer, Integer> other : groupOf.entrySet()) {
                     if (!other.getValue().equals(groupOf.get(node.id()))) {
@@ -57,7 +57,7 @@ public final class PartitionCommands {
                 block(node, cut.stream().mapToInt(Integer::intValue).toArray());
             }
             System.out.println("partitioned: " + groups + " (simulated; " + local.command("heal") + " ends it)");
-            aftermath.show(playground, before, now -> now.isGrouped(id -> groupOf.getOrDefault(id, -1)));
+            membershipWait.show(directory, before, now -> now.isGrouped(id -> groupOf.getOrDefault(id, -1)));
             return ExitCode.OK;
         }
 
@@ -98,34 +98,35 @@ public final class PartitionCommands {
     @Command(name = "heal", description = "End all simulated partitions in the local test cluster.")
     public static final class Heal implements Callable<Integer> {
         @Mixin
-        private final LocalCluster local = new LocalCluster();
+        private final LocalClusterOption local = new LocalClusterOption();
 
         @Mixin
-        private final Aftermath aftermath = new Aftermath();
+        private final MembershipWait membershipWait = new MembershipWait();
 
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
-            Playground playground = local.playground();
-            Observation before = Observation.of(playground);
-            for (LocalNode node : running(local, playground)) {
+            LocalClusterDirectory directory = local.playground();
+            LocalClusterSnapshot before = LocalClusterSnapshot.of(directory);
+            for (LocalClusterDaemon node : running(local, directory)) {
                 block(node, new int[0]);
             }
             System.out.println("healed");
-            aftermath.show(playground, before, now -> now.isGrouped(_ -> 0));
+            membershipWait.show(directory, before, now -> now.isGrouped(_ -> 0));
             return ExitCode.OK;
         }
     }
 
-    private static List<LocalNode> running(LocalCluster local, Playground playground) throws CommandFailure {
-        List<LocalNode> running = playground.running();
+    private static List<LocalClusterDaemon> running(LocalClusterOption local, LocalClusterDirectory directory)
+            throws CommandFailure {
+        List<LocalClusterDaemon> running = directory.running();
         if (running.isEmpty()) {
             throw new CommandFailure(
-                    "no node is running in " + playground.directory() + "; " + local.command("up") + " starts them");
+                    "no node is running in " + directory.directory() + "; " + local.command("up") + " starts them");
         }
         return running;
     }
 
-    private static void block(LocalNode node, int[] others) throws CommandFailure {
+    private static void block(LocalClusterDaemon node, int[] others) throws CommandFailure {
         try (ControlClient client = node.connect(ToolEnvironment.STATE_BUDGET)) {
             client.blockPeers(others);
         } catch (ClusterAccessException failed) {

@@ -12,11 +12,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.command.Repetition;
-import org.quorate.cli.playground.LocalNode;
-import org.quorate.cli.playground.Observation;
-import org.quorate.cli.playground.Playground;
-import org.quorate.cli.target.LocalCluster;
+import org.quorate.cli.command.WatchOption;
+import org.quorate.cli.playground.LocalClusterDaemon;
+import org.quorate.cli.playground.LocalClusterDirectory;
+import org.quorate.cli.playground.LocalClusterSnapshot;
+import org.quorate.cli.selection.LocalClusterOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,7 +34,7 @@ public final class UpCommand implements Callable<Integer> {
     private static final int LAST_LINES = 20;
 
     @Mixin
-    private final LocalCluster local = new LocalCluster();
+    private final LocalClusterOption local = new LocalClusterOption();
 
     @Option(names = "--nodes", paramLabel = "N", description = "The number of nodes (default 3).")
     private @Nullable Integer nodes;
@@ -51,46 +51,48 @@ public final class UpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure, InterruptedException {
         boolean isNew = local.openPlayground() == null;
-        Playground playground = playground();
+        LocalClusterDirectory localClusterDirectory = playground();
         List<Process> started = new ArrayList<>();
         int status;
         try {
-            for (LocalNode node : playground.nodes()) {
+            for (LocalClusterDaemon node : localClusterDirectory.nodes()) {
                 started.add(local.start(node));
             }
-            status = show(playground, started);
+            status = show(localClusterDirectory, started);
         } catch (CommandFailure failed) {
             if (local.isDiskFull()) {
-                throw withoutSpace(playground, started, isNew);
+                throw withoutSpace(localClusterDirectory, started, isNew);
             }
             throw failed;
         }
         if (status == ExitCode.TIMEOUT) {
             return status;
         }
-        if (Repetition.isTerminal() && !noFollow) {
+        if (WatchOption.isTerminal() && !noFollow) {
             System.out.println("\nWatching for changes. Ctrl-C stops watching and leaves the nodes running.");
-            LocalCluster.follow(playground);
+            LocalClusterOption.follow(localClusterDirectory);
         }
         return status;
     }
 
     /** Waits for quorum, prints the state of the cluster, and returns the exit status. */
-    private int show(Playground playground, List<Process> started) throws CommandFailure, InterruptedException {
-        if (!awaitQuorum(playground, started)) {
+    private int show(LocalClusterDirectory localClusterDirectory, List<Process> started)
+            throws CommandFailure, InterruptedException {
+        if (!awaitQuorum(localClusterDirectory, started)) {
             System.err.println("quorate: no quorum after " + QUORUM_PATIENCE.toSeconds()
                     + " s; the nodes are still running: see " + local.command("status --node 1") + ", "
                     + local.command("logs 1")
                     + ", " + local.command("down"));
-            System.out.print(Observation.of(playground).table());
+            System.out.print(LocalClusterSnapshot.of(localClusterDirectory).table());
             return ExitCode.TIMEOUT;
         }
-        System.out.print(Observation.of(playground).table());
+        System.out.print(LocalClusterSnapshot.of(localClusterDirectory).table());
         System.out.println();
-        int status = LocalCluster.quorumStatus(playground.nodes().getFirst());
+        int status =
+                LocalClusterOption.quorumStatus(localClusterDirectory.nodes().getFirst());
         System.out.println();
-        new SharedFiles(local, playground, !noFiles).show();
-        System.out.print(new UpHints(local, playground));
+        new SharedFilesDemo(local, localClusterDirectory, !noFiles).show();
+        System.out.print(new UpHints(local, localClusterDirectory));
         return status;
     }
 
@@ -98,27 +100,28 @@ public final class UpCommand implements Callable<Integer> {
      * Stops all nodes and returns the error for a full disk. A node that cannot write its state or log is useless, and
      * the next {@code quorate up} should find the same state as this one did.
      */
-    private CommandFailure withoutSpace(Playground playground, List<Process> started, boolean isNew)
+    private CommandFailure withoutSpace(
+            LocalClusterDirectory localClusterDirectory, List<Process> started, boolean isNew)
             throws CommandFailure, InterruptedException {
-        int _ = Shutdown.of(playground);
+        int _ = LocalClusterShutdown.of(localClusterDirectory);
         for (Process process : started) {
             // The process may not have written its pid file.
             process.destroy();
             int _ = process.waitFor();
         }
         if (isNew) {
-            Shutdown.remove(playground);
+            LocalClusterShutdown.remove(localClusterDirectory);
         }
         return new CommandFailure("no space is left in " + local.directory() + ", which holds the logs and databases; "
                 + "all nodes were stopped" + (isNew ? " and their files removed" : ""));
     }
 
-    private Playground playground() throws CommandFailure {
-        Playground existing = local.openPlayground();
+    private LocalClusterDirectory playground() throws CommandFailure {
+        LocalClusterDirectory existing = local.openPlayground();
         if (existing == null) {
             return create(local.directory());
         }
-        List<LocalNode> running = existing.running();
+        List<LocalClusterDaemon> running = existing.running();
         if (!running.isEmpty()) {
             throw new CommandFailure(
                     ExitCode.ALREADY_UP,
@@ -143,7 +146,7 @@ public final class UpCommand implements Callable<Integer> {
         return existing;
     }
 
-    private static @Nullable String takenAddress(Playground stopped) throws CommandFailure {
+    private static @Nullable String takenAddress(LocalClusterDirectory stopped) throws CommandFailure {
         try {
             return stopped.takenAddress();
         } catch (IOException unknown) {
@@ -151,15 +154,15 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
-    private Playground create(Path directory) throws CommandFailure {
-        if (nodeCount() < 1 || nodeCount() > Playground.MAX_NODES) {
-            throw new CommandFailure(ExitCode.USAGE, "--nodes must be 1 to " + Playground.MAX_NODES);
+    private LocalClusterDirectory create(Path directory) throws CommandFailure {
+        if (nodeCount() < 1 || nodeCount() > LocalClusterDirectory.MAX_NODES) {
+            throw new CommandFailure(ExitCode.USAGE, "--nodes must be 1 to " + LocalClusterDirectory.MAX_NODES);
         }
-        if (linkCount() < 1 || linkCount() > Playground.MAX_LINKS) {
-            throw new CommandFailure(ExitCode.USAGE, "--links must be 1 to " + Playground.MAX_LINKS);
+        if (linkCount() < 1 || linkCount() > LocalClusterDirectory.MAX_LINKS) {
+            throw new CommandFailure(ExitCode.USAGE, "--links must be 1 to " + LocalClusterDirectory.MAX_LINKS);
         }
         try {
-            return Playground.create(directory, nodeCount(), linkCount());
+            return LocalClusterDirectory.create(directory, nodeCount(), linkCount());
         } catch (FileAlreadyExistsException other) {
             throw new CommandFailure(
                     other.getFile() + " exists and is not a local cluster; choose another directory with --dir");
@@ -177,18 +180,19 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     /** Waits until all nodes are in one quorate membership. Fails immediately if a daemon exits. */
-    private boolean awaitQuorum(Playground playground, List<Process> started)
+    private boolean awaitQuorum(LocalClusterDirectory localClusterDirectory, List<Process> started)
             throws CommandFailure, InterruptedException {
         long deadline = System.nanoTime() + QUORUM_PATIENCE.toNanos();
-        System.err.println("quorate: waiting for quorum of " + started.size() + " nodes in " + playground.directory());
+        System.err.println(
+                "quorate: waiting for quorum of " + started.size() + " nodes in " + localClusterDirectory.directory());
         while (System.nanoTime() < deadline) {
             for (int i = 0; i < started.size(); i++) {
                 if (!started.get(i).isAlive()) {
-                    throw new CommandFailure(
-                            report(playground.nodes().get(i), started.get(i).exitValue()));
+                    throw new CommandFailure(report(
+                            localClusterDirectory.nodes().get(i), started.get(i).exitValue()));
                 }
             }
-            if (Observation.of(playground).isComplete()) {
+            if (LocalClusterSnapshot.of(localClusterDirectory).isComplete()) {
                 return true;
             }
             TimeUnit.MILLISECONDS.sleep(100);
@@ -196,7 +200,7 @@ public final class UpCommand implements Callable<Integer> {
         return false;
     }
 
-    private String report(LocalNode node, int exitStatus) {
+    private String report(LocalClusterDaemon node, int exitStatus) {
         StringBuilder text =
                 new StringBuilder(node.name() + " exited with status " + exitStatus + "; its last log lines:");
         for (Path file : List.of(node.output(), node.log())) {

@@ -3,27 +3,27 @@ package org.quorate.cli.local;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.quorate.cli.playground.Playground;
-import org.quorate.cli.target.LocalCluster;
+import org.quorate.cli.playground.LocalClusterDirectory;
+import org.quorate.cli.selection.LocalClusterOption;
 
 /** The hints that {@code quorate up} prints at the end: commands that can be copied and run as they are. */
 final class UpHints {
-    private final LocalCluster local;
-    private final Playground playground;
+    private final LocalClusterOption local;
+    private final LocalClusterDirectory localClusterDirectory;
 
-    UpHints(LocalCluster local, Playground playground) {
+    UpHints(LocalClusterOption local, LocalClusterDirectory directory) {
         this.local = local;
-        this.playground = playground;
+        this.localClusterDirectory = directory;
     }
 
     @Override
     public String toString() {
-        int nodes = playground.nodes().size();
-        StringBuilder text = new StringBuilder("Files:   " + playground.directory() + "\n");
+        int nodes = localClusterDirectory.nodes().size();
+        StringBuilder text = new StringBuilder("Files:   " + localClusterDirectory.directory() + "\n");
         // Name a node, because otherwise the commands would address the machine's own cluster, if it has one.
         text.append(line("Look:", "status --node 1", "links --node 1", "logs 1"));
         if (nodes > 1) {
-            String all = playground.nodes().stream()
+            String all = localClusterDirectory.nodes().stream()
                     .limit(nodes - 1)
                     .map(each -> Integer.toString(each.id()))
                     .collect(Collectors.joining(","));

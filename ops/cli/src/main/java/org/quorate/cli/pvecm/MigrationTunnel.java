@@ -13,13 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
 import org.quorate.host.Subprocess;
-import org.quorate.management.Given;
-import org.quorate.management.Refusal;
+import org.quorate.management.OperationException;
 import org.quorate.management.Subnet;
+import org.quorate.management.ValidatedParameters;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.linux.LinuxMachine;
+import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.management.linux.LinuxNetwork;
-import org.quorate.management.linux.LinuxPrograms;
+import org.quorate.management.linux.LinuxProgramRunner;
 import org.quorate.posix.net.InterfaceAddress;
 
 /** {@code pvecm mtunnel} (spec 70 §1.11). */
@@ -30,15 +30,15 @@ final class MigrationTunnel {
 
     private MigrationTunnel() {}
 
-    static int run(Verb.Call call, Terminal terminal) throws IOException {
-        if (!LinuxMachine.INSTANCE.etcPve().isQuorate()) {
-            terminal.tell("no quorum");
+    static int run(Verb.Call call, TerminalConsole terminal) throws IOException {
+        if (!LinuxManagedHost.INSTANCE.etcPve().isQuorate()) {
+            terminal.print("no quorum");
         } else if (call.given().isOn("get_migration_ip")) {
-            terminal.tell(address(call.given()).map(ip -> "ip: '" + ip + "'").orElse("no ip"));
+            terminal.print(address(call.given()).map(ip -> "ip: '" + ip + "'").orElse("no ip"));
         } else if (call.given().isOn("run-command")) {
-            return runCommand(address(call.given()).orElse(LinuxMachine.INSTANCE.address()), call.rest(), terminal);
+            return runCommand(address(call.given()).orElse(LinuxManagedHost.INSTANCE.address()), call.rest(), terminal);
         } else {
-            terminal.tell("tunnel online");
+            terminal.print("tunnel online");
             String line = "";
             while (line != null && !line.equals("quit")) {
                 line = terminal.nextLine();
@@ -47,23 +47,23 @@ final class MigrationTunnel {
         return 0;
     }
 
-    private static Optional<IpAddress> address(Given given) throws IOException {
+    private static Optional<IpAddress> address(ValidatedParameters parameters) throws IOException {
         Matcher configured = Pattern.compile("(?m)^migration:.*network=([^,\\s]+)")
-                .matcher(LinuxMachine.INSTANCE.files().text(EtcPve.ROOT.resolve("datacenter.cfg")));
-        String network = !given.has("migration_network") && configured.find()
+                .matcher(LinuxManagedHost.INSTANCE.files().text(EtcPve.ROOT.resolve("datacenter.cfg")));
+        String network = !parameters.has("migration_network") && configured.find()
                 ? configured.group(1)
-                : given.text("migration_network");
+                : parameters.text("migration_network");
         if (network.isEmpty()) {
             return Optional.empty();
         }
         Subnet subnet = Subnet.parse(network);
-        List<IpAddress> found = LinuxMachine.INSTANCE.interfaces().stream()
+        List<IpAddress> found = LinuxManagedHost.INSTANCE.interfaces().stream()
                 .map(InterfaceAddress::address)
                 .filter(address -> subnet != null && subnet.contains(address))
                 .distinct()
                 .toList();
         if (found.size() != 1) {
-            throw new Refusal("could not get migration ip: "
+            throw new OperationException("could not get migration ip: "
                     + (found.isEmpty()
                             ? "no IP address configured on local node"
                             : "multiple, different, IP address configured")
@@ -72,9 +72,10 @@ final class MigrationTunnel {
         return Optional.of(found.getFirst());
     }
 
-    private static int runCommand(IpAddress address, List<String> command, Terminal terminal) throws IOException {
+    private static int runCommand(IpAddress address, List<String> command, TerminalConsole terminal)
+            throws IOException {
         if (command.isEmpty()) {
-            throw new Refusal("missing command");
+            throw new OperationException("missing command");
         }
         try (Socket socket = accept(address, terminal)) {
             Process process = Subprocess.builder(command)
@@ -94,7 +95,7 @@ final class MigrationTunnel {
                     }
                 }
             });
-            return LinuxPrograms.await(process);
+            return LinuxProgramRunner.await(process);
         }
     }
 
@@ -110,17 +111,17 @@ final class MigrationTunnel {
         }
     }
 
-    private static Socket accept(IpAddress address, Terminal terminal) throws IOException {
+    private static Socket accept(IpAddress address, TerminalConsole terminal) throws IOException {
         String reason = "";
         for (int port = FIRST_PORT; port < FIRST_PORT + PORTS; port++) {
             try (ServerSocket server = new ServerSocket(port, 1, LinuxNetwork.inet(address))) {
-                terminal.tell(address + "\n" + port);
+                terminal.print(address + "\n" + port);
                 server.setSoTimeout(ACCEPT_MILLIS);
                 return server.accept();
             } catch (BindException taken) {
                 reason = String.valueOf(taken.getMessage());
             }
         }
-        throw new Refusal("no port from " + FIRST_PORT + " upwards is free on " + address + ": " + reason);
+        throw new OperationException("no port from " + FIRST_PORT + " upwards is free on " + address + ": " + reason);
     }
 }

@@ -12,33 +12,33 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
-import org.quorate.management.Given;
-import org.quorate.management.Refusal;
+import org.quorate.management.OperationException;
+import org.quorate.management.ValidatedParameters;
 import org.quorate.management.api.ClusterApi;
 import org.quorate.management.change.AuthkeyRotation;
 import org.quorate.management.change.CertificateUpdate;
-import org.quorate.management.change.Creation;
-import org.quorate.management.change.DeviceSetup;
-import org.quorate.management.change.ExpectedVotes;
-import org.quorate.management.change.Leaving;
+import org.quorate.management.change.ClusterCreation;
+import org.quorate.management.change.ClusterLeave;
+import org.quorate.management.change.ExpectedVotesOverride;
 import org.quorate.management.change.LinkChange;
-import org.quorate.management.change.Removal;
-import org.quorate.management.change.Renaming;
-import org.quorate.management.conf.ClusterConf;
+import org.quorate.management.change.NodeRemoval;
+import org.quorate.management.change.NodeRename;
+import org.quorate.management.change.QdeviceSetup;
+import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.Machine;
-import org.quorate.management.host.MachineLock;
-import org.quorate.management.join.CatchUp;
-import org.quorate.management.join.JoinJournal;
-import org.quorate.management.join.Joining;
-import org.quorate.management.join.Reception;
+import org.quorate.management.host.LocalOperationLock;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.join.JoinClient;
+import org.quorate.management.join.JoinRecoveryLog;
+import org.quorate.management.join.JoinServer;
+import org.quorate.management.join.StartupConfigFetcher;
 import org.quorate.management.keys.CaRotation;
-import org.quorate.management.keys.Invitation;
-import org.quorate.management.keys.Tickets;
-import org.quorate.management.linux.LinuxMachine;
+import org.quorate.management.keys.JoinToken;
+import org.quorate.management.keys.LoginTickets;
+import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.FileAccess;
-import org.quorate.posix.process.Accounts;
+import org.quorate.posix.process.UnixAccounts;
 
 /** Runs a {@code pvecm} command line and returns its exit status (spec 70 §1). */
 public final class Pvecm {
@@ -55,9 +55,9 @@ public final class Pvecm {
         int run(String... words);
     }
 
-    private final Machine machine = LinuxMachine.INSTANCE;
+    private final ManagedHost managedHost = LinuxManagedHost.INSTANCE;
     private final Tools tools;
-    private Terminal terminal = new Terminal("1".equals(System.getenv("PVECM_CLASSIC")));
+    private TerminalConsole terminal = new TerminalConsole("1".equals(System.getenv("PVECM_CLASSIC")));
 
     public Pvecm(Tools tools) {
         this.tools = tools;
@@ -75,16 +75,16 @@ public final class Pvecm {
         }
         try {
             Verb.Call call = verb.read(line, terminal);
-            terminal = call.given().isOn("classic") ? new Terminal(true) : terminal;
+            terminal = call.given().isOn("classic") ? new TerminalConsole(true) : terminal;
             prepare(verb);
             return run(verb, call);
         } catch (IOException | RuntimeException e) {
-            Refusal refusal = Refusal.of(e);
+            OperationException exception = OperationException.of(e);
             terminal.warn(
-                    refusal.kind() == Refusal.Kind.PARAMETER
-                            ? "400 " + refusal.text() + '\n' + PvecmHelp.synopsis(verb)
-                            : refusal.text());
-            return refusal.kind() == Refusal.Kind.NO_CLUSTER ? NO_CLUSTER : FAILED;
+                    exception.kind() == OperationException.Kind.PARAMETER
+                            ? "400 " + exception.text() + '\n' + PvecmHelp.synopsis(verb)
+                            : exception.text());
+            return exception.kind() == OperationException.Kind.NO_CLUSTER ? NO_CLUSTER : FAILED;
         }
     }
 
@@ -92,63 +92,69 @@ public final class Pvecm {
         if (verb == Verb.HELP) {
             return;
         }
-        if (Accounts.effectiveUser() != 0) {
-            throw new Refusal("please run as root");
+        if (UnixAccounts.effectiveUser() != 0) {
+            throw new OperationException("please run as root");
         }
         if (Set.of(Verb.ADD, Verb.REPLACE, Verb.LEAVE).contains(verb)
                 && Path.of("").toAbsolutePath().startsWith(EtcPve.ROOT)) {
-            throw new Refusal("Navigate out of /etc/pve before running 'pvecm " + verb.words()
+            throw new OperationException("Navigate out of /etc/pve before running 'pvecm " + verb.words()
                     + "', for example by running 'cd'.");
         }
         boolean needsNoMount = verb == Verb.CATCHUP
                 || verb == Verb.UPDATECERTS
-                || ((verb == Verb.ADD || verb == Verb.REPLACE) && JoinJournal.isPending(machine));
-        if (!needsNoMount && !machine.etcPve().isMounted()) {
-            String name = machine.name();
-            terminal.advise((machine.addressOf(name).isPresent()
+                || ((verb == Verb.ADD || verb == Verb.REPLACE) && JoinRecoveryLog.isPending(managedHost));
+        if (!needsNoMount && !managedHost.etcPve().isMounted()) {
+            String name = managedHost.name();
+            terminal.advise((managedHost.addressOf(name).isPresent()
                             ? ""
                             : "pmxcfs needs the name '" + name
                                     + "' to resolve to an address that other machines can reach.\n"
-                                    + machine.hostsAdvice(name) + '\n')
+                                    + managedHost.hostsAdvice(name) + '\n')
                     + "Start it: systemctl enable --now pve-cluster");
-            machine.etcPve().requireMount();
+            managedHost.etcPve().requireMount();
         }
     }
 
     private int run(Verb verb, Verb.Call call) throws IOException {
-        Given given = call.given();
+        ValidatedParameters validatedParameters = call.given();
         return switch (verb) {
             case HELP -> print(help(call.rest()));
             case APIVER -> print("1");
-            case STATUS -> status(given.isOn("json"));
-            case NODES -> given.isOn("json") ? quorumtool("-l", "--json") : quorumtool("-l");
+            case STATUS -> status(validatedParameters.isOn("json"));
+            case NODES -> validatedParameters.isOn("json") ? quorumtool("-l", "--json") : quorumtool("-l");
             case MTUNNEL -> MigrationTunnel.run(call, terminal);
-            case API -> print(inAscii(api(given)));
+            case API -> print(inAscii(api(validatedParameters)));
             case CATCHUP -> catchUp();
-            case INVITE -> invite(given.number("minutes", INVITATION_MINUTES));
+            case INVITE -> invite(validatedParameters.number("minutes", INVITATION_MINUTES));
             case EXPECTED ->
                 terminal.wantsClassic()
-                        ? quorumtool("-e", given.text("expected"))
-                        : change(() -> new ExpectedVotes(machine)
-                                .set(given.number("expected", 0), given.isOn("others-are-off"), terminal));
-            case KEYGEN -> change(() -> new Creation(machine).makeKey(Path.of(given.text("filename")), terminal));
-            case CREATE -> change(() -> new Creation(machine).run(given, terminal));
-            case ADD, REPLACE -> change(new Joining(machine, given, verb == Verb.REPLACE, terminal)::run);
-            case ADDNODE -> change(() -> new Reception(machine, terminal).addNode(given));
-            case DELNODE -> change(() -> new Removal(machine).run(given.text("node"), terminal));
-            case LEAVE -> change(() -> new Leaving(machine).run(given.isOn("yes"), terminal));
-            case RENAME -> change(() -> new Renaming(machine).run(given.text("name"), terminal));
-            case ROTATE_AUTHKEY -> change(() -> new AuthkeyRotation(machine).run(terminal));
-            case ROTATE_CA -> change(() -> new CaRotation(machine).run(terminal));
-            case UPDATECERTS -> change(() -> new CertificateUpdate(machine).run(given, terminal));
+                        ? quorumtool("-e", validatedParameters.text("expected"))
+                        : change(() -> new ExpectedVotesOverride(managedHost)
+                                .set(
+                                        validatedParameters.number("expected", 0),
+                                        validatedParameters.isOn("others-are-off"),
+                                        terminal));
+            case KEYGEN ->
+                change(() -> new ClusterCreation(managedHost)
+                        .makeKey(Path.of(validatedParameters.text("filename")), terminal));
+            case CREATE -> change(() -> new ClusterCreation(managedHost).run(validatedParameters, terminal));
+            case ADD, REPLACE ->
+                change(new JoinClient(managedHost, validatedParameters, verb == Verb.REPLACE, terminal)::run);
+            case ADDNODE -> change(() -> new JoinServer(managedHost, terminal).addNode(validatedParameters));
+            case DELNODE -> change(() -> new NodeRemoval(managedHost).run(validatedParameters.text("node"), terminal));
+            case LEAVE -> change(() -> new ClusterLeave(managedHost).run(validatedParameters.isOn("yes"), terminal));
+            case RENAME -> change(() -> new NodeRename(managedHost).run(validatedParameters.text("name"), terminal));
+            case ROTATE_AUTHKEY -> change(() -> new AuthkeyRotation(managedHost).run(terminal));
+            case ROTATE_CA -> change(() -> new CaRotation(managedHost).run(terminal));
+            case UPDATECERTS -> change(() -> new CertificateUpdate(managedHost).run(validatedParameters, terminal));
             case ADDRESS_ADD, ADDRESS_CHANGE, ADDRESS_REMOVE -> change(() -> changeLink(verb, call));
-            case QDEVICE_SETUP -> change(new DeviceSetup(machine, given, terminal)::setUp);
-            case QDEVICE_REMOVE -> change(new DeviceSetup(machine, given, terminal)::remove);
+            case QDEVICE_SETUP -> change(new QdeviceSetup(managedHost, validatedParameters, terminal)::setUp);
+            case QDEVICE_REMOVE -> change(new QdeviceSetup(managedHost, validatedParameters, terminal)::remove);
             case QDEVICE_STATUS -> {
-                if (!machine.etcPve().requireCluster().hasQuorumDevice()) {
-                    throw new Refusal("No QDevice configured!");
+                if (!managedHost.etcPve().requireCluster().hasQuorumDevice()) {
+                    throw new OperationException("No QDevice configured!");
                 }
-                yield tools.run("qdevice-tool", given.isOn("verbose") ? "-sv" : "-s");
+                yield tools.run("qdevice-tool", validatedParameters.isOn("verbose") ? "-sv" : "-s");
             }
         };
     }
@@ -177,23 +183,24 @@ public final class Pvecm {
     }
 
     private int print(String text) {
-        terminal.tell(text);
+        terminal.print(text);
         return 0;
     }
 
-    private static String help(List<String> command) throws Refusal {
+    private static String help(List<String> command) throws OperationException {
         return command.isEmpty()
                 ? PvecmHelp.original()
-                : PvecmHelp.of(Verb.of(command).orElseThrow(() -> new Refusal(PvecmHelp.complaint(command))));
+                : PvecmHelp.of(
+                        Verb.of(command).orElseThrow(() -> new OperationException(PvecmHelp.complaint(command))));
     }
 
     private int status(boolean json) throws IOException {
-        ClusterConf conf = machine.etcPve().requireCluster();
-        new CatchUp(machine).removal().ifPresent(terminal::warn);
+        EditableCorosyncConf conf = managedHost.etcPve().requireCluster();
+        new StartupConfigFetcher(managedHost).removal().ifPresent(terminal::warn);
         if (json) {
             return quorumtool("-s", "--json");
         }
-        terminal.tell("""
+        terminal.print("""
                 Cluster information
                 -------------------
                 Name:             %s
@@ -209,7 +216,7 @@ public final class Pvecm {
     }
 
     private int quorumtool(String... options) throws IOException {
-        ClusterConf _ = machine.etcPve().requireCluster();
+        EditableCorosyncConf _ = managedHost.etcPve().requireCluster();
         return tools.run(
                 Stream.concat(Stream.of("quorumtool"), Stream.of(options)).toArray(String[]::new));
     }
@@ -223,31 +230,36 @@ public final class Pvecm {
                 .replace("\u007f", "\\u007f");
     }
 
-    private JsonNode api(Given given) {
+    private JsonNode api(ValidatedParameters validatedParameters) {
         try {
             Map<String, String> parameters = ApiJson.texts(ApiJson.parse(System.in.readAllBytes()));
-            if (!given.text("path").startsWith("/quorate/")) {
-                throw new Refusal(Refusal.Kind.UNKNOWN_REQUEST, "this command accepts only paths below /quorate");
+            if (!validatedParameters.text("path").startsWith("/quorate/")) {
+                throw new OperationException(
+                        OperationException.Kind.UNKNOWN_REQUEST, "this command accepts only paths below /quorate");
             }
-            return ApiJson.success(new ClusterApi(machine, System.err::println)
-                            .answer(Tickets.ROOT, given.text("method"), given.text("path"), parameters))
+            return ApiJson.success(new ClusterApi(managedHost, System.err::println)
+                            .answer(
+                                    LoginTickets.ROOT,
+                                    validatedParameters.text("method"),
+                                    validatedParameters.text("path"),
+                                    parameters))
                     .put("status", HttpURLConnection.HTTP_OK);
         } catch (IOException e) {
-            return ApiJson.failure(Refusal.of(e))
-                    .put("status", Refusal.of(e).kind().httpStatus());
+            return ApiJson.failure(OperationException.of(e))
+                    .put("status", OperationException.of(e).kind().httpStatus());
         }
     }
 
     private int catchUp() throws IOException {
-        new CatchUp(machine).run(terminal);
-        Optional<String> removal = new CatchUp(machine).removal();
+        new StartupConfigFetcher(managedHost).run(terminal);
+        Optional<String> removal = new StartupConfigFetcher(managedHost).removal();
         removal.ifPresent(terminal::warn);
         return removal.isPresent() ? REMOVED : 0;
     }
 
     /** Prints a join token. Only the token goes to standard output, so that scripts can read it. */
     private int invite(int minutes) throws IOException {
-        String token = Invitation.issue(machine, Duration.ofMinutes(minutes)).text();
+        String token = JoinToken.issue(managedHost, Duration.ofMinutes(minutes)).text();
         terminal.warn("This single-use join token is valid for " + minutes
                 + " minutes. Keep it as secret as root's password.\n"
                 + "On the new node, run 'pvecm add --invite -' and paste it:");
@@ -257,8 +269,8 @@ public final class Pvecm {
     private void changeLink(Verb verb, Verb.Call call) throws IOException {
         Map<String, String> addresses = LinkChange.addresses(call.rest());
         int link = call.given().number("link", 0);
-        try (FileAccess.Lock _ = MachineLock.take(machine, terminal);
-                LinkChange change = new LinkChange(machine, terminal)) {
+        try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, terminal);
+                LinkChange change = new LinkChange(managedHost, terminal)) {
             switch (verb) {
                 case ADDRESS_ADD -> change.add(link, addresses);
                 case ADDRESS_CHANGE -> change.move(link, addresses);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.base.Spelling;
+import org.quorate.base.SpellingSuggestions;
 
 /**
  * The help texts of pvecm. {@code pvecm help} prints exactly the text of Proxmox VE's pvecm; {@code --help} also covers
@@ -63,7 +63,7 @@ public final class PvecmHelp {
             return "ERROR: incomplete command 'pvecm " + line.getFirst() + "'\n" + overview(List.of(begun));
         }
         return "ERROR: unknown command 'pvecm " + line.getFirst() + "'"
-                + Spelling.hint(
+                + SpellingSuggestions.hint(
                         line.getFirst(),
                         Stream.of(Verb.values())
                                 .map(verb -> verb.words().split(" ")[0])

@@ -9,12 +9,12 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.target.Target;
+import org.quorate.cli.selection.DaemonTargetOptions;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.engine.recording.DamagedRecordingException;
 import org.quorate.engine.recording.Recording;
-import org.quorate.tools.output.RecordedLog;
+import org.quorate.tools.output.RecordingLogPrinter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,7 +34,7 @@ public final class RecordCommand implements Callable<Integer> {
     private static final String WITHOUT = "-without-payloads";
 
     @Mixin
-    private final Target target = new Target();
+    private final DaemonTargetOptions target = new DaemonTargetOptions();
 
     @Parameters(
             arity = "0..1",
@@ -60,7 +60,7 @@ public final class RecordCommand implements Callable<Integer> {
         }
         try {
             Path place = withoutPayloads ? withoutPayloads(written) : file == null ? written : move(written, file);
-            System.out.println("Recorded in " + place + ": " + RecordedLog.extent(ReplayCommand.read(place)));
+            System.out.println("Recorded in " + place + ": " + RecordingLogPrinter.extent(ReplayCommand.read(place)));
         } catch (DamagedRecordingException impossible) {
             throw new CommandFailure("the recording cannot be read: " + impossible.getMessage());
         }
@@ -71,7 +71,7 @@ public final class RecordCommand implements Callable<Integer> {
     private Path withoutPayloads(Path written) throws CommandFailure, DamagedRecordingException {
         Path place = file == null ? written.resolveSibling(written.getFileName() + WITHOUT) : file;
         try {
-            Recording _ = CopyWithoutPayloads.make(written, place);
+            Recording _ = RedactedRecordingWriter.make(written, place);
         } catch (CommandFailure failed) {
             throw new CommandFailure(failed.getMessage() + "; the recording with payloads is in " + written);
         }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.report.RecordingJson;
-import org.quorate.cli.report.RecordingText;
-import org.quorate.cli.report.ReplaySteps;
+import org.quorate.cli.report.RecordingTextFormatter;
+import org.quorate.cli.report.ReplayStepPrinter;
 import org.quorate.cli.report.ReplayTotals;
 import org.quorate.daemon.DaemonReplay;
 import org.quorate.engine.recording.DamagedRecordingException;
@@ -75,7 +75,7 @@ public final class ReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure {
         try {
-            return replay(copy == null ? read(file) : CopyWithoutPayloads.make(file, copy));
+            return replay(copy == null ? read(file) : RedactedRecordingWriter.make(file, copy));
         } catch (DamagedRecordingException damaged) {
             throw new CommandFailure(file + ": " + damaged.getMessage());
         }
@@ -83,8 +83,8 @@ public final class ReplayCommand implements Callable<Integer> {
 
     private int replay(Recording recording) throws DamagedRecordingException {
         ReplayTotals totals = new ReplayTotals();
-        ReplayWatcher steps = step ? new ReplaySteps(recording, from, to, json, System.out) : ReplayWatcher.NONE;
-        ReplayWatcher both = new BothWatchers(totals, steps);
+        ReplayWatcher steps = step ? new ReplayStepPrinter(recording, from, to, json, System.out) : ReplayWatcher.NONE;
+        ReplayWatcher both = new TeeReplayWatcher(totals, steps);
         if (!recording.hasStart()) {
             recording.visit(input -> {
                 both.onInput(input);
@@ -96,7 +96,7 @@ public final class ReplayCommand implements Callable<Integer> {
         System.out.print(
                 json
                         ? RecordingJson.replay(recording, totals, outcome) + '\n'
-                        : RecordingText.replay(recording, totals, outcome));
+                        : RecordingTextFormatter.replay(recording, totals, outcome));
         return switch (outcome) {
             case Replay.Outcome.Identical _ -> ExitCode.OK;
             case Replay.Outcome.Different _ -> ExitCode.ERROR;

@@ -7,7 +7,7 @@ import java.util.List;
 import org.quorate.engine.recording.RecordedInput;
 import org.quorate.engine.recording.Recording;
 import org.quorate.engine.recording.Replay;
-import org.quorate.tools.output.JsonDocument;
+import org.quorate.tools.output.JsonOutput;
 
 /** Formats the output of {@code quorate replay --json} (docs/reference/json.md). */
 public final class RecordingJson {
@@ -43,7 +43,7 @@ public final class RecordingJson {
                 json.put("what", impossible.reason());
             }
         }
-        return JsonDocument.headed("quorate.replay", json);
+        return JsonOutput.headed("quorate.replay", json);
     }
 
     /** Formats one input and its effects. */
@@ -52,9 +52,9 @@ public final class RecordingJson {
         json.put("number", input.number());
         json.put("time_ms", recording.epochMillis(input.nanos()));
         json.put("clock_ns", input.nanos());
-        json.put("input", RecordingText.input(input.input()));
+        json.put("input", RecordingTextFormatter.input(input.input()));
         ArrayNode done = json.putArray("effects");
         effects.forEach(done::add);
-        return JsonDocument.headed("quorate.replay-step", json);
+        return JsonOutput.headed("quorate.replay-step", json);
     }
 }

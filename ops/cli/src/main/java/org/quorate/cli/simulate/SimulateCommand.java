@@ -14,21 +14,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.simulation.OperatorCluster;
-import org.quorate.simulation.RefusedClusterException;
-import org.quorate.simulation.device.QuorumDevices;
-import org.quorate.simulation.files.FileSystems;
-import org.quorate.simulation.scenario.FailedCheck;
+import org.quorate.simulation.ConfFileClusterBuilder;
+import org.quorate.simulation.InvalidSimulationConfigException;
+import org.quorate.simulation.device.QdeviceSimulation;
+import org.quorate.simulation.files.FileSystemSimulation;
 import org.quorate.simulation.scenario.FaultProfile;
 import org.quorate.simulation.scenario.RandomScenario;
 import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.ScenarioCheckFailure;
+import org.quorate.simulation.scenario.ScenarioKeywords;
 import org.quorate.simulation.scenario.ScenarioParser;
 import org.quorate.simulation.scenario.ScenarioRun;
+import org.quorate.simulation.scenario.ScenarioSetup;
 import org.quorate.simulation.scenario.ScenarioSyntaxException;
-import org.quorate.simulation.scenario.Setup;
-import org.quorate.simulation.scenario.Traffic;
-import org.quorate.simulation.scenario.Words;
-import org.quorate.simulation.timeline.Timeline;
+import org.quorate.simulation.scenario.TrafficProfile;
+import org.quorate.simulation.timeline.SimulationTimeline;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -95,16 +95,16 @@ public final class SimulateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure {
-        OperatorCluster operator = config == null ? null : readConfiguration(config);
+        ConfFileClusterBuilder operator = config == null ? null : readConfiguration(config);
         Scenario planned = plan(operator);
         if (showScenario) {
             System.out.print(planned.text());
             return ExitCode.OK;
         }
-        Timeline timeline = new Timeline(operator == null ? Map.of() : operator.names());
+        SimulationTimeline timeline = new SimulationTimeline(operator == null ? Map.of() : operator.names());
         ScenarioRun.ClusterSource source = operator == null ? planned.setup().plan()::build : operator::build;
         ScenarioRun run = start(planned, source, timeline);
-        if (operator != null && operator.hasQuorumDevice() && !QuorumDevices.areConfiguredIn(run.cluster())) {
+        if (operator != null && operator.hasQuorumDevice() && !QdeviceSimulation.areConfiguredIn(run.cluster())) {
             System.err.println("quorate: the quorum device in " + config + " is not simulated: it never votes");
         }
         long fingerprint = 0;
@@ -112,7 +112,7 @@ public final class SimulateCommand implements Callable<Integer> {
         boolean isDemand = false;
         try {
             fingerprint = run.run();
-        } catch (FailedCheck failed) {
+        } catch (ScenarioCheckFailure failed) {
             violation = String.valueOf(failed.getMessage());
             isDemand = true;
         } catch (AssertionError broken) {
@@ -127,7 +127,7 @@ public final class SimulateCommand implements Callable<Integer> {
     }
 
     /** Creates the simulated cluster. If its configuration is rejected, that is reported as an error in the script. */
-    private static ScenarioRun start(Scenario planned, ScenarioRun.ClusterSource source, Timeline timeline)
+    private static ScenarioRun start(Scenario planned, ScenarioRun.ClusterSource source, SimulationTimeline timeline)
             throws CommandFailure {
         try {
             return new ScenarioRun(planned, source, timeline);
@@ -137,7 +137,12 @@ public final class SimulateCommand implements Callable<Integer> {
     }
 
     private void show(
-            Scenario planned, ScenarioRun run, Timeline timeline, long fingerprint, String violation, boolean isDemand)
+            Scenario planned,
+            ScenarioRun run,
+            SimulationTimeline timeline,
+            long fingerprint,
+            String violation,
+            boolean isDemand)
             throws CommandFailure {
         String heading = heading(planned, run);
         if (report != null) {
@@ -151,7 +156,7 @@ public final class SimulateCommand implements Callable<Integer> {
         System.out.println(heading);
         System.out.println();
         System.out.print(new TimelineText(timeline).render(run.history()));
-        FileSystems files = run.files();
+        FileSystemSimulation files = run.files();
         if (files != null) {
             System.out.println("Files: " + files.tried() + " changes requested, "
                     + files.acknowledgements().size() + " completed.");
@@ -183,17 +188,17 @@ public final class SimulateCommand implements Callable<Integer> {
 
     // The methods below decide what to simulate.
 
-    private static OperatorCluster readConfiguration(Path file) throws CommandFailure {
-        OperatorCluster read;
+    private static ConfFileClusterBuilder readConfiguration(Path file) throws CommandFailure {
+        ConfFileClusterBuilder read;
         try {
-            read = OperatorCluster.read(file.toString(), readBytes(file));
-        } catch (RefusedClusterException refused) {
+            read = ConfFileClusterBuilder.read(file.toString(), readBytes(file));
+        } catch (InvalidSimulationConfigException refused) {
             throw new CommandFailure(String.valueOf(refused.getMessage()));
         }
         return read;
     }
 
-    private Scenario plan(@Nullable OperatorCluster operator) throws CommandFailure {
+    private Scenario plan(@Nullable ConfFileClusterBuilder operator) throws CommandFailure {
         if (config != null && nodes != null) {
             throw new CommandFailure(
                     ExitCode.USAGE, "--nodes and --config exclude each other: the file determines the number of nodes");
@@ -201,7 +206,7 @@ public final class SimulateCommand implements Callable<Integer> {
         if (scenario != null && faults != null) {
             throw new CommandFailure(ExitCode.USAGE, "--scenario and --faults exclude each other");
         }
-        Setup setup = setup(operator);
+        ScenarioSetup setup = setup(operator);
         if (scenario == null) {
             FaultProfile profile = faults == null ? FaultProfile.NONE : choice(FaultProfile.class, "--faults", faults);
             if (operator != null && profile != FaultProfile.NONE && !hasPlainNumbers(operator)) {
@@ -211,13 +216,13 @@ public final class SimulateCommand implements Callable<Integer> {
             return RandomScenario.of(setup, profile, nanos(duration == null ? DEFAULT_SECONDS + "s" : duration));
         }
         Scenario read = parse(scenario, setup, operator);
-        Setup chosen = read.setup();
+        ScenarioSetup chosen = read.setup();
         chosen = seed == null ? chosen : chosen.withSeed(seed);
-        chosen = traffic == null ? chosen : chosen.withTraffic(choice(Traffic.class, "--traffic", traffic));
+        chosen = traffic == null ? chosen : chosen.withTraffic(choice(TrafficProfile.class, "--traffic", traffic));
         return new Scenario(chosen, read.steps(), duration == null ? read.durationNanos() : nanos(duration));
     }
 
-    private static boolean hasPlainNumbers(OperatorCluster operator) {
+    private static boolean hasPlainNumbers(ConfFileClusterBuilder operator) {
         List<Integer> ids = operator.nodeIds().stream().sorted().toList();
         for (int i = 0; i < ids.size(); i++) {
             if (ids.get(i) != i + 1) {
@@ -227,8 +232,8 @@ public final class SimulateCommand implements Callable<Integer> {
         return true;
     }
 
-    private Setup setup(@Nullable OperatorCluster operator) throws CommandFailure {
-        Setup setup = Setup.DEFAULT;
+    private ScenarioSetup setup(@Nullable ConfFileClusterBuilder operator) throws CommandFailure {
+        ScenarioSetup setup = ScenarioSetup.DEFAULT;
         if (operator != null) {
             setup = setup.withNodes(operator.nodeIds().size()).withLinks(operator.links());
         } else if (nodes != null) {
@@ -238,12 +243,13 @@ public final class SimulateCommand implements Callable<Integer> {
             setup = setup.withNodes(nodes);
         }
         if (traffic != null) {
-            setup = setup.withTraffic(choice(Traffic.class, "--traffic", traffic));
+            setup = setup.withTraffic(choice(TrafficProfile.class, "--traffic", traffic));
         }
         return seed == null ? setup : setup.withSeed(seed);
     }
 
-    private static Scenario parse(String file, Setup setup, @Nullable OperatorCluster operator) throws CommandFailure {
+    private static Scenario parse(String file, ScenarioSetup setup, @Nullable ConfFileClusterBuilder operator)
+            throws CommandFailure {
         String text;
         if (file.equals("-")) {
             try {
@@ -290,8 +296,9 @@ public final class SimulateCommand implements Callable<Integer> {
     }
 
     private static <E extends Enum<E>> E choice(Class<E> type, String option, String word) throws CommandFailure {
-        return Words.find(type, word)
+        return ScenarioKeywords.find(type, word)
                 .orElseThrow(() -> new CommandFailure(
-                        ExitCode.USAGE, option + " takes one of " + Words.all(type) + ", not '" + word + "'"));
+                        ExitCode.USAGE,
+                        option + " takes one of " + ScenarioKeywords.all(type) + ", not '" + word + "'"));
     }
 }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import org.quorate.simulation.OrderHistory;
-import org.quorate.simulation.timeline.NodeState;
-import org.quorate.simulation.timeline.Timeline;
+import org.quorate.simulation.timeline.NodeTimelineState;
+import org.quorate.simulation.timeline.SimulationTimeline;
 
 /**
  * Renders the timeline as one self-contained HTML page: an SVG chart with a bar for each node and the message rate, and
@@ -33,10 +33,10 @@ public final class TimelineHtml {
             .key span{display:inline-block;margin-right:1.4em}.key i{display:inline-block;width:.9em;height:.9em;margin-right:.4em}
             """;
 
-    private final Timeline timeline;
+    private final SimulationTimeline timeline;
     private final StringBuilder page = new StringBuilder();
 
-    private TimelineHtml(Timeline timeline) {
+    private TimelineHtml(SimulationTimeline timeline) {
         this.timeline = timeline;
     }
 
@@ -46,7 +46,7 @@ public final class TimelineHtml {
      * @param heading one line that describes what was simulated
      * @param violation the violation that ended the run; empty if there was none
      */
-    public static String render(Timeline timeline, OrderHistory traffic, String heading, String violation) {
+    public static String render(SimulationTimeline timeline, OrderHistory traffic, String heading, String violation) {
         return new TimelineHtml(timeline).page(traffic, heading, violation);
     }
 
@@ -71,10 +71,10 @@ public final class TimelineHtml {
 
     private void key() {
         page.append("<p class=\"key\">");
-        for (NodeState.Kind kind : NodeState.Kind.values()) {
+        for (NodeTimelineState.Kind kind : NodeTimelineState.Kind.values()) {
             page.append("<span><i style=\"background:var(--")
                     .append(
-                            kind == NodeState.Kind.NO_QUORUM
+                            kind == NodeTimelineState.Kind.NO_QUORUM
                                     ? "no"
                                     : kind.name().toLowerCase(Locale.ROOT))
                     .append(")\"></i>")
@@ -112,7 +112,7 @@ public final class TimelineHtml {
         for (int row = 0; row < ids.size(); row++) {
             bars(ids.get(row), TOP + row * ROW);
         }
-        for (Timeline.Outage outage : timeline.outages()) {
+        for (SimulationTimeline.Outage outage : timeline.outages()) {
             page.append(String.format(
                     Locale.ROOT,
                     "<rect class=\"outage\" x=\"%.1f\" y=\"%d\" width=\"%.1f\" height=\"%d\"><title>nobody can write for %s</title></rect>%n",
@@ -129,12 +129,12 @@ public final class TimelineHtml {
     private void bars(int id, int y) {
         page.append(
                 String.format(Locale.ROOT, "<text x=\"0\" y=\"%d\">%s</text>%n", y + 18, escape(timeline.title(id))));
-        List<NodeState> states = timeline.states(id);
+        List<NodeTimelineState> states = timeline.states(id);
         for (int i = 0; i < states.size(); i++) {
-            NodeState state = states.get(i);
+            NodeTimelineState state = states.get(i);
             double from = x(state.fromNanos());
             double to = x(i + 1 < states.size() ? states.get(i + 1).fromNanos() : timeline.endNanos());
-            String members = Timeline.numbers(state.members());
+            String members = SimulationTimeline.numbers(state.members());
             page.append(String.format(
                     Locale.ROOT,
                     "<rect class=\"%s\" x=\"%.1f\" y=\"%d\" width=\"%.1f\" height=\"%d\"><title>%s %s from %s s</title></rect>%n",
@@ -171,8 +171,9 @@ public final class TimelineHtml {
     }
 
     private void verdict(OrderHistory traffic) {
-        long total =
-                timeline.outages().stream().mapToLong(Timeline.Outage::nanos).sum();
+        long total = timeline.outages().stream()
+                .mapToLong(SimulationTimeline.Outage::nanos)
+                .sum();
         page.append("<p>Nobody could write for <b>")
                 .append(TimelineText.seconds(total))
                 .append("</b> of ")
@@ -186,7 +187,7 @@ public final class TimelineHtml {
 
     private void story() {
         page.append("<table>\n");
-        for (Timeline.Entry entry : timeline.entries()) {
+        for (SimulationTimeline.Entry entry : timeline.entries()) {
             page.append("<tr><td>")
                     .append(TimelineText.time(entry.nanos()).strip())
                     .append(entry.isAction() ? "</td><td class=\"act\">" : "</td><td>")

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
 import org.quorate.simulation.OrderHistory;
-import org.quorate.simulation.timeline.NodeState;
-import org.quorate.simulation.timeline.Timeline;
-import org.quorate.tools.output.JsonDocument;
+import org.quorate.simulation.timeline.NodeTimelineState;
+import org.quorate.simulation.timeline.SimulationTimeline;
+import org.quorate.tools.output.JsonOutput;
 
 /** The timeline as one JSON object, schema {@code quorate.simulation} (docs/reference/json.md). Times are seconds of virtual time. */
 public final class TimelineJson {
@@ -18,8 +18,8 @@ public final class TimelineJson {
      * @param violation the violation that ended the run; empty if there was none
      */
     public static String render(
-            Timeline timeline, OrderHistory traffic, long seed, long fingerprint, String violation) {
-        ObjectNode json = JsonDocument.begin("quorate.simulation");
+            SimulationTimeline timeline, OrderHistory traffic, long seed, long fingerprint, String violation) {
+        ObjectNode json = JsonOutput.begin("quorate.simulation");
         json.put("seed", seed);
         json.put("fingerprint", Long.toHexString(fingerprint));
         json.put("duration", seconds(timeline.endNanos()));
@@ -30,7 +30,7 @@ public final class TimelineJson {
             node.put("id", Integer.toUnsignedLong(id));
             node.put("title", timeline.title(id));
             ArrayNode states = node.putArray("states");
-            for (NodeState state : timeline.states(id)) {
+            for (NodeTimelineState state : timeline.states(id)) {
                 ObjectNode entry = states.addObject();
                 entry.put("from", seconds(state.fromNanos()));
                 entry.put("state", state.kind().name().toLowerCase(Locale.ROOT));
@@ -39,7 +39,7 @@ public final class TimelineJson {
             }
         }
         ArrayNode events = json.putArray("events");
-        for (Timeline.Entry entry : timeline.entries()) {
+        for (SimulationTimeline.Entry entry : timeline.entries()) {
             ObjectNode event = events.addObject();
             event.put("at", seconds(entry.nanos()));
             event.put("kind", entry.isAction() ? "action" : "node");
@@ -49,7 +49,7 @@ public final class TimelineJson {
             event.put("text", entry.text());
         }
         ArrayNode outages = json.putArray("outages");
-        for (Timeline.Outage outage : timeline.outages()) {
+        for (SimulationTimeline.Outage outage : timeline.outages()) {
             outages.addObject().put("from", seconds(outage.fromNanos())).put("to", seconds(outage.toNanos()));
         }
         json.putObject("messages").put("sent", traffic.accepted()).put("deliveries", traffic.deliveries());

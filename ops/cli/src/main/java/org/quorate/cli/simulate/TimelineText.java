@@ -7,16 +7,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.simulation.OrderHistory;
-import org.quorate.simulation.timeline.NodeState;
-import org.quorate.simulation.timeline.Timeline;
+import org.quorate.simulation.timeline.NodeTimelineState;
+import org.quorate.simulation.timeline.SimulationTimeline;
 
 /** Renders the timeline for a terminal. */
 public final class TimelineText {
     private static final int COLUMNS = 60;
 
-    private final Timeline timeline;
+    private final SimulationTimeline timeline;
 
-    public TimelineText(Timeline timeline) {
+    public TimelineText(SimulationTimeline timeline) {
         this.timeline = timeline;
     }
 
@@ -45,9 +45,9 @@ public final class TimelineText {
 
     private void story(StringBuilder text) {
         text.append(String.format("%9s%n", "second"));
-        List<Timeline.Entry> entries = timeline.entries();
+        List<SimulationTimeline.Entry> entries = timeline.entries();
         for (int i = 0; i < entries.size(); ) {
-            Timeline.Entry entry = entries.get(i);
+            SimulationTimeline.Entry entry = entries.get(i);
             List<Integer> who = new ArrayList<>();
             int next = i;
             // Nodes that reach the same state within 100 ms share one line.
@@ -71,7 +71,7 @@ public final class TimelineText {
         if (ids.size() == 1) {
             return timeline.title(ids.getFirst());
         }
-        return "nodes " + Timeline.numbers(ids.stream().sorted().toList());
+        return "nodes " + SimulationTimeline.numbers(ids.stream().sorted().toList());
     }
 
     /**
@@ -106,7 +106,7 @@ public final class TimelineText {
         Map<List<Integer>, Character> letters = new HashMap<>();
         StringBuilder column = new StringBuilder();
         for (int id : timeline.nodeIds()) {
-            NodeState state = timeline.stateAt(id, nanos);
+            NodeTimelineState state = timeline.stateAt(id, nanos);
             char letter = letters.computeIfAbsent(state.members(), key -> (char) ('a' + letters.size() % 26));
             column.append(
                     switch (state.kind()) {
@@ -122,8 +122,8 @@ public final class TimelineText {
     private void summary(StringBuilder text) {
         text.append(System.lineSeparator());
         for (int id : timeline.nodeIds()) {
-            TreeMap<NodeState.Kind, String> parts = new TreeMap<>();
-            for (NodeState.Kind kind : NodeState.Kind.values()) {
+            TreeMap<NodeTimelineState.Kind, String> parts = new TreeMap<>();
+            for (NodeTimelineState.Kind kind : NodeTimelineState.Kind.values()) {
                 long total = timeline.total(id, kind);
                 if (total > 0) {
                     parts.put(kind, kind.text() + " " + seconds(total));
@@ -135,15 +135,16 @@ public final class TimelineText {
                     .append(String.join(", ", parts.descendingMap().values()))
                     .append(System.lineSeparator());
         }
-        List<Timeline.Outage> outages = timeline.outages();
-        long total = outages.stream().mapToLong(Timeline.Outage::nanos).sum();
+        List<SimulationTimeline.Outage> outages = timeline.outages();
+        long total =
+                outages.stream().mapToLong(SimulationTimeline.Outage::nanos).sum();
         text.append(String.format(
                 Locale.ROOT,
                 "%nNobody could write for %s of %s in all%s%n",
                 seconds(total),
                 seconds(timeline.endNanos()),
                 outages.isEmpty() ? "." : ":"));
-        for (Timeline.Outage outage : outages) {
+        for (SimulationTimeline.Outage outage : outages) {
             text.append(String.format(
                     Locale.ROOT,
                     "  from %s to %s, %s%n",

@@ -3,13 +3,13 @@ package org.quorate.cli.status;
 import java.util.concurrent.Callable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
-import org.quorate.cli.command.Repetition;
-import org.quorate.cli.target.Target;
+import org.quorate.cli.command.WatchOption;
+import org.quorate.cli.selection.DaemonTargetOptions;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.LinkStatus;
-import org.quorate.tools.output.JsonDocument;
-import org.quorate.tools.output.LinkText;
+import org.quorate.tools.output.CfgtoolLinkFormatter;
+import org.quorate.tools.output.JsonOutput;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,13 +21,13 @@ import picocli.CommandLine.Option;
                 + " Exit status: 0 if all links are up, 100 if a link is down, 1 or 124 if the state is unknown.")
 public final class LinksCommand implements Callable<Integer> {
     @Mixin
-    private final Target target = new Target();
+    private final DaemonTargetOptions target = new DaemonTargetOptions();
 
     @Mixin
-    private final Patience patience = new Patience();
+    private final TimeoutOption timeoutOption = new TimeoutOption();
 
     @Mixin
-    private final Repetition repetition = new Repetition();
+    private final WatchOption watchOption = new WatchOption();
 
     @Option(
             names = {"-n", "--nodes"},
@@ -44,20 +44,20 @@ public final class LinksCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailure, InterruptedException {
-        return repetition.run(json, this::show);
+        return watchOption.run(json, this::show);
     }
 
     private int show() throws CommandFailure {
         LinkStatus status;
-        try (ClusterAccess access = target.connect(patience.budget())) {
+        try (ClusterAccess access = target.connect(timeoutOption.budget())) {
             status = access.linkStatus();
         } catch (ClusterAccessException failed) {
-            throw Target.unknown(failed);
+            throw DaemonTargetOptions.unknown(failed);
         }
         if (json) {
-            System.out.println(JsonDocument.links(status));
+            System.out.println(JsonOutput.links(status));
         } else {
-            System.out.print(nodes ? LinkText.nodes(status) : LinkText.status(status, brief));
+            System.out.print(nodes ? CfgtoolLinkFormatter.nodes(status) : CfgtoolLinkFormatter.status(status, brief));
         }
         return isDegraded(status) ? ExitCode.DEGRADED : ExitCode.OK;
     }

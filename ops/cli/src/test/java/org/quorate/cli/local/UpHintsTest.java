@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.cli.playground.Playground;
-import org.quorate.cli.target.LocalCluster;
+import org.quorate.cli.playground.LocalClusterDirectory;
+import org.quorate.cli.selection.LocalClusterOption;
 import picocli.CommandLine;
 
 /** Tests the commands that users copy from the end of the output of {@code quorate up}. */
@@ -18,8 +18,8 @@ final class UpHintsTest {
 
     private String hints(int nodes) throws IOException {
         Path folder = directory.resolve("c" + nodes);
-        LocalCluster local = CommandLine.populateCommand(new LocalCluster(), "--dir", folder.toString());
-        return new UpHints(local, Playground.create(folder, nodes, 1)).toString();
+        LocalClusterOption local = CommandLine.populateCommand(new LocalClusterOption(), "--dir", folder.toString());
+        return new UpHints(local, LocalClusterDirectory.create(folder, nodes, 1)).toString();
     }
 
     @Test

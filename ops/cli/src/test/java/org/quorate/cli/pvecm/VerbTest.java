@@ -8,11 +8,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.quorate.management.Given;
-import org.quorate.management.Refusal;
+import org.quorate.management.OperationException;
+import org.quorate.management.ValidatedParameters;
 
 final class VerbTest {
-    private static Verb.Call read(String line) throws Refusal {
+    private static Verb.Call read(String line) throws OperationException {
         List<String> words = List.of(line.split(" "));
         return Verb.of(words).orElseThrow().read(words, _ -> {});
     }
@@ -27,10 +27,10 @@ final class VerbTest {
     }
 
     @Test
-    void optionsAreReadAsGuidesWriteThem() throws Refusal {
-        Given given = read("add -force host --use_ssh no -link1=a,priority=3 --node 7")
+    void optionsAreReadAsGuidesWriteThem() throws OperationException {
+        ValidatedParameters parameters = read("add -force host --use_ssh no -link1=a,priority=3 --node 7")
                 .given();
-        assertThat(given.matching(".*"))
+        assertThat(parameters.matching(".*"))
                 .isEqualTo(Map.of(
                         "force", "1", "hostname", "host", "use_ssh", "no", "link1", "a,priority=3", "nodeid", "7"));
         assertThat(read("updatecerts -f").given().isOn("force")).isTrue();

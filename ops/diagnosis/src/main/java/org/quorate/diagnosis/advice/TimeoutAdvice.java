@@ -3,8 +3,8 @@ package org.quorate.diagnosis.advice;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.quorate.diagnosis.fact.Settings;
-import org.quorate.diagnosis.fact.Timeouts;
+import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.FailoverTimeouts;
 
 /**
  * The recommended timeouts for a cluster.
@@ -16,16 +16,16 @@ import org.quorate.diagnosis.fact.Timeouts;
  */
 public record TimeoutAdvice(
         Verdict verdict,
-        Measurements measured,
-        Timeouts now,
+        LatencyMeasurements measured,
+        FailoverTimeouts now,
         long neededTokenMs,
-        Timeouts advised,
+        FailoverTimeouts advised,
         List<String> lines) {
     /**
      * The longest token timeout whose failover time stays within the watchdog's limit, given the default consensus
      * timeout.
      */
-    private static final long WATCHDOG_TOKEN_MS = Timeouts.WATCHDOG_LIMIT_MS * 10 / 22 / 1000 * 1000;
+    private static final long WATCHDOG_TOKEN_MS = FailoverTimeouts.WATCHDOG_LIMIT_MS * 10 / 22 / 1000 * 1000;
 
     /**
      * The default token timeout of a two-node cluster. A shorter one gains little, and a stall that was not measured
@@ -46,18 +46,18 @@ public record TimeoutAdvice(
         UNKNOWN
     }
 
-    public static TimeoutAdvice of(Settings settings, Measurements measured) {
-        Timeouts now = Timeouts.of(settings);
+    public static TimeoutAdvice of(CorosyncSettings settings, LatencyMeasurements measured) {
+        FailoverTimeouts now = FailoverTimeouts.of(settings);
         // The next stall may be longer, so add a margin of 50 %.
         long stallMs = amount(measured.stall()) * 3 / 2;
-        long needed = Math.max(Timeouts.neededTokenMs(now.nodes(), amount(measured.roundTrip())), stallMs);
+        long needed = Math.max(FailoverTimeouts.neededTokenMs(now.nodes(), amount(measured.roundTrip())), stallMs);
         long most = measured.hasWatchdog() ? WATCHDOG_TOKEN_MS : Long.MAX_VALUE;
         long silenceMs = settings.number("totem.silence_timeout");
         boolean isSilenceShort = silenceMs != 0 && silenceMs < stallMs;
-        boolean isLong = measured.hasWatchdog() && now.failoverMs() > Timeouts.WATCHDOG_LIMIT_MS;
+        boolean isLong = measured.hasWatchdog() && now.failoverMs() > FailoverTimeouts.WATCHDOG_LIMIT_MS;
 
         List<String> lines = new ArrayList<>();
-        Timeouts advised = now;
+        FailoverTimeouts advised = now;
         if (isLong || now.tokenMs() < Math.min(needed, most)) {
             advised = withToken(now, Math.min(most, Math.max(USUAL_TOKEN_MS, roundedUp(needed * 5 / 4))));
             lines.add("token: " + advised.tokenMs());
@@ -83,19 +83,19 @@ public record TimeoutAdvice(
     }
 
     /** Returns the shortest timeouts that tolerate the measured delays. */
-    public Timeouts shortest() {
+    public FailoverTimeouts shortest() {
         return withToken(now, roundedUp(neededTokenMs));
     }
 
-    private static Timeouts withToken(Timeouts base, long tokenMs) {
-        return new Timeouts(tokenMs, tokenMs * 6 / 5, base.nodes());
+    private static FailoverTimeouts withToken(FailoverTimeouts base, long tokenMs) {
+        return new FailoverTimeouts(tokenMs, tokenMs * 6 / 5, base.nodes());
     }
 
     private static long roundedUp(long ms) {
         return Math.ceilDiv(ms, 500) * 500;
     }
 
-    private static long amount(Measurements.@Nullable Peak peak) {
+    private static long amount(LatencyMeasurements.@Nullable Peak peak) {
         return peak == null ? 0 : peak.amount();
     }
 }

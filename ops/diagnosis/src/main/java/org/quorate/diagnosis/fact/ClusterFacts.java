@@ -16,9 +16,13 @@ import org.jspecify.annotations.Nullable;
  *     commands need: {@code --dir DIR} with a leading space, or an empty string
  */
 public record ClusterFacts(
-        Node own, List<Answer> answers, @Nullable String practice) {
+        RespondingNode own,
+        List<NodeQueryResult> answers,
+        @Nullable String practice) {
     public ClusterFacts {
-        answers = answers.stream().sorted(Comparator.comparingLong(Answer::id)).toList();
+        answers = answers.stream()
+                .sorted(Comparator.comparingLong(NodeQueryResult::id))
+                .toList();
     }
 
     static String title(long id, String name) {
@@ -26,22 +30,22 @@ public record ClusterFacts(
     }
 
     /** Returns the nodes that answered, sorted by id. */
-    public List<Node> nodes() {
-        List<Node> nodes = new ArrayList<>();
-        for (Answer answer : answers) {
-            if (answer.facts() != null) {
-                nodes.add(new Node(answer.id(), answer.name(), answer.facts()));
+    public List<RespondingNode> nodes() {
+        List<RespondingNode> nodes = new ArrayList<>();
+        for (NodeQueryResult nodeQueryResult : answers) {
+            if (nodeQueryResult.facts() != null) {
+                nodes.add(new RespondingNode(nodeQueryResult.id(), nodeQueryResult.name(), nodeQueryResult.facts()));
             }
         }
         return nodes;
     }
 
-    public Optional<Answer> answer(long id) {
+    public Optional<NodeQueryResult> answer(long id) {
         return answers.stream().filter(each -> each.id() == id).findFirst();
     }
 
     /** Returns the node with this id, if it answered. */
-    public Optional<Node> node(long id) {
+    public Optional<RespondingNode> node(long id) {
         return nodes().stream().filter(each -> each.id() == id).findFirst();
     }
 
@@ -54,10 +58,10 @@ public record ClusterFacts(
      * Returns the main partition: one with quorum, otherwise the one with the most votes. The choice is the same on
      * every node.
      */
-    public Optional<Ring> mainRing() {
+    public Optional<RingFacts> mainRing() {
         return Stream.concat(Stream.of(own), nodes().stream())
                 .flatMap(node -> Stream.ofNullable(node.facts().ring()))
-                .max(Comparator.comparing(Ring::quorate)
+                .max(Comparator.comparing(RingFacts::quorate)
                         .thenComparingLong(
                                 ring -> ring.votes() == null ? 0 : ring.votes().total())
                         .thenComparingInt(ring -> ring.members().size())

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param conf {@code null} if there is no corosync.conf or it could not be read
  * @param ring {@code null} if corosync does not answer; if it is running nevertheless, {@code unknown} contains
  *     {@link #RING}
- * @param programs those of {@link Program#ENGINE} and {@link Program#FILES} that are running
+ * @param programs those of {@link ProcessFacts#ENGINE} and {@link ProcessFacts#FILES} that are running
  * @param units the cluster's systemd units; empty without systemd
  * @param rules the suspect firewall rules, collected only while a link is down or loses packets
  * @param tree {@code null} on a node without pmxcfs, or if its state is unknown
@@ -30,19 +30,19 @@ public record NodeFacts(
         String host,
         String version,
         long takenMs,
-        @Nullable Conf conf,
-        @Nullable Ring ring,
-        List<Program> programs,
-        List<Unit> units,
-        List<Adapter> adapters,
-        List<Echo> echoes,
-        List<FilterRule> rules,
-        List<Disk> disks,
-        @Nullable Machine machine,
-        @Nullable Tree tree,
-        @Nullable QuorumDevice device,
-        List<Event> events,
-        List<LogLine> log,
+        @Nullable ConfigFileFacts conf,
+        @Nullable RingFacts ring,
+        List<ProcessFacts> programs,
+        List<SystemdUnitFacts> units,
+        List<InterfaceFacts> adapters,
+        List<PingResult> echoes,
+        List<SuspectFirewallRule> rules,
+        List<DiskFacts> disks,
+        @Nullable CpuAndMemoryFacts machine,
+        @Nullable PmxcfsFacts tree,
+        @Nullable QdeviceFacts device,
+        List<LoggedEvent> events,
+        List<CollectedLogLine> log,
         Map<String, String> unknown) {
     public static final String RING = "the engine's state";
     public static final String COUNTERS = "the engine's counters";
@@ -81,16 +81,16 @@ public record NodeFacts(
     }
 
     /** Returns the running configuration or, if corosync is not running, the one that it would start with. */
-    public Settings settings() {
+    public CorosyncSettings settings() {
         return ring != null ? ring.settings() : written();
     }
 
     /** Returns the settings in corosync.conf; they are empty if there is no such file. */
-    public Settings written() {
-        return conf != null ? conf.settings() : Settings.NONE;
+    public CorosyncSettings written() {
+        return conf != null ? conf.settings() : CorosyncSettings.NONE;
     }
 
-    public Optional<Program> program(String name) {
+    public Optional<ProcessFacts> program(String name) {
         return programs.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
@@ -99,7 +99,7 @@ public record NodeFacts(
      *
      * @param name the name without {@code .service}
      */
-    public Optional<Unit> unit(String name) {
+    public Optional<SystemdUnitFacts> unit(String name) {
         return units.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
@@ -109,17 +109,17 @@ public record NodeFacts(
     }
 
     /** Returns the links to other nodes; the list is empty if corosync does not answer. */
-    public List<Link> links() {
+    public List<LinkFacts> links() {
         return ring == null ? List.of() : ring.links();
     }
 
-    public Optional<Link> link(long node, int link) {
+    public Optional<LinkFacts> link(long node, int link) {
         return links().stream()
                 .filter(each -> each.node() == node && each.link() == link)
                 .findFirst();
     }
 
-    public Optional<Echo> echo(long node, int link) {
+    public Optional<PingResult> echo(long node, int link) {
         return echoes.stream()
                 .filter(each -> each.node() == node && each.link() == link)
                 .findFirst();
@@ -140,7 +140,7 @@ public record NodeFacts(
     }
 
     /** Returns the interface that has this node's address on a link. */
-    public Optional<Adapter> adapter(int link) {
+    public Optional<InterfaceFacts> adapter(int link) {
         String own = addressOf(nodeId, link);
         return adapters.stream()
                 .filter(each -> each.addresses().containsKey(own))
@@ -152,7 +152,7 @@ public record NodeFacts(
     }
 
     /** Returns the events of one kind that are more recent than {@code within}. */
-    public List<Event> recent(Event.Kind kind, Duration within) {
+    public List<LoggedEvent> recent(LoggedEvent.Kind kind, Duration within) {
         return events.stream()
                 .filter(each -> each.kind() == kind && takenMs - each.atMs() < within.toMillis())
                 .toList();

@@ -15,7 +15,7 @@ import java.util.List;
 public record Finding(
         String code,
         Severity severity,
-        Stage stage,
+        CheckStage stage,
         long node,
         String headline,
         List<String> evidence,

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.diagnosis.fact.Event;
+import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NodeFacts;
 
 /**
@@ -63,7 +63,8 @@ public final class FactsJson {
             throw new IOException("the response contains no facts");
         }
         ObjectNode known = json.deepCopy();
-        List<String> kinds = Stream.of(Event.Kind.values()).map(Enum::name).toList();
+        List<String> kinds =
+                Stream.of(LoggedEvent.Kind.values()).map(Enum::name).toList();
         if (known.get("events") instanceof ArrayNode events) {
             events.removeIf(event -> !kinds.contains(event.path("kind").asText()));
         }

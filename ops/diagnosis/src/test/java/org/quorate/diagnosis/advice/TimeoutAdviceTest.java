@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.quorate.diagnosis.fact.Settings;
-import org.quorate.diagnosis.fact.Timeouts;
+import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.FailoverTimeouts;
 
 final class TimeoutAdviceTest {
     private static TimeoutAdvice advice(
@@ -21,11 +21,12 @@ final class TimeoutAdviceTest {
             values.put(more[i], more[i + 1]);
         }
         return TimeoutAdvice.of(
-                new Settings(values), new Measurements(peak(roundTripUs), peak(stallMs), List.of(), hasWatchdog));
+                new CorosyncSettings(values),
+                new LatencyMeasurements(peak(roundTripUs), peak(stallMs), List.of(), hasWatchdog));
     }
 
-    private static Measurements.@Nullable Peak peak(long amount) {
-        return amount == 0 ? null : new Measurements.Peak(amount, "somewhere");
+    private static LatencyMeasurements.@Nullable Peak peak(long amount) {
+        return amount == 0 ? null : new LatencyMeasurements.Peak(amount, "somewhere");
     }
 
     @Test
@@ -70,7 +71,7 @@ final class TimeoutAdviceTest {
     void noAdviceGoesBeyondTheWatchdog() {
         TimeoutAdvice advice = advice(3, 3650, 300, 30_000, true);
         assertThat(advice.verdict()).isEqualTo(TimeoutAdvice.Verdict.NONE_FITS);
-        assertThat(advice.advised().failoverMs()).isLessThanOrEqualTo(Timeouts.WATCHDOG_LIMIT_MS);
+        assertThat(advice.advised().failoverMs()).isLessThanOrEqualTo(FailoverTimeouts.WATCHDOG_LIMIT_MS);
     }
 
     @Test

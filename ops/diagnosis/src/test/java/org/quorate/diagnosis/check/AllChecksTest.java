@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.Doctor;
-import org.quorate.diagnosis.Report;
-import org.quorate.diagnosis.finding.Check;
+import org.quorate.diagnosis.DoctorReport;
+import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.gather.FactsJson;
 
 /** Tests the rules that apply to every check. */
@@ -30,7 +30,7 @@ class AllChecksTest {
     void eachHasACodeOfItsOwnAndATest() {
         assertThat(Doctor.checks())
                 .hasSizeGreaterThan(50)
-                .extracting(Check::code)
+                .extracting(HealthCheck::code)
                 .doesNotHaveDuplicates()
                 .allMatch(code -> code.matches("QR-[A-Z]+-\\d{3}"));
         assertThat(Doctor.checks())
@@ -55,32 +55,34 @@ class AllChecksTest {
     @Test
     void healthyClustersHaveNoFinding() {
         for (int nodes : List.of(1, 3, 5, 8, 16)) {
-            Report report = Doctor.examine(new Ward(nodes).facts(), true);
+            DoctorReport report = Doctor.examine(new FakeClusterFacts(nodes).facts(), true);
             assertThat(report.findings()).as("of %d nodes", nodes).isEmpty();
-            assertThat(report.status()).isEqualTo(Report.Status.WELL);
+            assertThat(report.status()).isEqualTo(DoctorReport.Status.WELL);
         }
     }
 
     /** A node of another release may omit any member. */
     @Test
     void noCheckFailsOnFactsThatLackAMember() {
-        FactsJson.write(new Ward(3).facts().own().facts()).fieldNames().forEachRemaining(member -> {
-            for (long node = 1; node <= 3; node++) {
-                assertThat(new Ward(3)
-                                .out(3)
-                                .set(node, '/' + member, null)
-                                .report()
-                                .unknown())
-                        .as(member)
-                        .noneMatch(line -> line.contains("has failed"));
-            }
-        });
+        FactsJson.write(new FakeClusterFacts(3).facts().own().facts())
+                .fieldNames()
+                .forEachRemaining(member -> {
+                    for (long node = 1; node <= 3; node++) {
+                        assertThat(new FakeClusterFacts(3)
+                                        .out(3)
+                                        .set(node, '/' + member, null)
+                                        .report()
+                                        .unknown())
+                                .as(member)
+                                .noneMatch(line -> line.contains("has failed"));
+                    }
+                });
     }
 
     @Test
     void theManualExplainsAll() throws IOException {
         String manual = Doctor.checks().stream()
-                .sorted(Comparator.comparing(Check::code))
+                .sorted(Comparator.comparing(HealthCheck::code))
                 .map(check -> "\n## " + check.code() + "\n\n**" + check.title() + ".**\n"
                         + check.explanation().replaceAll("'((?:quorate|pvecm) [^']+)'", "`$1`") + '\n')
                 .collect(Collectors.joining("", HEAD, ""));

@@ -6,11 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
-import org.quorate.diagnosis.check.Ward;
+import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.ClusterFacts;
 
 class FactsJsonTest {
-    private final ClusterFacts machines = new Ward(2).facts();
+    private final ClusterFacts machines = new FakeClusterFacts(2).facts();
 
     @Test
     void realMachinesAndLocalClustersStayDistinct() throws IOException {

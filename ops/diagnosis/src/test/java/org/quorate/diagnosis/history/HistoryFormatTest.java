@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.quorate.diagnosis.fact.Event;
-import org.quorate.diagnosis.fact.Event.Kind;
+import org.quorate.diagnosis.fact.LoggedEvent;
+import org.quorate.diagnosis.fact.LoggedEvent.Kind;
 import org.quorate.diagnosis.gather.FactsJson;
 
 class HistoryFormatTest {
@@ -19,20 +19,20 @@ class HistoryFormatTest {
      */
     private static final Path OLD = Path.of("src/test/resources/org/quorate/diagnosis/history/e3458d7");
 
-    private static List<Event> events(String history) {
-        return LogReading.ofCoded(LogFormats.history(history));
+    private static List<LoggedEvent> events(String history) {
+        return LogEventExtractor.ofCoded(LogFileParser.history(history));
     }
 
     @Test
     void aFileWithoutCodesGivesTheEventsThatItsOwnReleaseRead() throws IOException {
         String history = Files.readString(OLD.resolve("history"));
-        List<Event> events = events(history);
+        List<LoggedEvent> events = events(history);
 
-        assertThat(LogFormats.history(history))
+        assertThat(LogFileParser.history(history))
                 .hasSameSizeAs(history.lines().filter(line -> !line.isEmpty()).toList());
-        assertThat(events).extracting(Event::kind).contains(Kind.values());
+        assertThat(events).extracting(LoggedEvent::kind).contains(Kind.values());
         assertThat(events)
-                .extracting(Event::cause)
+                .extracting(LoggedEvent::cause)
                 .contains("start", "join", "leave", "gone", "silent", "token-timeout", "failure");
         assertThat(events)
                 .map(FactsJson.MAPPER::writeValueAsString)
@@ -49,7 +49,7 @@ class HistoryFormatTest {
                         3 notice ipsum
                         4 notice A new membership (1.d) was formed. Members left: 2
                         """))
-                .extracting(Event::atMs, Event::text, Event::left, Event::cause)
+                .extracting(LoggedEvent::atMs, LoggedEvent::text, LoggedEvent::left, LoggedEvent::cause)
                 .containsExactly(tuple(2L, "1.9", List.of(3L), "gone"), tuple(4L, "1.d", List.of(2L), "silent"));
     }
 
@@ -67,7 +67,7 @@ class HistoryFormatTest {
                         5 @token-times amount=12
                         5 notice ipsum
                         """))
-                .extracting(Event::atMs, Event::kind, Event::amount)
+                .extracting(LoggedEvent::atMs, LoggedEvent::kind, LoggedEvent::amount)
                 .containsExactly(
                         tuple(2L, Kind.PROBLEM, 0L), tuple(4L, Kind.PROBLEM, 0L), tuple(5L, Kind.TOKEN_TIMES, 12L));
     }
@@ -81,6 +81,6 @@ class HistoryFormatTest {
 
                         3 warning lorem
                         4 @link-do
-                        """)).extracting(Event::kind).containsExactly(Kind.STARTED, Kind.PROBLEM);
+                        """)).extracting(LoggedEvent::kind).containsExactly(Kind.STARTED, Kind.PROBLEM);
     }
 }

@@ -11,26 +11,26 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.host.ProductVersion;
-import org.quorate.management.Given;
-import org.quorate.management.Operator;
-import org.quorate.management.Refusal;
-import org.quorate.management.Signature;
-import org.quorate.management.ValueFormat;
-import org.quorate.management.change.Creation;
-import org.quorate.management.change.EveryNode;
-import org.quorate.management.change.Removal;
-import org.quorate.management.conf.NodeAddition;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.ParameterFormat;
+import org.quorate.management.ParameterSchema;
+import org.quorate.management.ValidatedParameters;
+import org.quorate.management.change.ClusterCreation;
+import org.quorate.management.change.ConfigRolloutVerifier;
+import org.quorate.management.change.NodeRemoval;
+import org.quorate.management.conf.NodeAdditionPlanner;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.Machine;
-import org.quorate.management.join.CatchUp;
-import org.quorate.management.join.InboundProbe;
-import org.quorate.management.join.Joining;
-import org.quorate.management.join.Reception;
-import org.quorate.management.keys.Invitation;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.join.InboundLinkProbe;
+import org.quorate.management.join.JoinClient;
+import org.quorate.management.join.JoinServer;
+import org.quorate.management.join.StartupConfigFetcher;
+import org.quorate.management.keys.JoinToken;
+import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.keys.StagedAuthkey;
-import org.quorate.management.keys.Tickets;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.management.peer.Fellows;
+import org.quorate.management.peer.PeerClient;
 
 /**
  * The management requests that a node answers over HTTPS or ssh (spec 70 §5). The paths below {@code /quorate} are
@@ -41,7 +41,7 @@ public final class ClusterApi {
     public static final String NOBODY = "";
 
     /** Who may make a request. Root may make every request. */
-    private enum Audience {
+    private enum AccessLevel {
         ROOT,
         INVITED,
         /** No login is needed, because the request authenticates itself. */
@@ -49,26 +49,27 @@ public final class ClusterApi {
     }
 
     @FunctionalInterface
-    private interface Reply {
+    private interface Handler {
         @Nullable
-        Object to(Given given, String user) throws IOException;
+        Object to(ValidatedParameters validatedParameters, String user) throws IOException;
     }
 
-    private record Route(String method, PathTemplate path, Audience audience, Signature signature, Reply reply) {}
+    private record Route(
+            String method, PathTemplate path, AccessLevel audience, ParameterSchema signature, Handler reply) {}
 
-    private final Machine machine;
+    private final ManagedHost managedHost;
     private final EtcPve etcPve;
     private final Map<String, Route> routes = new TreeMap<>();
-    private final Map<String, Signature> requests = new TreeMap<>();
-    private final ClusterViews views;
+    private final Map<String, ParameterSchema> requests = new TreeMap<>();
+    private final ClusterQueries views;
 
-    public ClusterApi(Machine machine, Operator log) {
-        this.machine = machine;
-        this.views = new ClusterViews(machine);
-        this.etcPve = machine.etcPve();
+    public ClusterApi(ManagedHost managedHost, OperatorConsole log) {
+        this.managedHost = managedHost;
+        this.views = new ClusterQueries(managedHost);
+        this.etcPve = managedHost.etcPve();
         addViews();
         addChanges(log);
-        addOwn(new Reception(machine, log));
+        addOwn(new JoinServer(managedHost, log));
     }
 
     private void addViews() {
@@ -85,132 +86,153 @@ public final class ClusterApi {
         view("/cluster/status", (_, _) -> views.status());
         route(
                 "GET /cluster/resources",
-                Audience.ROOT,
-                Signature.NONE.optional("type", ValueFormat.oneOf(ClusterResources.TYPES)),
-                (given, _) -> views.resources().list(given.text("type")));
+                AccessLevel.ROOT,
+                ParameterSchema.NONE.optional("type", ParameterFormat.oneOf(ClusterResources.TYPES)),
+                (validatedParameters, _) -> views.resources().list(validatedParameters.text("type")));
         route(
                 "GET /cluster/log",
-                Audience.ROOT,
-                Signature.NONE.optional("max", ValueFormat.atLeast(1)),
-                (given, _) -> views.log(given.number("max", Integer.MAX_VALUE)));
+                AccessLevel.ROOT,
+                ParameterSchema.NONE.optional("max", ParameterFormat.atLeast(1)),
+                (validatedParameters, _) -> views.log(validatedParameters.number("max", Integer.MAX_VALUE)));
         view("/nodes", (_, _) -> views.resources().list("node"));
         view(
                 "/cluster/config",
                 (_, _) -> Stream.of("nodes", "totem", "join", "qdevice", "apiversion")
                         .map(name -> Map.of("name", name))
                         .toList());
-        view("/cluster/config/nodes", (_, _) -> ClusterViews.nodes(etcPve.conf()));
-        view("/cluster/config/totem", (_, _) -> ClusterViews.totem(etcPve.conf()));
+        view("/cluster/config/nodes", (_, _) -> ClusterQueries.nodes(etcPve.conf()));
+        view("/cluster/config/totem", (_, _) -> ClusterQueries.totem(etcPve.conf()));
         view("/cluster/config/qdevice", (_, _) -> views.quorumDevice());
-        route("GET /cluster/config/apiversion", Audience.INVITED, Signature.NONE, (_, _) -> 1);
+        route("GET /cluster/config/apiversion", AccessLevel.INVITED, ParameterSchema.NONE, (_, _) -> 1);
         route(
                 "GET /cluster/config/join",
-                Audience.ROOT,
-                Signature.NONE.optional("node", ValueFormat.NODE),
-                (given, _) -> views.joinInformation(given.has("node") ? given.text("node") : machine.name()));
+                AccessLevel.ROOT,
+                ParameterSchema.NONE.optional("node", ParameterFormat.NODE),
+                (validatedParameters, _) -> views.joinInformation(
+                        validatedParameters.has("node") ? validatedParameters.text("node") : managedHost.name()));
     }
 
-    private void addChanges(Operator log) {
-        Tasks tasks = new Tasks(machine, log);
-        route("POST /cluster/config", Audience.ROOT, Creation.PARAMETERS, (given, _) -> {
-            new Creation(machine).requireNoCluster();
+    private void addChanges(OperatorConsole log) {
+        ApiTaskRunner tasks = new ApiTaskRunner(managedHost, log);
+        route("POST /cluster/config", AccessLevel.ROOT, ClusterCreation.PARAMETERS, (validatedParameters, _) -> {
+            new ClusterCreation(managedHost).requireNoCluster();
             return tasks.start(
-                    "clustercreate", given.text("clustername"), operator -> new Creation(machine).run(given, operator));
+                    "clustercreate",
+                    validatedParameters.text("clustername"),
+                    operator -> new ClusterCreation(managedHost).run(validatedParameters, operator));
         });
-        Signature join = Signature.ofNode(0)
+        ParameterSchema join = ParameterSchema.ofNode(0)
                 .flag("force")
-                .required("hostname", ValueFormat.ADDRESS)
-                .required("password", ValueFormat.TEXT.upTo(128))
-                .required("fingerprint", ValueFormat.FINGERPRINT);
+                .required("hostname", ParameterFormat.ADDRESS)
+                .required("password", ParameterFormat.TEXT.upTo(128))
+                .required("fingerprint", ParameterFormat.FINGERPRINT);
         route(
                 "POST /cluster/config/join",
-                Audience.ROOT,
+                AccessLevel.ROOT,
                 join,
-                (given, _) ->
-                        tasks.start("clusterjoin", "", operator -> new Joining(machine, given, false, operator).run()));
+                (validatedParameters, _) -> tasks.start(
+                        "clusterjoin",
+                        "",
+                        operator -> new JoinClient(managedHost, validatedParameters, false, operator).run()));
         route(
                 "POST /cluster/config/nodes/{node}",
-                Audience.ROOT,
-                NodeAddition.PARAMETERS,
-                (given, _) -> new Reception(machine, log).addNode(given));
-        Signature node = Signature.NONE.required("node", ValueFormat.NODE);
-        route("DELETE /cluster/config/nodes/{node}", Audience.ROOT, node, (given, _) -> {
-            new Removal(machine).run(given.text("node"), log);
+                AccessLevel.ROOT,
+                NodeAdditionPlanner.PARAMETERS,
+                (validatedParameters, _) -> new JoinServer(managedHost, log).addNode(validatedParameters));
+        ParameterSchema node = ParameterSchema.NONE.required("node", ParameterFormat.NODE);
+        route("DELETE /cluster/config/nodes/{node}", AccessLevel.ROOT, node, (validatedParameters, _) -> {
+            new NodeRemoval(managedHost).run(validatedParameters.text("node"), log);
             return null;
         });
-        Signature task = node.required("upid", ValueFormat.TEXT)
-                .optional("start", ValueFormat.atLeast(0))
-                .optional("limit", ValueFormat.atLeast(0));
+        ParameterSchema task = node.required("upid", ParameterFormat.TEXT)
+                .optional("start", ParameterFormat.atLeast(0))
+                .optional("limit", ParameterFormat.atLeast(0));
         route(
                 "GET /nodes/{node}/tasks/{upid}/status",
-                Audience.ROOT,
+                AccessLevel.ROOT,
                 task,
-                (given, _) -> tasks.status(given.text("upid")));
+                (validatedParameters, _) -> tasks.status(validatedParameters.text("upid")));
         route(
                 "GET /nodes/{node}/tasks/{upid}/log",
-                Audience.ROOT,
+                AccessLevel.ROOT,
                 task,
-                (given, _) -> tasks.lines(
-                        given.text("upid"), given.number("start", 0), given.number("limit", Integer.MAX_VALUE)));
+                (validatedParameters, _) -> tasks.lines(
+                        validatedParameters.text("upid"),
+                        validatedParameters.number("start", 0),
+                        validatedParameters.number("limit", Integer.MAX_VALUE)));
     }
 
-    private void addOwn(Reception reception) {
-        view(EveryNode.PATH, (_, _) -> new EveryNode(machine).answer());
-        route("POST " + StagedAuthkey.STAGE_PATH, Audience.ROOT, StagedAuthkey.STAGE_PARAMETERS, (given, _) -> {
-            new StagedAuthkey(machine).stage(given);
-            return null;
-        });
-        route("POST " + StagedAuthkey.INSTALL_PATH, Audience.ROOT, StagedAuthkey.INSTALL_PARAMETERS, (given, _) -> {
-            new StagedAuthkey(machine).install(given);
-            return null;
-        });
+    private void addOwn(JoinServer joinServer) {
+        view(ConfigRolloutVerifier.PATH, (_, _) -> new ConfigRolloutVerifier(managedHost).answer());
         route(
-                "POST " + CatchUp.PATH,
-                Audience.ANYBODY,
-                CatchUp.PARAMETERS,
-                (given, _) -> new CatchUp(machine).answer(given));
-        route("POST /quorate/join/check", Audience.INVITED, Reception.PARAMETERS, (given, _) -> reception.check(given));
+                "POST " + StagedAuthkey.STAGE_PATH,
+                AccessLevel.ROOT,
+                StagedAuthkey.STAGE_PARAMETERS,
+                (validatedParameters, _) -> {
+                    new StagedAuthkey(managedHost).stage(validatedParameters);
+                    return null;
+                });
+        route(
+                "POST " + StagedAuthkey.INSTALL_PATH,
+                AccessLevel.ROOT,
+                StagedAuthkey.INSTALL_PARAMETERS,
+                (validatedParameters, _) -> {
+                    new StagedAuthkey(managedHost).install(validatedParameters);
+                    return null;
+                });
+        route(
+                "POST " + StartupConfigFetcher.PATH,
+                AccessLevel.ANYBODY,
+                StartupConfigFetcher.PARAMETERS,
+                (validatedParameters, _) -> new StartupConfigFetcher(managedHost).answer(validatedParameters));
+        route(
+                "POST /quorate/join/check",
+                AccessLevel.INVITED,
+                JoinServer.PARAMETERS,
+                (validatedParameters, _) -> joinServer.check(validatedParameters));
         route(
                 "POST /quorate/join/probe",
-                Audience.INVITED,
-                InboundProbe.PARAMETERS,
-                (given, _) -> given.text("member").equals(machine.name())
-                        ? new InboundProbe(machine).send(given)
-                        : new Fellows(machine)
+                AccessLevel.INVITED,
+                InboundLinkProbe.PARAMETERS,
+                (validatedParameters, _) -> validatedParameters.text("member").equals(managedHost.name())
+                        ? new InboundLinkProbe(managedHost).send(validatedParameters)
+                        : new PeerClient(managedHost)
                                 .call(
-                                        etcPve.conf().requiredNode(given.text("member")),
-                                        Fellows.QUESTION_SECONDS,
+                                        etcPve.conf().requiredNode(validatedParameters.text("member")),
+                                        PeerClient.QUESTION_SECONDS,
                                         "POST",
                                         "/quorate/send",
-                                        given.matching(".*")));
+                                        validatedParameters.matching(".*")));
         route(
                 "POST /quorate/send",
-                Audience.ROOT,
-                InboundProbe.PARAMETERS,
-                (given, _) -> new InboundProbe(machine).send(given));
-        route("POST /quorate/join", Audience.INVITED, Reception.PARAMETERS, reception::admit);
+                AccessLevel.ROOT,
+                InboundLinkProbe.PARAMETERS,
+                (validatedParameters, _) -> new InboundLinkProbe(managedHost).send(validatedParameters));
+        route("POST /quorate/join", AccessLevel.INVITED, JoinServer.PARAMETERS, joinServer::admit);
         route(
                 "DELETE /quorate/join/{attempt}",
-                Audience.INVITED,
-                Signature.NONE.required("attempt", ValueFormat.NODE),
-                (given, _) -> {
-                    reception.withdraw(given.text("attempt"));
+                AccessLevel.INVITED,
+                ParameterSchema.NONE.required("attempt", ParameterFormat.NODE),
+                (validatedParameters, _) -> {
+                    joinServer.withdraw(validatedParameters.text("attempt"));
                     return null;
                 });
     }
 
-    private void view(String path, Reply reply) {
-        route("GET " + path, Audience.ROOT, Signature.NONE, reply);
+    private void view(String path, Handler handler) {
+        route("GET " + path, AccessLevel.ROOT, ParameterSchema.NONE, handler);
     }
 
-    private void route(String request, Audience audience, Signature signature, Reply reply) {
-        requests.put(request, signature);
+    private void route(String request, AccessLevel accessLevel, ParameterSchema parameterSchema, Handler handler) {
+        requests.put(request, parameterSchema);
         String[] parts = request.split(" ");
-        routes.put(request, new Route(parts[0], PathTemplate.withOptionalSlash(parts[1]), audience, signature, reply));
+        routes.put(
+                request,
+                new Route(parts[0], PathTemplate.withOptionalSlash(parts[1]), accessLevel, parameterSchema, handler));
     }
 
     /** Returns all requests, such as {@code GET /nodes/{node}/tasks/{upid}/log}, each with its parameters. */
-    public Map<String, Signature> requests() {
+    public Map<String, ParameterSchema> requests() {
         return Collections.unmodifiableMap(requests);
     }
 
@@ -248,22 +270,24 @@ public final class ClusterApi {
     /**
      * Returns the error for a request that does not exist.
      *
-     * @throws Refusal if the user has no valid login
+     * @throws OperationException if the user has no valid login
      */
-    public Refusal unknown(String user, String method, String path) throws IOException {
-        admit(user, Audience.INVITED);
-        return new Refusal(Refusal.Kind.UNKNOWN_REQUEST, "Method '" + method + ' ' + path + "' not implemented");
+    public OperationException unknown(String user, String method, String path) throws IOException {
+        admit(user, AccessLevel.INVITED);
+        return new OperationException(
+                OperationException.Kind.UNKNOWN_REQUEST, "Method '" + method + ' ' + path + "' not implemented");
     }
 
-    private void admit(String user, Audience audience) throws IOException {
-        if (audience == Audience.ANYBODY || user.equals(Tickets.ROOT)) {
+    private void admit(String user, AccessLevel accessLevel) throws IOException {
+        if (accessLevel == AccessLevel.ANYBODY || user.equals(LoginTickets.ROOT)) {
             return;
         }
-        if (!Invitation.isOpen(machine, user)) {
-            throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "No ticket");
+        if (!JoinToken.isOpen(managedHost, user)) {
+            throw new OperationException(OperationException.Kind.NOT_LOGGED_IN, "No ticket");
         }
-        if (audience == Audience.ROOT) {
-            throw new Refusal(Refusal.Kind.FORBIDDEN, "Permission check failed (user != root@pam)");
+        if (accessLevel == AccessLevel.ROOT) {
+            throw new OperationException(
+                    OperationException.Kind.FORBIDDEN, "Permission check failed (user != root@pam)");
         }
     }
 }

@@ -20,12 +20,12 @@ final class ClusterResources {
 
     private final JsonNode members;
     private final JsonNode guests;
-    private final LoadRecords load;
+    private final RrdStatistics load;
 
     ClusterResources(String members, String vmlist, String rrd) throws IOException {
         this.members = ApiJson.MAPPER.readTree(members);
         this.guests = ApiJson.MAPPER.readTree(vmlist).path("ids");
-        this.load = new LoadRecords(rrd);
+        this.load = new RrdStatistics(rrd);
     }
 
     /**

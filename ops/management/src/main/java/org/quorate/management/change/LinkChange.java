@@ -11,19 +11,19 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.config.LinkParameters;
-import org.quorate.config.key.KeyValues;
+import org.quorate.config.key.ConfigKeyValues;
 import org.quorate.config.key.LinkKeys;
-import org.quorate.management.Operator;
-import org.quorate.management.Refusal;
-import org.quorate.management.Signature;
-import org.quorate.management.ValueFormat;
-import org.quorate.management.conf.ClusterConf;
-import org.quorate.management.conf.ListedNode;
-import org.quorate.management.conf.NodeAddition;
-import org.quorate.management.host.ConfChange;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.ParameterFormat;
+import org.quorate.management.ParameterSchema;
+import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.conf.NodeAdditionPlanner;
+import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.Machine;
-import org.quorate.management.host.MachineLock;
+import org.quorate.management.host.LocalOperationLock;
+import org.quorate.management.host.ManagedHost;
 import org.quorate.management.peer.ApiJson;
 
 /**
@@ -32,43 +32,44 @@ import org.quorate.management.peer.ApiJson;
  * at any point.
  */
 public final class LinkChange implements AutoCloseable {
-    public static final Signature PARAMETERS =
-            Signature.NONE.required("link", ValueFormat.integer(0, LinkParameters.MAX_LINKS - 1));
+    public static final ParameterSchema PARAMETERS =
+            ParameterSchema.NONE.required("link", ParameterFormat.integer(0, LinkParameters.MAX_LINKS - 1));
 
     /** The plan of an unfinished {@link #move}: its link, its spare link, and the addresses and options that the link is to get. */
     private static final Path MOVE = EtcPve.PRIVATE.resolve("address-change");
 
-    private final Machine machine;
-    private final ConfChange change;
-    private final Operator operator;
+    private final ManagedHost managedHost;
+    private final CorosyncConfTransaction change;
+    private final OperatorConsole operator;
 
-    /** Takes the cluster-wide lock on corosync.conf. The caller must hold the {@link MachineLock}. */
-    public LinkChange(Machine machine, Operator operator) throws IOException {
-        this.machine = machine;
-        ClusterConf _ = requirePossible(machine);
+    /** Takes the cluster-wide lock on corosync.conf. The caller must hold the {@link LocalOperationLock}. */
+    public LinkChange(ManagedHost managedHost, OperatorConsole operator) throws IOException {
+        this.managedHost = managedHost;
+        EditableCorosyncConf _ = requirePossible(managedHost);
         this.operator = operator;
-        this.change = ConfChange.begin(machine, operator);
+        this.change = CorosyncConfTransaction.begin(managedHost, operator);
     }
 
     /** Returns the cluster's configuration, or throws if its links cannot be changed now. */
-    public static ClusterConf requirePossible(Machine machine) throws IOException {
-        ClusterConf conf = machine.etcPve().requireCluster();
+    public static EditableCorosyncConf requirePossible(ManagedHost managedHost) throws IOException {
+        EditableCorosyncConf conf = managedHost.etcPve().requireCluster();
         if (!conf.totem("transport", "knet").equals("knet")) {
-            throw new Refusal("links can be changed at run time only with the knet transport");
+            throw new OperationException("links can be changed at run time only with the knet transport");
         }
-        new EveryNode(machine).requireOnline(conf);
+        new ConfigRolloutVerifier(managedHost).requireOnline(conf);
         return conf;
     }
 
     /** Parses arguments of the form {@code NODE=ADDRESS}. */
-    public static Map<String, String> addresses(List<String> words) throws Refusal {
+    public static Map<String, String> addresses(List<String> words) throws OperationException {
         Map<String, String> addresses = new TreeMap<>();
         for (String word : words) {
             String[] parts = word.split("=", 2);
             if (parts.length < 2
-                    || ValueFormat.ADDRESS.objection(parts[0], parts[1]) != null
+                    || ParameterFormat.ADDRESS.validate(parts[0], parts[1]) != null
                     || addresses.put(parts[0], parts[1]) != null) {
-                throw new Refusal(Refusal.Kind.PARAMETER, "'" + word + "' is not NODE=ADDRESS, or names a node twice");
+                throw new OperationException(
+                        OperationException.Kind.PARAMETER, "'" + word + "' is not NODE=ADDRESS, or names a node twice");
             }
         }
         return addresses;
@@ -80,49 +81,50 @@ public final class LinkChange implements AutoCloseable {
      * @param addresses the address of every node by node name
      */
     public void add(int link, Map<String, String> addresses) throws IOException {
-        requireNew(machine.etcPve().conf(), link, addresses);
+        requireNew(managedHost.etcPve().conf(), link, addresses);
         add(link, addresses, Map.of());
     }
 
-    public static void requireNew(ClusterConf conf, int link, Map<String, String> addresses) throws Refusal {
+    public static void requireNew(EditableCorosyncConf conf, int link, Map<String, String> addresses)
+            throws OperationException {
         if (conf.links().contains(link)) {
-            throw new Refusal("the cluster already has link " + link);
+            throw new OperationException("the cluster already has link " + link);
         }
         if (!addresses
                         .keySet()
-                        .equals(conf.nodes().stream().map(ListedNode::name).collect(Collectors.toSet()))
+                        .equals(conf.nodes().stream().map(NodelistEntry::name).collect(Collectors.toSet()))
                 || Set.copyOf(addresses.values()).size() != addresses.size()) {
-            throw new Refusal(
-                    "specify NODE=ADDRESS, with a distinct address, for each of " + ListedNode.names(conf.nodes()));
+            throw new OperationException(
+                    "specify NODE=ADDRESS, with a distinct address, for each of " + NodelistEntry.names(conf.nodes()));
         }
     }
 
     private void add(int link, Map<String, String> addresses, Map<String, String> options) throws IOException {
-        operator.tell("adding link " + link + ": " + addresses);
-        ClusterConf next = change.publish(conf -> conf.addLink(link, addresses, options));
+        operator.print("adding link " + link + ": " + addresses);
+        EditableCorosyncConf next = change.publish(conf -> conf.addLink(link, addresses, options));
         verifyOrRemove(next, link, options);
     }
 
-    private void verifyOrRemove(ClusterConf next, int link, Map<String, String> options) throws IOException {
+    private void verifyOrRemove(EditableCorosyncConf next, int link, Map<String, String> options) throws IOException {
         try {
-            new EveryNode(machine).require(next, Set.of(link));
+            new ConfigRolloutVerifier(managedHost).require(next, Set.of(link));
         } catch (IOException e) {
-            machine.threads().clearInterrupt();
+            managedHost.threads().clearInterrupt();
             change.publish(conf -> conf.removeLink(link));
-            throw new Refusal(Refusal.of(e).text() + "\nLink " + link
+            throw new OperationException(OperationException.of(e).text() + "\nLink " + link
                     + " has been removed again. Check the addresses, and open UDP port "
                     + options.getOrDefault(
-                            "mcastport", KeyValues.defaults().at(link).text(LinkKeys.MCASTPORT))
+                            "mcastport", ConfigKeyValues.defaults().at(link).text(LinkKeys.MCASTPORT))
                     + " in the firewalls; the rules of 'quorate firewall' need --allow for new addresses.");
         }
-        operator.tell("link " + link + " works between all nodes");
+        operator.print("link " + link + " works between all nodes");
     }
 
     /** Returns the links that remain without this one. Throws if the link does not exist or is the only one. */
-    public static SortedSet<Integer> remaining(ClusterConf conf, int link) throws Refusal {
+    public static SortedSet<Integer> remaining(EditableCorosyncConf conf, int link) throws OperationException {
         SortedSet<Integer> others = conf.links();
         if (!others.remove(link) || others.isEmpty()) {
-            throw new Refusal(
+            throw new OperationException(
                     others.isEmpty()
                             ? "link " + link + " is the only link of the cluster"
                             : "the cluster has no link " + link);
@@ -133,31 +135,32 @@ public final class LinkChange implements AutoCloseable {
     public void remove(int link) throws IOException {
         drop(link);
         if (storedMove().path("spare").asInt(-1) == link) {
-            machine.files().delete(MOVE);
+            managedHost.files().delete(MOVE);
         }
     }
 
     private void drop(int link) throws IOException {
-        SortedSet<Integer> others = remaining(machine.etcPve().conf(), link);
-        new EveryNode(machine).require(machine.etcPve().conf(), others);
-        operator.tell("removing link " + link);
-        new EveryNode(machine).require(change.publish(conf -> conf.removeLink(link)), others);
+        SortedSet<Integer> others = remaining(managedHost.etcPve().conf(), link);
+        new ConfigRolloutVerifier(managedHost).require(managedHost.etcPve().conf(), others);
+        operator.print("removing link " + link);
+        new ConfigRolloutVerifier(managedHost).require(change.publish(conf -> conf.removeLink(link)), others);
     }
 
     /**
      * Returns the spare link that would carry the traffic during a {@link #move}. Throws if the move is not possible.
      */
-    public static int spareFor(ClusterConf conf, int link, Map<String, String> changed) throws IOException {
+    public static int spareFor(EditableCorosyncConf conf, int link, Map<String, String> changed) throws IOException {
         if (!conf.links().contains(link)) {
-            throw new Refusal("the cluster has no link " + link);
+            throw new OperationException("the cluster has no link " + link);
         }
         for (var node : changed.entrySet()) {
-            NodeAddition.requireFree(conf, conf.requiredNode(node.getKey()).name(), List.of(node.getValue()));
+            NodeAdditionPlanner.requireFree(
+                    conf, conf.requiredNode(node.getKey()).name(), List.of(node.getValue()));
         }
         return IntStream.range(0, LinkParameters.MAX_LINKS)
                 .filter(number -> !conf.links().contains(number))
                 .findFirst()
-                .orElseThrow(() -> new Refusal("all 8 links are in use; remove this one, and add it again"));
+                .orElseThrow(() -> new OperationException("all 8 links are in use; remove this one, and add it again"));
     }
 
     /**
@@ -165,7 +168,7 @@ public final class LinkChange implements AutoCloseable {
      * during the change. The same call continues an interrupted move.
      */
     public void move(int link, Map<String, String> changed) throws IOException {
-        ClusterConf conf = machine.etcPve().conf();
+        EditableCorosyncConf conf = managedHost.etcPve().conf();
         JsonNode stored = storedMove();
         boolean isResumed = stored.path("link").asInt(-1) == link
                 && addressesOn(conf, stored.path("spare").asInt()).equals(ApiJson.texts(stored.path("addresses")))
@@ -175,16 +178,16 @@ public final class LinkChange implements AutoCloseable {
         Map<String, String> addresses = ApiJson.texts(plan.path("addresses"));
         try {
             if (!isResumed) {
-                machine.etcPve().write(MOVE, plan.toString());
+                managedHost.etcPve().write(MOVE, plan.toString());
                 add(spare, addresses, Map.of());
             } else if (conf.links().contains(link)) {
                 verifyOrRemove(conf, spare, Map.of());
             }
-        } catch (Refusal refusal) {
-            if (!machine.etcPve().conf().links().contains(spare)) {
-                machine.files().deleteIfExists(MOVE);
+        } catch (OperationException exception) {
+            if (!managedHost.etcPve().conf().links().contains(spare)) {
+                managedHost.files().deleteIfExists(MOVE);
             }
-            throw refusal;
+            throw exception;
         }
         try {
             if (!addressesOn(conf, link).equals(addresses)) {
@@ -195,18 +198,19 @@ public final class LinkChange implements AutoCloseable {
             }
             remove(spare);
         } catch (IOException e) {
-            throw new Refusal(Refusal.of(e).text() + "\nThe cluster is running, with the new addresses on link " + spare
+            throw new OperationException(OperationException.of(e).text()
+                    + "\nThe cluster is running, with the new addresses on link " + spare
                     + ". Run the same command again, or continue with 'pvecm address add' and 'pvecm address remove'.");
         }
-        operator.tell(
+        operator.print(
                 "If a node's name resolves to its old address, correct /etc/hosts, then run 'systemctl restart pve-cluster' and 'pvecm updatecerts --force' on that node.");
     }
 
     private JsonNode storedMove() throws IOException {
-        return ApiJson.parse(machine.files().bytes(MOVE));
+        return ApiJson.parse(managedHost.files().bytes(MOVE));
     }
 
-    private static JsonNode plan(ClusterConf conf, int link, Map<String, String> changed) throws IOException {
+    private static JsonNode plan(EditableCorosyncConf conf, int link, Map<String, String> changed) throws IOException {
         Map<String, String> addresses = addressesOn(conf, link);
         addresses.putAll(changed);
         return ApiJson.MAPPER.valueToTree(Map.of(
@@ -221,7 +225,7 @@ public final class LinkChange implements AutoCloseable {
     }
 
     /** Returns the address of each node by its name, or an empty one where the node has none. */
-    private static Map<String, String> addressesOn(ClusterConf conf, int link) {
+    private static Map<String, String> addressesOn(EditableCorosyncConf conf, int link) {
         Map<String, String> addresses = new TreeMap<>();
         conf.nodes().forEach(node -> addresses.put(node.name(), node.addresses().getOrDefault(link, "")));
         return addresses;

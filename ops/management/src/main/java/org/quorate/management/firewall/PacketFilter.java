@@ -10,25 +10,25 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.management.Operator;
-import org.quorate.management.Refusal;
-import org.quorate.management.linux.LinuxMachine;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.linux.LinuxManagedHost;
 
 /** One of this machine's packet filters, controlled through its command-line tools. */
-public record PacketFilter(Dialect dialect) {
+public record PacketFilter(FirewallDialect dialect) {
     /**
      * Returns the packet filters that contain Quorate's table or chain. A filter that cannot be queried causes only a
      * warning, so that the others remain usable.
      */
-    public static List<PacketFilter> inUse(Operator operator) throws IOException {
+    public static List<PacketFilter> inUse(OperatorConsole operator) throws IOException {
         List<PacketFilter> found = new ArrayList<>();
-        for (Dialect dialect : Dialect.ALL) {
+        for (FirewallDialect dialect : FirewallDialect.ALL) {
             PacketFilter filter = new PacketFilter(dialect);
             try {
                 if (filter.isInstalled() && filter.loaded().isPresent()) {
                     found.add(filter);
                 }
-            } catch (Refusal failed) {
+            } catch (OperationException failed) {
                 operator.warn(
                         "cannot determine whether " + dialect.name() + " contains Quorate's rules: " + failed.text());
             }
@@ -42,15 +42,15 @@ public record PacketFilter(Dialect dialect) {
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
     }
 
-    public Optional<LoadedRules> loaded() throws IOException {
+    public Optional<LoadedFirewallRules> loaded() throws IOException {
         if (!isInstalled()) {
-            throw new Refusal(dialect.listings().getFirst().getFirst() + " is not in the PATH: install the package "
-                    + dialect.name() + ", or choose another --format");
+            throw new OperationException(dialect.listings().getFirst().getFirst()
+                    + " is not in the PATH: install the package " + dialect.name() + ", or choose another --format");
         }
         List<String> listings = new ArrayList<>();
         for (List<String> command : dialect.listings()) {
             listings.add(new String(
-                    LinuxMachine.INSTANCE.programs().output(new byte[0], command.toArray(String[]::new)), UTF_8));
+                    LinuxManagedHost.INSTANCE.programs().output(new byte[0], command.toArray(String[]::new)), UTF_8));
         }
         return dialect.read(listings);
     }
@@ -60,7 +60,7 @@ public record PacketFilter(Dialect dialect) {
     }
 
     void run(String script) throws IOException {
-        byte[] _ = LinuxMachine.INSTANCE
+        byte[] _ = LinuxManagedHost.INSTANCE
                 .programs()
                 .output(script.getBytes(UTF_8), dialect.interpreter().toArray(String[]::new));
     }

@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.host.StandardPaths;
-import org.quorate.management.Refusal;
-import org.quorate.management.conf.ClusterConf;
+import org.quorate.management.OperationException;
+import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.spi.FileAccess;
 
 /** Accesses the cluster file system through its mount, whether Quorate or Proxmox's pmxcfs provides it (spec 70 §3). */
@@ -25,12 +25,12 @@ public final class EtcPve {
 
     private static final Path LOCAL = ROOT.resolve("local");
 
-    private final Machine machine;
+    private final ManagedHost managedHost;
     private final FileAccess files;
 
-    EtcPve(Machine machine) {
-        this.machine = machine;
-        this.files = machine.files();
+    EtcPve(ManagedHost managedHost) {
+        this.managedHost = managedHost;
+        this.files = managedHost.files();
     }
 
     public boolean isMounted() throws IOException {
@@ -43,7 +43,7 @@ public final class EtcPve {
      */
     public void requireMount() throws IOException {
         if (!isMounted()) {
-            throw new Refusal("pve configuration filesystem (pmxcfs) not mounted");
+            throw new OperationException("pve configuration filesystem (pmxcfs) not mounted");
         }
     }
 
@@ -55,7 +55,7 @@ public final class EtcPve {
 
     public void requireQuorum() throws IOException {
         if (!isQuorate()) {
-            throw new Refusal("cluster not ready - no quorum?");
+            throw new OperationException("cluster not ready - no quorum?");
         }
     }
 
@@ -63,8 +63,8 @@ public final class EtcPve {
      * Waits until a write has gone through all members, which proves that their copies of {@code /etc/pve} are in sync.
      */
     public void awaitWritable(int seconds) throws IOException {
-        if (!machine.time().upTo(seconds, () -> isQuorate() && takesAChange())) {
-            throw new Refusal(ROOT + " is still not writable after " + seconds
+        if (!managedHost.time().waitUntil(seconds, () -> isQuorate() && takesAChange())) {
+            throw new OperationException(ROOT + " is still not writable after " + seconds
                     + " s; see 'journalctl -u corosync -u pve-cluster'");
         }
     }
@@ -85,14 +85,14 @@ public final class EtcPve {
     }
 
     /** Returns the cluster's corosync.conf, or an empty one if this node is not in a cluster. */
-    public ClusterConf conf() throws IOException {
-        return ClusterConf.parse(COROSYNC_CONF.toString(), files.bytes(COROSYNC_CONF));
+    public EditableCorosyncConf conf() throws IOException {
+        return EditableCorosyncConf.parse(COROSYNC_CONF.toString(), files.bytes(COROSYNC_CONF));
     }
 
-    public ClusterConf requireCluster() throws IOException {
+    public EditableCorosyncConf requireCluster() throws IOException {
         if (!isInCluster()) {
-            throw new Refusal(
-                    Refusal.Kind.NO_CLUSTER,
+            throw new OperationException(
+                    OperationException.Kind.NO_CLUSTER,
                     "Error: Corosync config '" + COROSYNC_CONF + "' does not exist - is this node part of a cluster?");
         }
         return conf();
@@ -120,7 +120,7 @@ public final class EtcPve {
      */
     private Path temporary(Path file) {
         return file.resolveSibling(
-                file.getFileName() + TEMPORARY + machine.random().nextInt(Integer.MAX_VALUE));
+                file.getFileName() + TEMPORARY + managedHost.random().nextInt(Integer.MAX_VALUE));
     }
 
     /**

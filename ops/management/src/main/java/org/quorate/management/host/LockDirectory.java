@@ -24,7 +24,7 @@ interface LockDirectory {
     void delete() throws IOException;
 
     /** The directory in this machine's {@code /etc/pve}. */
-    record Mounted(Machine machine, Path path) implements LockDirectory {
+    record Mounted(ManagedHost machine, Path path) implements LockDirectory {
         @Override
         public boolean isQuorate() throws IOException {
             return machine.etcPve().isQuorate();

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.base.IpAddress;
 import org.quorate.host.StandardPaths;
-import org.quorate.management.Given;
-import org.quorate.management.Operator;
-import org.quorate.management.Refusal;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.ValidatedParameters;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.Machine;
+import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.FileAccess;
-import org.quorate.management.spi.Network;
-import org.quorate.management.spi.Peer;
+import org.quorate.management.spi.NetworkAccess;
+import org.quorate.management.spi.PeerApi;
 
 /** The checks that a joining node runs before anything is changed. */
 final class JoinChecks {
@@ -32,55 +32,55 @@ final class JoinChecks {
 
     private static final int MIN_KEY_BYTES = 128;
 
-    private final Machine machine;
+    private final ManagedHost managedHost;
     private final FileAccess files;
 
-    JoinChecks(Machine machine) {
-        this.machine = machine;
-        this.files = machine.files();
+    JoinChecks(ManagedHost managedHost) {
+        this.managedHost = managedHost;
+        this.files = managedHost.files();
     }
 
     /** Runs the local preconditions of a join (spec 70 §1.4.1). */
-    void requireJoinable(Given given, Operator operator) throws IOException {
+    void requireJoinable(ValidatedParameters parameters, OperatorConsole operator) throws IOException {
         List<String> errors = new ArrayList<>();
         if (files.isFile(StandardPaths.AUTHKEY)) {
             errors.add("authentication key '" + StandardPaths.AUTHKEY + "' already exists");
         }
-        if (machine.etcPve().isInCluster()) {
+        if (managedHost.etcPve().isInCluster()) {
             errors.add("cluster config '" + EtcPve.COROSYNC_CONF + "' already exists");
         }
         List<String> advice = new ArrayList<>(
                 errors.isEmpty()
                         ? List.of()
                         : List.of("Run 'pvecm leave' to remove what is left of a previous cluster."));
-        List<Path> guests = machine.etcPve().guests(EtcPve.NODES);
+        List<Path> guests = managedHost.etcPve().guests(EtcPve.NODES);
         if (!guests.isEmpty()) {
             errors.add("this host already contains virtual guests");
             advice.add("These files count as guests; with --force, this node's guests are imported into the cluster:");
             guests.forEach(file -> advice.add("  " + file));
         }
-        if (machine.ring().isRunning()) {
+        if (managedHost.ring().isRunning()) {
             errors.add("corosync is already running, is this node already in a cluster?!");
         }
-        errors.addAll(machine.addressErrors(given.addresses(), operator));
+        errors.addAll(managedHost.addressErrors(parameters.addresses(), operator));
         if (errors.isEmpty()) {
             return;
         }
         operator.warn("detected the following error(s):\n* " + String.join("\n* ", errors) + '\n');
-        if (!given.isOn("force")) {
+        if (!parameters.isOn("force")) {
             advice.forEach(operator::advise);
-            throw new Refusal("Check if node may join a cluster failed!");
+            throw new OperationException("Check if node may join a cluster failed!");
         }
         operator.warn("WARNING : detected error but forced to continue!\n");
     }
 
     /**
-     * Adds the findings of the joining node to those of {@link Reception#check}, and reports them all.
+     * Adds the findings of the joining node to those of {@link JoinServer#check}, and reports them all.
      *
      * @return the members that are online
      */
-    List<String> complete(JsonNode plan, Peer peer, Operator operator) throws IOException {
-        CheckTable table = new CheckTable();
+    List<String> complete(JsonNode plan, PeerApi peer, OperatorConsole operator) throws IOException {
+        JoinCheckReport table = new JoinCheckReport();
         table.addAll(plan.path("checks"));
         long needed = ROOM_BYTES
                 + 2
@@ -93,12 +93,12 @@ final class JoinChecks {
                 StandardPaths.PMXCFS_STATE + (hasRoom ? " has enough free space" : " is full"),
                 "free " + (needed >> 20) + " MiB there");
         List<String> online = new ArrayList<>();
-        Map<String, Network.UdpSocket> sockets = new TreeMap<>();
+        Map<String, NetworkAccess.UdpSocket> sockets = new TreeMap<>();
         try {
             for (var link : plan.path("links").properties()) {
                 String host = link.getValue().path("address").asText();
-                IpAddress address = machine.resolve(host).orElse(null);
-                if (address == null || machine.interfaceWith(address).isEmpty()) {
+                IpAddress address = managedHost.resolve(host).orElse(null);
+                if (address == null || managedHost.interfaceWith(address).isEmpty()) {
                     table.fail(
                             link.getKey(),
                             "this machine does not have the address " + host,
@@ -106,7 +106,7 @@ final class JoinChecks {
                 } else {
                     sockets.put(
                             link.getKey(),
-                            new InboundProbe(machine)
+                            new InboundLinkProbe(managedHost)
                                     .bind(address, link.getValue().path("port").asInt()));
                 }
             }
@@ -115,7 +115,7 @@ final class JoinChecks {
                 member.path("addresses")
                         .valueStream()
                         .map(JsonNode::asText)
-                        .filter(host -> machine.resolve(host).isEmpty())
+                        .filter(host -> managedHost.resolve(host).isEmpty())
                         .forEach(host -> table.fail(
                                 "address of " + name,
                                 "'" + host + "' does not resolve to an address on this node",
@@ -128,37 +128,41 @@ final class JoinChecks {
                 }
             }
         } finally {
-            sockets.values().forEach(Network.UdpSocket::close);
+            sockets.values().forEach(NetworkAccess.UdpSocket::close);
         }
         table.report(operator);
         return online;
     }
 
     private void tryMember(
-            String name, JsonNode links, Map<String, Network.UdpSocket> sockets, Peer peer, CheckTable table)
+            String name,
+            JsonNode links,
+            Map<String, NetworkAccess.UdpSocket> sockets,
+            PeerApi peer,
+            JoinCheckReport table)
             throws IOException {
-        String word = Secrets.word(machine.random());
+        String word = Secrets.randomToken(managedHost.random());
         Map<String, String> request = new TreeMap<>(Map.of("member", name, "word", word));
         links.forEachEntry(
                 (link, where) -> request.put(link, where.path("address").asText()));
-        long before = machine.time().millis();
+        long before = managedHost.time().millis();
         JsonNode sent;
         try {
             sent = peer.call("POST", "/quorate/join/probe", request);
-        } catch (Refusal refusal) {
-            table.note(name, "cannot be asked to send test packets: " + refusal.getMessage(), "");
+        } catch (OperationException exception) {
+            table.note(name, "cannot be asked to send test packets: " + exception.getMessage(), "");
             return;
         }
         long theirs = sent.path("time_ms").asLong();
-        long difference =
-                Math.max(0, Math.max(before - theirs, theirs - machine.time().millis()));
+        long difference = Math.max(
+                0, Math.max(before - theirs, theirs - managedHost.time().millis()));
         table.check(
                 difference <= MAX_CLOCK_DIFFERENCE_MS,
                 "clock of " + name,
                 "differs by " + Math.round(difference / 1000.0) + " s",
                 "synchronize both machines with NTP: 'timedatectl set-ntp true'");
         for (var socket : sockets.entrySet()) {
-            new InboundProbe(machine)
+            new InboundLinkProbe(managedHost)
                     .judge(
                             socket.getValue(),
                             word,
@@ -172,12 +176,12 @@ final class JoinChecks {
      * Returns the authkey from the cluster's answer, after verifying that it is intact. Proxmox's pvecm sends no
      * checksum, so only the length is checked then.
      */
-    static byte[] key(JsonNode welcome) throws Refusal {
+    static byte[] key(JsonNode welcome) throws OperationException {
         byte[] key = ApiJson.asBytes(welcome.path("corosync_authkey"));
         if (welcome.has("authkey_sha256")
                 ? !welcome.path("authkey_sha256").asText().equals(Secrets.sha256(key))
                 : key.length < MIN_KEY_BYTES) {
-            throw new Refusal("the cluster's authkey was damaged in transit: " + key.length
+            throw new OperationException("the cluster's authkey was damaged in transit: " + key.length
                     + " bytes arrived; try again, and check " + StandardPaths.AUTHKEY + " on the cluster node");
         }
         return key;

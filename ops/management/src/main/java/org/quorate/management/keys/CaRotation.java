@@ -10,18 +10,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.management.Operator;
-import org.quorate.management.Refusal;
-import org.quorate.management.conf.ListedNode;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.host.ClusterWideLock;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.Machine;
-import org.quorate.management.host.MachineLock;
-import org.quorate.management.host.TreeLock;
+import org.quorate.management.host.LocalOperationLock;
+import org.quorate.management.host.ManagedHost;
 import org.quorate.management.spi.FileAccess;
+import org.quorate.management.x509.CaSerialFile;
 import org.quorate.management.x509.CertificateIssuer;
-import org.quorate.management.x509.KeySource;
+import org.quorate.management.x509.KeyPairSource;
 import org.quorate.management.x509.Pem;
-import org.quorate.management.x509.SerialFile;
 
 /**
  * Implements {@code pvecm rotate ca}. Every member can read all private keys in {@code /etc/pve}, so a new CA alone would not be enough.
@@ -33,57 +33,61 @@ import org.quorate.management.x509.SerialFile;
 public final class CaRotation {
     private record NodeKey(Path certificate, CertificateIssuer.NodeNames names, KeyPair key) {}
 
-    private final Machine machine;
+    private final ManagedHost managedHost;
     private final EtcPve etcPve;
     private final FileAccess files;
 
-    public CaRotation(Machine machine) {
-        this.machine = machine;
-        this.etcPve = machine.etcPve();
-        this.files = machine.files();
+    public CaRotation(ManagedHost managedHost) {
+        this.managedHost = managedHost;
+        this.etcPve = managedHost.etcPve();
+        this.files = managedHost.files();
     }
 
-    public void run(Operator operator) throws IOException {
+    public void run(OperatorConsole operator) throws IOException {
         etcPve.requireQuorum();
-        try (FileAccess.Lock _ = MachineLock.take(machine, operator)) {
-            operator.tell("generating new keys");
+        try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator)) {
+            operator.print("generating new keys");
             // This key takes seconds to generate, so that is done before the cluster-wide lock is taken.
-            KeyPair caKey = machine.keys().generate(KeySource.Type.RSA_4096);
-            try (TreeLock lock = TreeLock.take(machine, Certificates.LOCK, operator)) {
+            KeyPair caKey = managedHost.keys().generate(KeyPairSource.Type.RSA_4096);
+            try (ClusterWideLock lock = ClusterWideLock.take(managedHost, ClusterCertificates.LOCK, operator)) {
                 List<NodeKey> nodes = generateNodeKeys(lock, operator);
                 replaceCertificates(caKey, nodes, lock, operator);
                 etcPve.write(
-                        Certificates.WWW_KEY,
-                        Pem.of(machine.keys().generate(KeySource.Type.RSA_2048).getPrivate()));
+                        ClusterCertificates.WWW_KEY,
+                        Pem.of(managedHost
+                                .keys()
+                                .generate(KeyPairSource.Type.RSA_2048)
+                                .getPrivate()));
             }
-            new Certificates(machine).replaceTicketKey(operator);
+            new ClusterCertificates(managedHost).replaceTicketKey(operator);
         } catch (IOException | GeneralSecurityException e) {
-            throw new Refusal(
-                    (e instanceof IOException failure ? Refusal.of(failure).text() : e.getMessage())
-                            + "\nThe rotation is not finished. Run 'pvecm rotate ca' again.");
+            throw new OperationException(
+                    (e instanceof IOException failure
+                                    ? OperationException.of(failure).text()
+                                    : e.getMessage()) + "\nThe rotation is not finished. Run 'pvecm rotate ca' again.");
         }
-        machine.logToCluster("rotated the cluster CA", operator);
-        operator.tell("The cluster has a new CA, and all logins have ended. Clients must now trust " + Certificates.CA
-                + " and the new fingerprints.");
-        if (machine.hasPveproxy()) {
-            operator.tell("Run 'systemctl restart pveproxy' on every node.");
+        managedHost.logToCluster("rotated the cluster CA", operator);
+        operator.print("The cluster has a new CA, and all logins have ended. Clients must now trust "
+                + ClusterCertificates.CA + " and the new fingerprints.");
+        if (managedHost.hasPveproxy()) {
+            operator.print("Run 'systemctl restart pveproxy' on every node.");
         }
     }
 
-    private List<NodeKey> generateNodeKeys(TreeLock lock, Operator operator)
+    private List<NodeKey> generateNodeKeys(ClusterWideLock lock, OperatorConsole operator)
             throws IOException, GeneralSecurityException {
         List<String> names = etcPve.isInCluster()
-                ? etcPve.conf().nodes().stream().map(ListedNode::name).toList()
-                : List.of(machine.name());
+                ? etcPve.conf().nodes().stream().map(NodelistEntry::name).toList()
+                : List.of(managedHost.name());
         List<NodeKey> nodes = new ArrayList<>();
         for (String node : names) {
-            Path file = Certificates.nodeCertificate(node);
-            Path served = new Certificates(machine).served(node);
+            Path file = ClusterCertificates.nodeCertificate(node);
+            Path served = new ClusterCertificates(managedHost).served(node);
             if (!served.equals(file)) {
                 warnOfCustom(served, operator);
             }
             List<X509Certificate> chain = Pem.certificates(files.bytes(file));
-            if (!chain.isEmpty() && !Certificates.isIssuedByCluster(chain.getFirst())) {
+            if (!chain.isEmpty() && !ClusterCertificates.isIssuedByCluster(chain.getFirst())) {
                 warnOfCustom(file, operator);
                 continue;
             }
@@ -91,44 +95,44 @@ public final class CaRotation {
                     chain.isEmpty() ? Optional.empty() : CertificateIssuer.NodeNames.of(node, chain.getFirst());
             if (identity.isPresent()) {
                 lock.renew();
-                nodes.add(new NodeKey(file, identity.get(), machine.keys().generate(KeySource.Type.RSA_2048)));
+                nodes.add(new NodeKey(file, identity.get(), managedHost.keys().generate(KeyPairSource.Type.RSA_2048)));
             } else {
                 // Only the node itself knows its address and domain. Without this key, updatecerts generates a new one.
-                files.deleteIfExists(Certificates.keyOf(file));
+                files.deleteIfExists(ClusterCertificates.keyOf(file));
                 operator.warn(file + " is missing or damaged; run 'pvecm updatecerts' on " + node);
             }
         }
         return nodes;
     }
 
-    private static void warnOfCustom(Path certificate, Operator operator) {
+    private static void warnOfCustom(Path certificate, OperatorConsole operator) {
         operator.warn(certificate
                 + " is a custom certificate and stays. Every member could read its key, so replace both yourself.");
     }
 
-    private void replaceCertificates(KeyPair caKey, List<NodeKey> nodes, TreeLock lock, Operator operator)
+    private void replaceCertificates(KeyPair caKey, List<NodeKey> nodes, ClusterWideLock lock, OperatorConsole operator)
             throws IOException, GeneralSecurityException {
-        CertificateIssuer issuer = new CertificateIssuer(machine.time(), machine.random()::nextLong);
+        CertificateIssuer issuer = new CertificateIssuer(managedHost.time(), managedHost.random()::nextLong);
         X509Certificate ca = issuer.ca(caKey);
         lock.renew();
-        etcPve.write(Certificates.CA_KEY, Pem.of(caKey.getPrivate()));
-        etcPve.write(Certificates.CA, Pem.of(ca));
+        etcPve.write(ClusterCertificates.CA_KEY, Pem.of(caKey.getPrivate()));
+        etcPve.write(ClusterCertificates.CA, Pem.of(ca));
         for (NodeKey node : nodes) {
             lock.renew();
-            BigInteger serial = SerialFile.next(files.text(Certificates.SERIAL));
-            etcPve.write(Certificates.SERIAL, SerialFile.text(serial));
+            BigInteger serial = CaSerialFile.next(files.text(ClusterCertificates.SERIAL));
+            etcPve.write(ClusterCertificates.SERIAL, CaSerialFile.text(serial));
             X509Certificate certificate = issuer.node(
                     node.names,
                     node.key.getPublic(),
                     serial,
-                    Duration.ofDays(Certificates.NODE_DAYS),
+                    Duration.ofDays(ClusterCertificates.NODE_DAYS),
                     ca,
                     caKey.getPrivate());
             // The agent loads a key when it sees a new certificate, so the key is written first.
-            etcPve.write(Certificates.keyOf(node.certificate), Pem.of(node.key.getPrivate()));
+            etcPve.write(ClusterCertificates.keyOf(node.certificate), Pem.of(node.key.getPrivate()));
             etcPve.write(node.certificate, Pem.of(certificate));
-            operator.tell("issued a new certificate for " + node.names.name() + ", fingerprint "
-                    + new Certificates(machine).fingerprint(node.names.name()));
+            operator.print("issued a new certificate for " + node.names.name() + ", fingerprint "
+                    + new ClusterCertificates(managedHost).fingerprint(node.names.name()));
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.quorate.base.RandomSource;
-import org.quorate.management.Refusal;
+import org.quorate.management.OperationException;
 
 /** Generates random secrets, and computes hashes and HMAC proofs. */
 public final class Secrets {
@@ -23,7 +23,7 @@ public final class Secrets {
     }
 
     /** Returns 128 random bits in hexadecimal. */
-    public static String word(RandomSource source) {
+    public static String randomToken(RandomSource source) {
         return HexFormat.of().formatHex(random(source, 16));
     }
 
@@ -44,9 +44,9 @@ public final class Secrets {
      * Returns an HMAC-SHA256 in hexadecimal. Its key is derived for the given purpose, so the result is useless for any
      * other, such as forging corosync's packets.
      */
-    public static String proof(byte[] key, String purpose, String text) throws Refusal {
+    public static String proof(byte[] key, String purpose, String text) throws OperationException {
         if (key.length == 0) {
-            throw new Refusal("the key for '" + purpose + "' is empty; run 'pvecm updatecerts'");
+            throw new OperationException("the key for '" + purpose + "' is empty; run 'pvecm updatecerts'");
         }
         return HexFormat.of().formatHex(hmac(hmac(key, "quorate " + purpose), text));
     }

@@ -10,16 +10,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
-import org.quorate.management.Operator;
-import org.quorate.management.conf.ListedNode;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.host.ClusterWideLock;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.Machine;
-import org.quorate.management.host.TreeLock;
+import org.quorate.management.host.ManagedHost;
 import org.quorate.management.spi.FileAccess;
 
 /**
  * Distributes ssh keys, so that root on each node can log in to all other nodes (spec 70 §1.3, §1.10). The caller must
- * hold the {@link MachineLock}.
+ * hold the {@link LocalOperationLock}.
  */
 public final class SshKeys {
     private static final Path HOME = Path.of("/root/.ssh");
@@ -40,19 +40,21 @@ public final class SshKeys {
     private static final Pattern COPY =
             Pattern.compile("(?s)" + Pattern.quote(COPY_BEGIN) + "(.*)" + Pattern.quote(COPY_END));
 
-    private final Machine machine;
+    private final ManagedHost managedHost;
     private final FileAccess files;
 
-    public SshKeys(Machine machine) {
-        this.machine = machine;
-        this.files = machine.files();
+    public SshKeys(ManagedHost managedHost) {
+        this.managedHost = managedHost;
+        this.files = managedHost.files();
     }
 
     /** Creates root's ssh key and client settings if they are missing. */
     public void prepareClient() throws IOException {
         files.createPrivateDirectories(HOME);
         if (!files.exists(IDENTITY)) {
-            machine.programs().must("ssh-keygen", "-q", "-t", "rsa", "-b", "4096", "-N", "", "-f", IDENTITY.toString());
+            managedHost
+                    .programs()
+                    .must("ssh-keygen", "-q", "-t", "rsa", "-b", "4096", "-N", "", "-f", IDENTITY.toString());
         }
         if (!files.exists(HOME.resolve("config"))) {
             files.replace(
@@ -62,7 +64,7 @@ public final class SshKeys {
         }
     }
 
-    public void permitRootLogin(Operator operator) throws IOException {
+    public void permitRootLogin(OperatorConsole operator) throws IOException {
         String settings = files.text(SSHD);
         if (settings.isEmpty()
                 || Pattern.compile("(?m)^PermitRootLogin\\s+yes\\s*$")
@@ -77,7 +79,7 @@ public final class SshKeys {
                 line.find() ? line.replaceFirst("PermitRootLogin yes") : "PermitRootLogin yes\n" + settings,
                 "rw-r--r--");
         operator.advise("set 'PermitRootLogin yes' in " + SSHD + ", as Proxmox VE does");
-        if (!machine.programs().succeeds("systemctl", "try-reload-or-restart", "sshd")) {
+        if (!managedHost.programs().succeeds("systemctl", "try-reload-or-restart", "sshd")) {
             operator.warn("sshd was not reloaded; see 'systemctl status sshd'");
         }
     }
@@ -93,10 +95,10 @@ public final class SshKeys {
      * Merges root's authorized keys, the given keys and root's own key into the cluster's list, and links root's
      * authorized_keys to that list.
      */
-    public void share(String more, Operator operator) throws IOException {
+    public void share(String more, OperatorConsole operator) throws IOException {
         prepareClient();
-        try (TreeLock _ = lock(operator)) {
-            merge(SHARED, String.join("\n", authorized(), more, ownKey(machine.name())));
+        try (ClusterWideLock _ = lock(operator)) {
+            merge(SHARED, String.join("\n", authorized(), more, ownKey(managedHost.name())));
         }
         link(AUTHORIZED, SHARED);
         keepCopy();
@@ -110,7 +112,7 @@ public final class SshKeys {
 
     /**
      * Updates the fallback copy, so that root is not locked out while pmxcfs is stopped. It needs only the
-     * {@link MachineLock}.
+     * {@link LocalOperationLock}.
      */
     public void keepCopy() throws IOException {
         String wanted = wantedCopy();
@@ -138,8 +140,11 @@ public final class SshKeys {
     public void publishHostKey() throws IOException {
         String key = hostKey();
         if (!key.isEmpty()) {
-            machine.etcPve()
-                    .write(EtcPve.NODES.resolve(machine.name()).resolve("ssh_known_hosts"), machine.name() + ' ' + key);
+            managedHost
+                    .etcPve()
+                    .write(
+                            EtcPve.NODES.resolve(managedHost.name()).resolve("ssh_known_hosts"),
+                            managedHost.name() + ' ' + key);
         }
     }
 
@@ -157,8 +162,8 @@ public final class SshKeys {
                     String.join(
                             "\n",
                             files.text(HOSTS),
-                            machine.name().toLowerCase(Locale.ROOT) + ' ' + key,
-                            machine.address() + " " + key));
+                            managedHost.name().toLowerCase(Locale.ROOT) + ' ' + key,
+                            managedHost.address() + " " + key));
             link(HOSTS, SHARED_HOSTS);
         }
     }
@@ -174,9 +179,9 @@ public final class SshKeys {
     }
 
     /** Removes root's own key under this machine's previous name from the cluster's list, and leaves all other keys. */
-    public void forgetFormerName(String name, Operator operator) throws IOException {
+    public void forgetFormerName(String name, OperatorConsole operator) throws IOException {
         String line = ownKey(name);
-        try (TreeLock _ = lock(operator)) {
+        try (ClusterWideLock _ = lock(operator)) {
             keep(
                     SHARED,
                     files.text(SHARED)
@@ -188,13 +193,13 @@ public final class SshKeys {
     }
 
     /** Removes a node's root key and host key from the cluster's lists. */
-    public void forget(ListedNode node, Operator operator) throws IOException {
-        try (TreeLock _ = lock(operator)) {
+    public void forget(NodelistEntry node, OperatorConsole operator) throws IOException {
+        try (ClusterWideLock _ = lock(operator)) {
             List<String> keys = files.text(SHARED).lines().toList();
             List<String> others = withoutRootOf(node.name(), keys);
             keep(SHARED, others);
             if (others.size() < keys.size()) {
-                operator.tell("removed " + (keys.size() - others.size()) + " ssh key(s) of root@" + node.name());
+                operator.print("removed " + (keys.size() - others.size()) + " ssh key(s) of root@" + node.name());
             }
             keep(
                     SHARED_HOSTS,
@@ -227,8 +232,8 @@ public final class SshKeys {
                 .toList();
     }
 
-    private TreeLock lock(Operator operator) throws IOException {
-        return TreeLock.take(machine, "file-priv_authorized_keys", operator);
+    private ClusterWideLock lock(OperatorConsole operator) throws IOException {
+        return ClusterWideLock.take(managedHost, "file-priv_authorized_keys", operator);
     }
 
     private void merge(Path file, String more) throws IOException {
@@ -243,7 +248,9 @@ public final class SshKeys {
 
     private void keep(Path file, List<String> lines) throws IOException {
         if (!lines.equals(files.text(file).lines().toList())) {
-            machine.etcPve().write(file, lines.stream().map(line -> line + '\n').collect(Collectors.joining()));
+            managedHost
+                    .etcPve()
+                    .write(file, lines.stream().map(line -> line + '\n').collect(Collectors.joining()));
         }
     }
 

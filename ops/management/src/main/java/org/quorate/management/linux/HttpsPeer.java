@@ -10,15 +10,15 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Map;
 import org.quorate.host.ApiClient;
-import org.quorate.management.Refusal;
+import org.quorate.management.OperationException;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.management.spi.Peer;
+import org.quorate.management.spi.PeerApi;
 
 /**
  * A client for port 8006 of another node. The node is identified only by the fingerprint of its certificate, and
  * nothing is sent before that has been verified.
  */
-final class HttpsPeer implements Peer {
+final class HttpsPeer implements PeerApi {
     private static final Duration CONNECT = Duration.ofSeconds(3);
     private static final Duration HANDSHAKE = Duration.ofSeconds(10);
     private static final int MAX_ANSWER_BYTES = 8 << 20;
@@ -45,7 +45,7 @@ final class HttpsPeer implements Peer {
         JsonNode login = anonymous(host, fingerprint, 30)
                 .call("POST", "/access/ticket", Map.of("username", user, "password", password));
         if (login.path("NeedTFA").asBoolean()) {
-            throw new Refusal(host + " asks for a second factor; join with --use_ssh");
+            throw new OperationException(host + " asks for a second factor; join with --use_ssh");
         }
         return new HttpsPeer(
                 host,

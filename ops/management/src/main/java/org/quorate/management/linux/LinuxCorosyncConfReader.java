@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.quorate.config.reading.ConfigurationReader;
 import org.quorate.config.reading.ConfigurationResult;
-import org.quorate.host.LocalMachine;
+import org.quorate.host.LocalHostEnvironment;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.spi.CorosyncConfReader;
 
@@ -13,7 +13,7 @@ import org.quorate.management.spi.CorosyncConfReader;
 final class LinuxCorosyncConfReader implements CorosyncConfReader {
     @Override
     public ConfigurationResult read(Path file) {
-        return ConfigurationReader.read(file.toString(), new LocalMachine("/", null));
+        return ConfigurationReader.read(file.toString(), new LocalHostEnvironment("/", null));
     }
 
     @Override

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.posix.Errno;
 import org.quorate.posix.file.DurableFile;
-import org.quorate.posix.file.ExclusiveLock;
+import org.quorate.posix.file.ExclusiveFileLock;
 
 /** The files of this machine. */
 final class LinuxFiles implements FileAccess {
@@ -177,7 +177,7 @@ final class LinuxFiles implements FileAccess {
 
     @Override
     public @Nullable Lock tryLock(Path file) throws IOException {
-        ExclusiveLock lock = ExclusiveLock.open(file);
+        ExclusiveFileLock lock = ExclusiveFileLock.open(file);
         if (lock.tryLock() == 0) {
             return lock::close;
         }

@@ -13,13 +13,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.host.HostName;
-import org.quorate.management.spi.Network;
+import org.quorate.management.spi.NetworkAccess;
 import org.quorate.posix.net.InterfaceAddress;
-import org.quorate.posix.net.Interfaces;
 import org.quorate.posix.net.NameResolver;
+import org.quorate.posix.net.NetworkInterfaces;
 
 /** The network of this machine. */
-public final class LinuxNetwork implements Network {
+public final class LinuxNetwork implements NetworkAccess {
     private static final int MAX_DATAGRAM_BYTES = 65535;
 
     LinuxNetwork() {}
@@ -36,7 +36,7 @@ public final class LinuxNetwork implements Network {
 
     @Override
     public List<InterfaceAddress> interfaces() throws IOException {
-        return Interfaces.addresses();
+        return NetworkInterfaces.addresses();
     }
 
     @Override

@@ -9,10 +9,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.quorate.management.spi.Threads;
+import org.quorate.management.spi.ThreadRunner;
 
 /** The threads of this process. */
-final class LinuxThreads implements Threads {
+final class LinuxThreads implements ThreadRunner {
     /**
      * The maximum number of concurrent tasks. It is enough for 32 nodes with two links, so nodes that are down do not
      * delay the others.

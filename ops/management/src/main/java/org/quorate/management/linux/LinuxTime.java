@@ -3,10 +3,10 @@ package org.quorate.management.linux;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.Instant;
-import org.quorate.management.spi.Time;
+import org.quorate.management.spi.HostClock;
 
 /** The clocks of this machine. */
-final class LinuxTime implements Time {
+final class LinuxTime implements HostClock {
     @Override
     public Instant instant() {
         return Instant.now();

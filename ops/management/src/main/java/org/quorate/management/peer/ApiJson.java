@@ -8,7 +8,7 @@ import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
-import org.quorate.management.Refusal;
+import org.quorate.management.OperationException;
 
 /** Builds and parses the JSON envelope of the API's answers (spec 70 §5). */
 public final class ApiJson {
@@ -24,10 +24,10 @@ public final class ApiJson {
         return object().set("data", data);
     }
 
-    public static ObjectNode failure(Refusal refusal) {
-        ObjectNode json = object().putNull("data").put("message", refusal.getMessage());
-        if (!refusal.errors().isEmpty()) {
-            refusal.errors().forEach(json.putObject("errors")::put);
+    public static ObjectNode failure(OperationException exception) {
+        ObjectNode json = object().putNull("data").put("message", exception.getMessage());
+        if (!exception.errors().isEmpty()) {
+            exception.errors().forEach(json.putObject("errors")::put);
         }
         return json;
     }
@@ -53,12 +53,12 @@ public final class ApiJson {
      *
      * @param reason the text to use if the answer has no message
      */
-    public static JsonNode data(int status, String reason, JsonNode answer) throws Refusal {
+    public static JsonNode data(int status, String reason, JsonNode answer) throws OperationException {
         if (status == HttpURLConnection.HTTP_OK && answer.has("data")) {
             return answer.get("data");
         }
-        throw new Refusal(
-                Refusal.Kind.of(status),
+        throw new OperationException(
+                OperationException.Kind.of(status),
                 answer.path("message").asText(status + " " + reason).strip(),
                 texts(answer.path("errors")));
     }

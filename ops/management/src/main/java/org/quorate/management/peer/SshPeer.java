@@ -8,36 +8,38 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.quorate.host.StandardPaths;
 import org.quorate.host.Subprocess;
-import org.quorate.management.Refusal;
+import org.quorate.management.OperationException;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.Machine;
+import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.SshKeys;
-import org.quorate.management.spi.Peer;
+import org.quorate.management.spi.PeerApi;
 
 /**
  * Calls another node's API over ssh as root (spec 70 §1.4.3). Proxmox's requests are translated into pvecm commands,
  * and Quorate's extensions go to {@code pvecm api}.
  */
-public final class SshPeer implements Peer {
+public final class SshPeer implements PeerApi {
     private static final String NODES = "/cluster/config/nodes/";
 
-    private final Machine machine;
+    private final ManagedHost managedHost;
     private final String host;
 
     /** Creates a peer at which root can log in already. */
-    public SshPeer(Machine machine, String host) {
-        this.machine = machine;
+    public SshPeer(ManagedHost managedHost, String host) {
+        this.managedHost = managedHost;
         this.host = host;
     }
 
     /** Installs root's key on the host with {@code ssh-copy-id}, which prompts for whatever it needs. */
-    public static SshPeer login(Machine machine, String host) throws IOException {
-        new SshKeys(machine).prepareClient();
-        if (machine.programs().runAtTerminal(List.of("ssh-copy-id", "-i", SshKeys.IDENTITY.toString(), "root@" + host))
+    public static SshPeer login(ManagedHost managedHost, String host) throws IOException {
+        new SshKeys(managedHost).prepareClient();
+        if (managedHost
+                        .programs()
+                        .runAtTerminal(List.of("ssh-copy-id", "-i", SshKeys.IDENTITY.toString(), "root@" + host))
                 != 0) {
-            throw new Refusal("unable to copy ssh ID");
+            throw new OperationException("unable to copy ssh ID");
         }
-        return new SshPeer(machine, host);
+        return new SshPeer(managedHost, host);
     }
 
     @Override
@@ -54,14 +56,15 @@ public final class SshPeer implements Peer {
                     .put("corosync_authkey", ApiJson.asText(output(List.of("cat", StandardPaths.AUTHKEY.toString()))))
                     .put("corosync_conf", ApiJson.asText(output(List.of("cat", EtcPve.COROSYNC_CONF.toString()))));
         }
-        Subprocess.Ending ending = machine.programs()
+        Subprocess.ProcessResult processResult = managedHost
+                .programs()
                 .run(ApiJson.MAPPER.writeValueAsBytes(parameters), remote(List.of("pvecm", "api", method, path)));
-        if (ending.status() != 0) {
-            throw ending.errors().contains("unknown command")
-                    ? new Refusal(Refusal.Kind.UNKNOWN_REQUEST, host + " runs Proxmox's pvecm")
-                    : new IOException("ssh " + host + ": " + ending.errors());
+        if (processResult.status() != 0) {
+            throw processResult.errors().contains("unknown command")
+                    ? new OperationException(OperationException.Kind.UNKNOWN_REQUEST, host + " runs Proxmox's pvecm")
+                    : new IOException("ssh " + host + ": " + processResult.errors());
         }
-        JsonNode answer = ApiJson.parse(ending.output());
+        JsonNode answer = ApiJson.parse(processResult.output());
         return ApiJson.data(
                 answer.path("status").asInt(),
                 "no valid answer from pvecm; does root's shell on " + host + " print something?",
@@ -69,7 +72,7 @@ public final class SshPeer implements Peer {
     }
 
     private byte[] output(List<String> words) throws IOException {
-        return machine.programs().output(new byte[0], remote(words).toArray(String[]::new));
+        return managedHost.programs().output(new byte[0], remote(words).toArray(String[]::new));
     }
 
     private List<String> remote(List<String> words) {

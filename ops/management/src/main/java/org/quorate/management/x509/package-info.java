@@ -3,7 +3,7 @@
  *
  * <p>Bouncy Castle only encodes and decodes here. The JDK does all signing, and no security provider is registered. The library is
  * available only to the agent and to {@code pvecm}, so other processes may use no more of this package than
- * {@link org.quorate.management.x509.Pem} and {@link org.quorate.management.x509.SerialFile}.
+ * {@link org.quorate.management.x509.Pem} and {@link org.quorate.management.x509.CaSerialFile}.
  */
 @NullMarked
 package org.quorate.management.x509;

@@ -13,28 +13,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.RandomSource;
-import org.quorate.management.Refusal;
+import org.quorate.management.OperationException;
 
 class CredentialsTest {
-    private static Tickets tickets(String key, long minutes) {
-        return new Tickets(
+    private static LoginTickets tickets(String key, long minutes) {
+        return new LoginTickets(
                 key.getBytes(UTF_8), Clock.fixed(Instant.ofEpochSecond(1_800_000_000 + 60 * minutes), ZoneOffset.UTC));
     }
 
     @Test
-    void aTicketLastsTwoHoursWithOneKey() throws Refusal {
-        String ticket = tickets("key", 0).issue(Tickets.ROOT);
-        assertThat(tickets("key", 119).user(ticket)).contains(Tickets.ROOT);
-        assertThat(tickets("key", -4).user(ticket)).contains(Tickets.ROOT);
+    void aTicketLastsTwoHoursWithOneKey() throws OperationException {
+        String ticket = tickets("key", 0).issue(LoginTickets.ROOT);
+        assertThat(tickets("key", 119).user(ticket)).contains(LoginTickets.ROOT);
+        assertThat(tickets("key", -4).user(ticket)).contains(LoginTickets.ROOT);
         assertThat(tickets("key", 120).user(ticket)).isEmpty();
         assertThat(tickets("key", -6).user(ticket)).isEmpty();
         assertThat(tickets("other", 0).user(ticket)).isEmpty();
-        assertThatThrownBy(() -> tickets("", 0).user(ticket)).isInstanceOf(Refusal.class);
+        assertThatThrownBy(() -> tickets("", 0).user(ticket)).isInstanceOf(OperationException.class);
     }
 
     @Test
-    void noCharacterOfATicketCanBeChanged() throws Refusal {
-        String ticket = tickets("key", 0).issue(Tickets.ROOT);
+    void noCharacterOfATicketCanBeChanged() throws OperationException {
+        String ticket = tickets("key", 0).issue(LoginTickets.ROOT);
         for (int i = 0; i < ticket.length(); i++) {
             assertThat(tickets("key", 0)
                             .user(ticket.substring(0, i) + (char) (ticket.charAt(i) ^ 1) + ticket.substring(i + 1)))
@@ -44,11 +44,11 @@ class CredentialsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"10.0.0.1", "fd00::1"})
-    void anInvitationIsReadOnlyAsAWhole(String host) throws Refusal {
-        Invitation invitation = new Invitation(host, "0B:".repeat(31) + "FF", Secrets.word(RandomSource.seeded(1)));
-        String text = invitation.text();
-        assertThat(Invitation.parse(text)).isEqualTo(invitation);
-        assertThatThrownBy(() -> Invitation.parse(text.substring(0, text.length() - 1)))
+    void anInvitationIsReadOnlyAsAWhole(String host) throws OperationException {
+        JoinToken joinToken = new JoinToken(host, "0B:".repeat(31) + "FF", Secrets.randomToken(RandomSource.seeded(1)));
+        String text = joinToken.text();
+        assertThat(JoinToken.parse(text)).isEqualTo(joinToken);
+        assertThatThrownBy(() -> JoinToken.parse(text.substring(0, text.length() - 1)))
                 .hasMessageContaining("invalid or incomplete");
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.keys.Certificates;
+import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.management.x509.Pem;
 import org.quorate.management.x509.PrivateKeys;
@@ -47,7 +47,7 @@ record ClusterState(Map<String, String> facts) {
                 continue;
             }
             addFiles(node.label, node.disk, old, facts);
-            Entry database = node.disk.get(FakePmxcfs.DATABASE);
+            FakeFileEntry database = node.disk.get(FakePmxcfs.DATABASE);
             if (database != null) {
                 addFiles(
                         node.label + " tree",
@@ -63,7 +63,7 @@ record ClusterState(Map<String, String> facts) {
         return cluster.nodes.stream()
                 .flatMap(node -> node.disk.values().stream())
                 .flatMap(entry -> entry.tree() == null ? Stream.of(entry) : entry.tree().entries().values().stream())
-                .map(Entry::content)
+                .map(FakeFileEntry::content)
                 .collect(Collectors.toSet());
     }
 
@@ -83,7 +83,7 @@ record ClusterState(Map<String, String> facts) {
     }
 
     private static void addFiles(
-            String place, NavigableMap<String, Entry> entries, Set<String> old, Map<String, String> facts) {
+            String place, NavigableMap<String, FakeFileEntry> entries, Set<String> old, Map<String, String> facts) {
         entries.forEach((path, entry) -> {
             boolean isNodeDirectory =
                     path.lastIndexOf('/') == "/etc/pve/nodes".length() && path.startsWith("/etc/pve/nodes/");
@@ -99,7 +99,7 @@ record ClusterState(Map<String, String> facts) {
         });
     }
 
-    private static String describe(String path, String content, Map<String, Entry> entries, Set<String> old) {
+    private static String describe(String path, String content, Map<String, FakeFileEntry> entries, Set<String> old) {
         if (path.endsWith("corosync.conf")) {
             return VERSION.matcher(content).replaceFirst("");
         }
@@ -116,7 +116,7 @@ record ClusterState(Map<String, String> facts) {
                             content + key + authority, _ -> describeCertificate(content, key, authority));
         }
         if (path.endsWith("/authkey.pub")) {
-            String key = contentOf(entries, Certificates.TICKET_KEY.toString());
+            String key = contentOf(entries, ClusterCertificates.TICKET_KEY.toString());
             return CERTIFICATES.computeIfAbsent(
                     content + key,
                     _ -> "fits its key: "
@@ -128,8 +128,8 @@ record ClusterState(Map<String, String> facts) {
         return content.startsWith("-----BEGIN") || path.startsWith(StandardPaths.AUTHKEY.toString()) ? age : content;
     }
 
-    private static String contentOf(Map<String, Entry> entries, String path) {
-        Entry entry = entries.get(path);
+    private static String contentOf(Map<String, FakeFileEntry> entries, String path) {
+        FakeFileEntry entry = entries.get(path);
         return entry == null ? "" : entry.content();
     }
 

@@ -114,7 +114,7 @@ final class FakeCluster {
         events.add(new Event(now.plus(delay), sequence++, action));
     }
 
-    /** Runs the events that become due, and then the {@link Upkeep} of each machine. */
+    /** Runs the events that become due, and then the {@link NodeReconciler} of each machine. */
     void advance(Duration time) {
         now = now.plus(time);
         while (!events.isEmpty() && !events.element().due.isAfter(now)) {
@@ -153,7 +153,7 @@ final class FakeCluster {
         for (List<FakeCorosync> ring : rings) {
             for (FakeCorosync member : ring) {
                 if (member.isTooOldFor(ring)) {
-                    member.node.console(false).tell("[corosync exits, because its config_version is too low]");
+                    member.node.console(false).print("[corosync exits, because its config_version is too low]");
                     member.node.units.stop("corosync");
                     return;
                 }

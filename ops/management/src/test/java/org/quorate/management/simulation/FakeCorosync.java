@@ -63,7 +63,7 @@ final class FakeCorosync {
         key = AuthkeyChecker.keyOnDisk(node);
         remember();
         accepted.map().withPrefix("").forEach(cmap::set);
-        VotequorumHost host = new VotequorumHost(message -> outbox.add(new Message(id, message)));
+        FakeVotequorumHost host = new FakeVotequorumHost(message -> outbox.add(new Message(id, message)));
         votequorum = new VotequorumService(
                 id,
                 cmap,

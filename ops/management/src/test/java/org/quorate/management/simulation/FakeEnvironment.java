@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
-import org.quorate.config.host.Account;
-import org.quorate.config.host.FileRead;
+import org.quorate.config.host.AccountLookupResult;
+import org.quorate.config.host.FileReadResult;
 import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.host.SystemError;
 import org.quorate.config.reading.ConfigurationReader;
@@ -49,11 +49,11 @@ final class FakeEnvironment implements HostEnvironment, CorosyncConfReader {
     }
 
     @Override
-    public FileRead read(String path) {
+    public FileReadResult read(String path) {
         String content = path.equals(DRAFT) ? draft : node.files.content(Path.of(path));
         return content.isEmpty()
-                ? new FileRead.NotOpened(new SystemError(2, "No such file or directory"))
-                : new FileRead.Content(content.getBytes(ISO_8859_1));
+                ? new FileReadResult.NotOpened(new SystemError(2, "No such file or directory"))
+                : new FileReadResult.Content(content.getBytes(ISO_8859_1));
     }
 
     @Override
@@ -92,12 +92,12 @@ final class FakeEnvironment implements HostEnvironment, CorosyncConfReader {
     }
 
     @Override
-    public Account user(String name) {
-        return new Account.Unknown();
+    public AccountLookupResult user(String name) {
+        return new AccountLookupResult.Unknown();
     }
 
     @Override
-    public Account group(String name) {
-        return new Account.Unknown();
+    public AccountLookupResult group(String name) {
+        return new AccountLookupResult.Unknown();
     }
 }

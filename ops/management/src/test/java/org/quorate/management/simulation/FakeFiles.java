@@ -44,34 +44,34 @@ final class FakeFiles implements FileAccess {
         return node.pmxcfs.isMounted() && path.startsWith(MOUNT);
     }
 
-    private NavigableMap<String, Entry> entriesOf(String path) {
+    private NavigableMap<String, FakeFileEntry> entriesOf(String path) {
         return isInTree(path) ? node.pmxcfs.tree().entries() : node.disk;
     }
 
-    private @Nullable Entry find(String path) {
+    private @Nullable FakeFileEntry find(String path) {
         return path.equals(LOCAL) && isInTree(path)
-                ? Entry.link(MOUNT + "nodes/" + node.hostName, now())
+                ? FakeFileEntry.link(MOUNT + "nodes/" + node.hostName, now())
                 : entriesOf(path).get(path);
     }
 
     private String follow(Path path) {
-        Entry entry = find(path.toString());
+        FakeFileEntry entry = find(path.toString());
         return entry != null && entry.type() == Type.LINK ? entry.content() : path.toString();
     }
 
-    private Entry require(String path) throws NoSuchFileException {
-        Entry entry = find(path);
+    private FakeFileEntry require(String path) throws NoSuchFileException {
+        FakeFileEntry entry = find(path);
         if (entry == null) {
             throw new NoSuchFileException(path);
         }
         return entry;
     }
 
-    private SortedMap<String, Entry> below(String directory) {
+    private SortedMap<String, FakeFileEntry> below(String directory) {
         return entriesOf(directory + '/').subMap(directory + '/', directory + '0');
     }
 
-    private void change(String path, Consumer<Map<String, Entry>> change) throws IOException {
+    private void change(String path, Consumer<Map<String, FakeFileEntry>> change) throws IOException {
         if (!isInTree(path)) {
             change.accept(node.disk);
             node.cluster.onDiskChange(path);
@@ -89,12 +89,12 @@ final class FakeFiles implements FileAccess {
         }
     }
 
-    private void put(String path, Entry entry) throws IOException {
+    private void put(String path, FakeFileEntry entry) throws IOException {
         requireParent(path);
         change(path, entries -> entries.put(path, entry));
     }
 
-    private void create(Path path, Entry entry) throws IOException {
+    private void create(Path path, FakeFileEntry entry) throws IOException {
         if (find(path.toString()) != null) {
             throw new FileAlreadyExistsException(path.toString());
         }
@@ -124,7 +124,7 @@ final class FakeFiles implements FileAccess {
     @Override
     public List<Path> list(Path directory) throws IOException {
         int start = directory.toString().length() + 1;
-        Entry _ = require(directory.toString());
+        FakeFileEntry _ = require(directory.toString());
         return below(directory.toString()).keySet().stream()
                 .filter(path -> path.indexOf('/', start) < 0)
                 .map(Path::of)
@@ -153,12 +153,12 @@ final class FakeFiles implements FileAccess {
 
     @Override
     public void write(Path file, byte[] content) throws IOException {
-        put(follow(file), Entry.file(new String(content, ISO_8859_1), now()));
+        put(follow(file), FakeFileEntry.file(new String(content, ISO_8859_1), now()));
     }
 
     @Override
     public void replace(Path file, byte[] content, String mode) throws IOException {
-        put(file.toString(), Entry.file(new String(content, ISO_8859_1), now()));
+        put(file.toString(), FakeFileEntry.file(new String(content, ISO_8859_1), now()));
     }
 
     @Override
@@ -168,12 +168,12 @@ final class FakeFiles implements FileAccess {
 
     @Override
     public void createFile(Path file) throws IOException {
-        create(file, Entry.file("", now()));
+        create(file, FakeFileEntry.file("", now()));
     }
 
     @Override
     public void createDirectory(Path directory) throws IOException {
-        create(directory, Entry.directory(node.label, now()));
+        create(directory, FakeFileEntry.directory(node.label, now()));
     }
 
     @Override
@@ -191,12 +191,12 @@ final class FakeFiles implements FileAccess {
 
     @Override
     public void createLink(Path link, Path target) throws IOException {
-        create(link, Entry.link(target.toString(), now()));
+        create(link, FakeFileEntry.link(target.toString(), now()));
     }
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        Entry entry = require(from.toString());
+        FakeFileEntry entry = require(from.toString());
         if (isInTree(from.toString()) != isInTree(to.toString())
                 || !below(from.toString()).isEmpty()) {
             throw new FileSystemException(from.toString(), to.toString(), "cannot be renamed");
@@ -217,11 +217,11 @@ final class FakeFiles implements FileAccess {
     @Override
     public void setMtime(Path path, FileTime time) throws IOException {
         String name = path.toString();
-        Entry lock = require(name);
+        FakeFileEntry lock = require(name);
         if (name.startsWith(LOCKS)
                 && lock.owner().equals(node.label)
                 && !time.toInstant().isBefore(lock.mtime())) {
-            put(name, new Entry(Type.DIRECTORY, now().toString(), time.toInstant(), lock.owner(), null));
+            put(name, new FakeFileEntry(Type.DIRECTORY, now().toString(), time.toInstant(), lock.owner(), null));
             return;
         }
         Instant renewed = lock.content().isEmpty() ? lock.mtime() : Instant.parse(lock.content());
@@ -233,7 +233,7 @@ final class FakeFiles implements FileAccess {
 
     @Override
     public void delete(Path path) throws IOException {
-        Entry _ = require(path.toString());
+        FakeFileEntry _ = require(path.toString());
         if (!below(path.toString()).isEmpty()) {
             throw new DirectoryNotEmptyException(path.toString());
         }
@@ -242,7 +242,7 @@ final class FakeFiles implements FileAccess {
 
     @Override
     public void sync(Path path) throws IOException {
-        Entry _ = require(path.toString());
+        FakeFileEntry _ = require(path.toString());
     }
 
     @Override
@@ -252,7 +252,7 @@ final class FakeFiles implements FileAccess {
 
     /** Returns the content of a file, or nothing if it is missing. */
     String content(Path file) {
-        Entry entry = find(follow(file));
+        FakeFileEntry entry = find(follow(file));
         return entry == null ? "" : entry.content();
     }
 }

@@ -3,16 +3,16 @@ package org.quorate.management.simulation;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Map;
-import org.quorate.management.Refusal;
+import org.quorate.management.OperationException;
 import org.quorate.management.api.ClusterApi;
-import org.quorate.management.keys.Invitation;
-import org.quorate.management.keys.Tickets;
+import org.quorate.management.keys.JoinToken;
+import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.management.spi.Https;
-import org.quorate.management.spi.Peer;
+import org.quorate.management.spi.HttpsConnector;
+import org.quorate.management.spi.PeerApi;
 
 /** Port 8006 of the simulated machines. A request runs the real {@link ClusterApi} in the service of the other machine. */
-record FakeHttps(FakeCluster cluster) implements Https {
+record FakeHttps(FakeCluster cluster) implements HttpsConnector {
     static final String PASSWORD = "secret";
 
     private FakeNode connect(String host, String fingerprint) throws IOException {
@@ -32,21 +32,21 @@ record FakeHttps(FakeCluster cluster) implements Https {
     }
 
     @Override
-    public Peer login(String host, String fingerprint, String user, String password) throws IOException {
+    public PeerApi login(String host, String fingerprint, String user, String password) throws IOException {
         FakeNode target = connect(host, fingerprint);
-        boolean isRight = user.equals(Tickets.ROOT)
+        boolean isRight = user.equals(LoginTickets.ROOT)
                 ? password.equals(PASSWORD)
-                : user.equals(Invitation.userOf(password)) && Invitation.isOpen(target.inspector(), user);
+                : user.equals(JoinToken.userOf(password)) && JoinToken.isOpen(target.inspector(), user);
         if (!isRight) {
-            throw new Refusal(Refusal.Kind.NOT_LOGGED_IN, "authentication failure");
+            throw new OperationException(OperationException.Kind.NOT_LOGGED_IN, "authentication failure");
         }
         return withTicket(
-                host, fingerprint, Tickets.ofCluster(target.inspector()).issue(user), "", Peer.CHANGE_SECONDS);
+                host, fingerprint, LoginTickets.ofCluster(target.inspector()).issue(user), "", PeerApi.CHANGE_SECONDS);
     }
 
     @Override
-    public Peer withTicket(String host, String fingerprint, String ticket, String csrfToken, int timeoutSeconds) {
-        return new Peer() {
+    public PeerApi withTicket(String host, String fingerprint, String ticket, String csrfToken, int timeoutSeconds) {
+        return new PeerApi() {
             @Override
             public JsonNode call(String method, String path, Map<String, String> parameters) throws IOException {
                 return serve(connect(host, fingerprint), ticket, method, path, parameters);
@@ -71,14 +71,15 @@ record FakeHttps(FakeCluster cluster) implements Https {
             String user = ClusterApi.NOBODY;
             if (!ticket.isEmpty()) {
                 target.inspector().etcPve().requireMount();
-                user = Tickets.ofCluster(target.inspector())
+                user = LoginTickets.ofCluster(target.inspector())
                         .user(ticket)
-                        .orElseThrow(() -> new Refusal(Refusal.Kind.NOT_LOGGED_IN, "invalid ticket"));
+                        .orElseThrow(
+                                () -> new OperationException(OperationException.Kind.NOT_LOGGED_IN, "invalid ticket"));
             }
             return service.api().answer(user, method, path, parameters);
         } catch (IOException e) {
-            Refusal refusal = Refusal.of(e);
-            return ApiJson.data(refusal.kind().httpStatus(), "", ApiJson.failure(refusal));
+            OperationException exception = OperationException.of(e);
+            return ApiJson.data(exception.kind().httpStatus(), "", ApiJson.failure(exception));
         } catch (FakeProcess.Killed killed) {
             throw new IOException("the connection to " + target.label + " was reset", killed);
         } finally {

@@ -10,14 +10,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.config.CryptoParameters;
+import org.quorate.knet.crypto.CryptoOverhead;
 import org.quorate.knet.crypto.PacketProtection;
-import org.quorate.knet.crypto.PacketSizes;
 import org.quorate.knet.packet.PmtudPacket;
-import org.quorate.management.spi.Network;
+import org.quorate.management.spi.NetworkAccess;
 import org.quorate.posix.net.InterfaceAddress;
 
 /** The network of a simulated machine. Datagrams arrive at once, and a running corosync answers the MTU probes of listed nodes. */
-record FakeNetwork(FakeNode node, Object process) implements Network {
+record FakeNetwork(FakeNode node, Object process) implements NetworkAccess {
     private static final int MTU = 1500;
     private static final int MARGIN = 16;
 
@@ -72,7 +72,7 @@ record FakeNetwork(FakeNode node, Object process) implements Network {
         private void answerProbe(FakeCorosync corosync, byte[] datagram) {
             CryptoParameters crypto = corosync.cluster().knet().crypto();
             PacketProtection protection = corosync.protection();
-            int salt = PacketSizes.of(crypto).saltBytes();
+            int salt = CryptoOverhead.of(crypto).saltBytes();
             byte[] clear = new byte[MTU + MARGIN];
             PmtudPacket probe = new PmtudPacket();
             if (probe.decode(clear, salt, protection.open(datagram, 0, datagram.length, clear))

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.host.ApiClient;
 import org.quorate.host.StandardPaths;
-import org.quorate.management.Operator;
-import org.quorate.management.Refusal;
-import org.quorate.management.api.Upkeep;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.api.NodeReconciler;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.host.Machine;
+import org.quorate.management.host.ManagedHost;
 import org.quorate.management.x509.Pem;
 
 /** A simulated machine with the package installed. */
@@ -33,7 +33,7 @@ final class FakeNode {
     /** A command line of {@code pvecm}. */
     @FunctionalInterface
     interface Command {
-        void run(Machine machine, Operator operator) throws IOException;
+        void run(ManagedHost managedHost, OperatorConsole operator) throws IOException;
     }
 
     final FakeCluster cluster;
@@ -41,10 +41,10 @@ final class FakeNode {
     final String label;
 
     final List<IpAddress> addresses;
-    final NavigableMap<String, Entry> disk;
+    final NavigableMap<String, FakeFileEntry> disk;
     final FakeFiles files = new FakeFiles(this, this);
     final FakePmxcfs pmxcfs = new FakePmxcfs(this);
-    final FakeUnits units = new FakeUnits(this);
+    final FakeSystemd units = new FakeSystemd(this);
     final FakeEnvironment environment = new FakeEnvironment(this);
     final Map<Path, Object> locks = new HashMap<>();
     final List<FakeNetwork.Socket> sockets = new ArrayList<>();
@@ -57,13 +57,13 @@ final class FakeNode {
 
     private @Nullable FakeProcess service;
     private @Nullable FakeProcess inspector;
-    private @Nullable Upkeep upkeep;
+    private @Nullable NodeReconciler nodeReconciler;
     private boolean isInUpkeep;
     private long changesAtUpkeep = -1;
     private Instant nextUpkeep = Instant.MIN;
     private String fingerprint = "self-signed";
 
-    FakeNode(FakeCluster cluster, String label, List<IpAddress> addresses, NavigableMap<String, Entry> disk) {
+    FakeNode(FakeCluster cluster, String label, List<IpAddress> addresses, NavigableMap<String, FakeFileEntry> disk) {
         this.cluster = cluster;
         this.label = label;
         this.addresses = addresses;
@@ -86,12 +86,12 @@ final class FakeNode {
     /** Writes a file to the disk, with its directories. */
     void put(String path, String content) {
         putDirectory(path.substring(0, path.lastIndexOf('/')));
-        disk.put(path, Entry.file(content, cluster.now()));
+        disk.put(path, FakeFileEntry.file(content, cluster.now()));
         cluster.onDiskChange(path);
     }
 
     private void putDirectory(String path) {
-        if (!path.isEmpty() && disk.putIfAbsent(path, Entry.directory(label, cluster.now())) == null) {
+        if (!path.isEmpty() && disk.putIfAbsent(path, FakeFileEntry.directory(label, cluster.now())) == null) {
             putDirectory(path.substring(0, path.lastIndexOf('/')));
         }
     }
@@ -119,7 +119,7 @@ final class FakeNode {
     }
 
     void cutPower() {
-        console(false).tell("[the power is cut]");
+        console(false).print("[the power is cut]");
         cluster.checker.onPowerCut(this);
         switchOff();
         cluster.after(BOOT_TIME, () -> boot(true));
@@ -129,21 +129,21 @@ final class FakeNode {
     FakeProcess service() {
         if (service == null || service.isDead()) {
             service = new FakeProcess(this, FakeProcess.Role.SERVICE);
-            upkeep = new Upkeep(service.machine, console(false));
+            nodeReconciler = new NodeReconciler(service.managedHost, console(false));
             nextUpkeep = Instant.MIN;
         }
         return service;
     }
 
     /** Returns a view of this machine in which no fault strikes. */
-    Machine inspector() {
+    ManagedHost inspector() {
         if (inspector == null || inspector.isDead()) {
             inspector = new FakeProcess(this, FakeProcess.Role.UNIT);
         }
-        return inspector.machine;
+        return inspector.managedHost;
     }
 
-    /** Runs the real {@link Upkeep}. To save time it is skipped for up to a minute while nothing changes in the cluster. */
+    /** Runs the real {@link NodeReconciler}. To save time it is skipped for up to a minute while nothing changes in the cluster. */
     void runUpkeep() {
         if (!isOn || isInUpkeep) {
             return;
@@ -156,9 +156,9 @@ final class FakeNode {
         nextUpkeep = cluster.now().plus(IDLE_UPKEEP);
         isInUpkeep = true;
         try {
-            Objects.requireNonNull(upkeep).run();
+            Objects.requireNonNull(nodeReconciler).run();
         } catch (FakeProcess.Killed killed) {
-            console(false).tell("[the service is killed]");
+            console(false).print("[the service is killed]");
         } finally {
             isInUpkeep = false;
         }
@@ -179,12 +179,12 @@ final class FakeNode {
     /** Runs a command in a process of its own, and returns whether it reports success. */
     boolean run(Command command) {
         FakeProcess process = new FakeProcess(this, FakeProcess.Role.COMMAND);
-        Operator operator = console(false);
+        OperatorConsole operator = console(false);
         try {
-            command.run(process.machine, operator);
+            command.run(process.managedHost, operator);
             return true;
         } catch (IOException e) {
-            operator.warn("[the command fails] " + Refusal.of(e).text());
+            operator.warn("[the command fails] " + OperationException.of(e).text());
             return false;
         } catch (FakeProcess.Killed killed) {
             operator.warn("[the command is killed]");
@@ -195,10 +195,10 @@ final class FakeNode {
     }
 
     /** Returns an operator who knows the password and confirms nothing. */
-    Operator console(boolean wantsClassic) {
-        return new Operator() {
+    OperatorConsole console(boolean wantsClassic) {
+        return new OperatorConsole() {
             @Override
-            public void tell(String line) {
+            public void print(String line) {
                 cluster.transcript.add(label + ": " + line);
                 if (line.contains("internal error")) {
                     throw new AssertionError(line);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.host.EtcPve;
-import org.quorate.management.simulation.Entry.Tree;
+import org.quorate.management.simulation.FakeFileEntry.Tree;
 import org.quorate.management.spi.FileAccess;
 
 /** The pmxcfs of a simulated machine (spec 60 §1.3, §8.3). A change reaches all members of the ring at once. */
@@ -50,8 +50,8 @@ final class FakePmxcfs {
         if (isMounted()) {
             return;
         }
-        Entry database = node.disk.get(DATABASE);
-        Entry conf = node.disk.get(StandardPaths.COROSYNC_CONF.toString());
+        FakeFileEntry database = node.disk.get(DATABASE);
+        FakeFileEntry conf = node.disk.get(StandardPaths.COROSYNC_CONF.toString());
         store(
                 database == null
                         ? new Tree(0, new TreeMap<>(conf == null ? Map.of() : Map.of(CONF, conf)))
@@ -67,7 +67,7 @@ final class FakePmxcfs {
         tree = null;
     }
 
-    void change(Consumer<Map<String, Entry>> change) {
+    void change(Consumer<Map<String, FakeFileEntry>> change) {
         Tree before = tree();
         Tree next = new Tree(before.version() + 1, new TreeMap<>(before.entries()));
         change.accept(next.entries());
@@ -100,13 +100,13 @@ final class FakePmxcfs {
 
     private void store(Tree next) {
         tree = next;
-        node.disk.put(DATABASE, new Entry(FileAccess.Type.FILE, "", node.cluster.now(), "", next));
+        node.disk.put(DATABASE, new FakeFileEntry(FileAccess.Type.FILE, "", node.cluster.now(), "", next));
         node.cluster.changes++;
     }
 
     /** If every member accepts the corosync.conf of the tree, each writes it to its disk, and the ring reloads it a second later. */
     private void distributeConf() {
-        Entry conf = tree().entries().get(CONF);
+        FakeFileEntry conf = tree().entries().get(CONF);
         if (conf == null
                 || !group().stream()
                         .allMatch(member ->

@@ -19,23 +19,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.management.Refusal;
+import org.quorate.management.OperationException;
 import org.quorate.management.api.ClusterApi;
-import org.quorate.management.host.Machine;
-import org.quorate.management.spi.ClusterLog;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.spi.ClusterLogWriter;
 import org.quorate.management.spi.CorosyncConfReader;
-import org.quorate.management.spi.DeviceCertificates;
+import org.quorate.management.spi.CorosyncControl;
 import org.quorate.management.spi.FileAccess;
-import org.quorate.management.spi.Https;
-import org.quorate.management.spi.Network;
-import org.quorate.management.spi.Peer;
-import org.quorate.management.spi.Programs;
-import org.quorate.management.spi.Ring;
-import org.quorate.management.spi.Threads;
-import org.quorate.management.spi.Time;
+import org.quorate.management.spi.HostClock;
+import org.quorate.management.spi.HttpsConnector;
+import org.quorate.management.spi.NetworkAccess;
+import org.quorate.management.spi.PeerApi;
+import org.quorate.management.spi.ProgramRunner;
+import org.quorate.management.spi.QdeviceCertificates;
+import org.quorate.management.spi.ThreadRunner;
 
 /**
- * A process on a simulated machine. Each call on its {@link Machine} passes through here, where a fault can strike. Once the process is
+ * A process on a simulated machine. Each call on its {@link ManagedHost} passes through here, where a fault can strike. Once the process is
  * dead every call throws {@link Killed}, so its catch and finally blocks run but cannot touch the machine.
  */
 final class FakeProcess {
@@ -85,7 +85,7 @@ final class FakeProcess {
     private static final Set<String> INTERRUPTIBLE = Set.of(
             "pause", "run", "runAtTerminal", "runIntoGzip", "replace", "sync", "redeem", "install", "distribute");
 
-    final Machine machine;
+    final ManagedHost managedHost;
     /** The number of requests that the service is answering. */
     int requests;
 
@@ -100,25 +100,25 @@ final class FakeProcess {
         this.node = node;
         this.role = role;
         FakeCluster cluster = node.cluster;
-        machine = new Machine(
+        managedHost = new ManagedHost(
                 intercept(FileAccess.class, new FakeFiles(node, this)),
-                intercept(Programs.class, new FakePrograms(node)),
-                intercept(Ring.class, new FakeRing(node)),
-                intercept(Network.class, new FakeNetwork(node, this)),
-                intercept(Https.class, new FakeHttps(cluster)),
-                intercept(Time.class, new VirtualTime()),
+                intercept(ProgramRunner.class, new FakeProgramRunner(node)),
+                intercept(CorosyncControl.class, new FakeCorosyncControl(node)),
+                intercept(NetworkAccess.class, new FakeNetwork(node, this)),
+                intercept(HttpsConnector.class, new FakeHttps(cluster)),
+                intercept(HostClock.class, new VirtualTime()),
                 new InlineThreads(),
                 cluster.random,
                 cluster.keys,
                 intercept(CorosyncConfReader.class, node.environment),
-                intercept(ClusterLog.class, node.console(false)::tell),
-                intercept(DeviceCertificates.class, new FakeDeviceCertificates(node)));
+                intercept(ClusterLogWriter.class, node.console(false)::print),
+                intercept(QdeviceCertificates.class, new FakeQdeviceCertificates(node)));
         node.processes.add(this);
     }
 
     ClusterApi api() {
         if (api == null) {
-            api = new ClusterApi(machine, node.console(false));
+            api = new ClusterApi(managedHost, node.console(false));
         }
         return api;
     }
@@ -142,20 +142,20 @@ final class FakeProcess {
     }
 
     private @Nullable Object call(Object target, Method method, Object[] arguments) throws Throwable {
-        Fault fault = isDead ? null : nextFault(method, arguments);
-        if (fault == Fault.KILL || fault == Fault.KILL_AND_RETRY) {
+        InjectedFault fault = isDead ? null : nextFault(method, arguments);
+        if (fault == InjectedFault.KILL || fault == InjectedFault.KILL_AND_RETRY) {
             die();
-        } else if (fault == Fault.POWER_CUT) {
+        } else if (fault == InjectedFault.POWER_CUT) {
             node.cutPower();
-        } else if (fault == Fault.POWER_CUT_OF_PEER) {
+        } else if (fault == InjectedFault.POWER_CUT_OF_PEER) {
             node.cluster.node(Objects.requireNonNull(node.cluster.plan).peer).cutPower();
         }
         requireAlive();
-        isInterrupted |= fault == Fault.INTERRUPT;
+        isInterrupted |= fault == InjectedFault.INTERRUPT;
         if (isInterrupted && INTERRUPTIBLE.contains(method.getName())) {
             throw new InterruptedIOException("interrupted");
         }
-        if (fault == Fault.ERROR) {
+        if (fault == InjectedFault.ERROR) {
             return fail(method, arguments);
         }
         long changes = node.cluster.changes;
@@ -169,12 +169,12 @@ final class FakeProcess {
             hasHadEffect |= changes != node.cluster.changes;
         }
         requireAlive();
-        if (fault == Fault.ERROR_AFTER_EFFECT) {
+        if (fault == InjectedFault.ERROR_AFTER_EFFECT) {
             return fail(method, arguments);
         }
         return switch (result) {
-            case Peer peer -> intercept(Peer.class, peer);
-            case Network.UdpSocket socket -> intercept(Network.UdpSocket.class, socket);
+            case PeerApi peer -> intercept(PeerApi.class, peer);
+            case NetworkAccess.UdpSocket socket -> intercept(NetworkAccess.UdpSocket.class, socket);
             case null, default -> result;
         };
     }
@@ -185,7 +185,7 @@ final class FakeProcess {
         }
     }
 
-    private @Nullable Fault nextFault(Method method, Object[] arguments) {
+    private @Nullable InjectedFault nextFault(Method method, Object[] arguments) {
         FaultPlan plan = node.cluster.plan;
         boolean takesPart = role == Role.SERVICE ? requests > 0 || node.locks.containsValue(this) : role != Role.UNIT;
         if (plan == null || !takesPart || method.getExceptionTypes().length == 0) {
@@ -195,18 +195,19 @@ final class FakeProcess {
     }
 
     private FaultPlan.Step describe(Method method, Object[] arguments) {
-        Set<Fault> faults = EnumSet.noneOf(Fault.class);
+        Set<InjectedFault> faults = EnumSet.noneOf(InjectedFault.class);
         if (!method.getName().equals("pause")) {
-            faults.add(Fault.ERROR);
+            faults.add(InjectedFault.ERROR);
             if (EFFECTS.contains(method.getName())) {
-                faults.add(Fault.ERROR_AFTER_EFFECT);
+                faults.add(InjectedFault.ERROR_AFTER_EFFECT);
             }
         }
         if (hasHadEffect) {
             hasHadEffect = false;
-            faults.addAll(List.of(Fault.KILL, Fault.POWER_CUT));
+            faults.addAll(List.of(InjectedFault.KILL, InjectedFault.POWER_CUT));
             if (role == Role.COMMAND) {
-                faults.addAll(List.of(Fault.KILL_AND_RETRY, Fault.INTERRUPT, Fault.POWER_CUT_OF_PEER));
+                faults.addAll(List.of(
+                        InjectedFault.KILL_AND_RETRY, InjectedFault.INTERRUPT, InjectedFault.POWER_CUT_OF_PEER));
             }
         }
         String shown = arguments == null
@@ -219,18 +220,20 @@ final class FakeProcess {
     }
 
     private Object fail(Method method, Object[] arguments) throws IOException {
-        node.console(false).tell("[the call " + method.getName() + " fails]");
+        node.console(false).print("[the call " + method.getName() + " fails]");
         Class<?> type = method.getDeclaringClass();
-        if (type == Programs.class) {
-            return method.getReturnType() == int.class ? 1 : FakePrograms.exit(1, "");
+        if (type == ProgramRunner.class) {
+            return method.getReturnType() == int.class ? 1 : FakeProgramRunner.exit(1, "");
         }
         if (type == FileAccess.class) {
             throw new FileSystemException(arguments[0].toString(), null, "Input/output error");
         }
-        throw type == Ring.class ? new Refusal("corosync: timeout") : new IOException("injected failure");
+        throw type == CorosyncControl.class
+                ? new OperationException("corosync: timeout")
+                : new IOException("injected failure");
     }
 
-    private final class VirtualTime implements Time {
+    private final class VirtualTime implements HostClock {
         @Override
         public Instant instant() {
             return node.cluster.now();
@@ -248,7 +251,7 @@ final class FakeProcess {
         }
     }
 
-    private final class InlineThreads implements Threads {
+    private final class InlineThreads implements ThreadRunner {
         @Override
         public long processId() {
             return 1;
@@ -265,7 +268,7 @@ final class FakeProcess {
                 try {
                     return Optional.of(task.call());
                 } catch (IOException e) {
-                    node.console(false).tell(Refusal.of(e).text());
+                    node.console(false).print(OperationException.of(e).text());
                 } catch (Exception e) {
                     throw new AssertionError(e);
                 }

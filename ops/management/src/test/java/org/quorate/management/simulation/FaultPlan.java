@@ -13,7 +13,7 @@ final class FaultPlan {
      *
      * @param faults those that are worth injecting here
      */
-    record Step(String description, Set<Fault> faults) {}
+    record Step(String description, Set<InjectedFault> faults) {}
 
     /** The recorded calls. Only a plan without a fault records them. */
     final List<Step> steps = new ArrayList<>();
@@ -21,7 +21,7 @@ final class FaultPlan {
     final String peer;
 
     private final int index;
-    private final @Nullable Fault fault;
+    private final @Nullable InjectedFault fault;
     private int count;
 
     /** Creates a plan that only records. */
@@ -29,8 +29,8 @@ final class FaultPlan {
         this(-1, null, "");
     }
 
-    /** @param peer the victim of {@link Fault#POWER_CUT_OF_PEER} */
-    FaultPlan(int index, @Nullable Fault fault, String peer) {
+    /** @param peer the victim of {@link InjectedFault#POWER_CUT_OF_PEER} */
+    FaultPlan(int index, @Nullable InjectedFault fault, String peer) {
         this.index = index;
         this.fault = fault;
         this.peer = peer;
@@ -38,7 +38,7 @@ final class FaultPlan {
 
     /** Returns the fault for the next call, if it has one. */
     @Nullable
-    Fault next(Supplier<Step> step) {
+    InjectedFault next(Supplier<Step> step) {
         if (fault == null) {
             steps.add(step.get());
         }

@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 /** Runs a scenario once for each fault at each of its calls, and compares the outcome with that of an undisturbed run. */
 final class FaultSweep {
     /** A run that has broken a guarantee. */
-    record Failure(Fault fault, int index, String call, String problem, List<String> transcript) {
+    record Failure(InjectedFault fault, int index, String call, String problem, List<String> transcript) {
         @Override
         public String toString() {
             return fault + " at call " + index + ", " + call + ": " + problem;
         }
     }
 
-    private final Scenario scenario;
+    private final OperationScenario scenario;
     private final Set<String> old;
     private final List<ClusterState> rolledBack = new ArrayList<>();
     private final List<ClusterState> completed = new ArrayList<>();
@@ -30,7 +30,7 @@ final class FaultSweep {
     private final List<FaultPlan.Step> steps;
     private int runs;
 
-    FaultSweep(Scenario scenario) {
+    FaultSweep(OperationScenario scenario) {
         this.scenario = scenario;
         FakeCluster before = scenario.start().copy();
         FakeCluster after = scenario.start().copy();
@@ -39,7 +39,7 @@ final class FaultSweep {
         after.plan = recording;
         addOutcomes(after);
         steps = List.copyOf(recording.steps);
-        for (Scenario.Operation leftover : scenario.leftovers()) {
+        for (OperationScenario.Operation leftover : scenario.leftovers()) {
             FakeCluster cluster = scenario.start().copy();
             assertThat(leftover.run(cluster)).as("%s", cluster.transcript).isTrue();
             cluster.idle();
@@ -88,12 +88,13 @@ final class FaultSweep {
     }
 
     /** Returns the runs with these faults that have broken a guarantee. */
-    List<Failure> run(Set<Fault> faults) {
+    List<Failure> run(Set<InjectedFault> faults) {
         List<Failure> failures = new ArrayList<>();
         for (int index = 0; index < steps.size(); index++) {
-            for (Fault fault : steps.get(index).faults()) {
+            for (InjectedFault fault : steps.get(index).faults()) {
                 if (!faults.contains(fault)
-                        || (fault == Fault.POWER_CUT_OF_PEER && scenario.peer().isEmpty())) {
+                        || (fault == InjectedFault.POWER_CUT_OF_PEER
+                                && scenario.peer().isEmpty())) {
                     continue;
                 }
                 FakeCluster cluster = scenario.start().copy();
@@ -113,7 +114,7 @@ final class FaultSweep {
         return failures;
     }
 
-    private void run(FakeCluster cluster, FaultPlan plan, Fault fault) {
+    private void run(FakeCluster cluster, FaultPlan plan, InjectedFault fault) {
         cluster.checker.watch(members, confs, scenario.assertedOff());
         cluster.plan = plan;
         boolean hasSucceeded = scenario.operation().run(cluster);
@@ -121,7 +122,7 @@ final class FaultSweep {
         if (!plan.hasStruck()) {
             throw new AssertionError("the run has not reached the call, so it is not repeatable");
         }
-        if (fault == Fault.KILL_AND_RETRY) {
+        if (fault == InjectedFault.KILL_AND_RETRY) {
             hasSucceeded = scenario.recovery().run(cluster);
         }
         cluster.idle();
@@ -131,7 +132,7 @@ final class FaultSweep {
             return;
         }
         // To save time, a rollback is followed by another attempt only after the rarer faults.
-        if (completed.contains(state) || (fault == Fault.ERROR && rolledBack.contains(state))) {
+        if (completed.contains(state) || (fault == InjectedFault.ERROR && rolledBack.contains(state))) {
             return;
         }
         if (scenario.endsByItself()) {

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.management.change.Creation;
-import org.quorate.management.keys.Tickets;
+import org.quorate.management.change.ClusterCreation;
+import org.quorate.management.keys.LoginTickets;
 
 /** The member chooses its advice by the code of a refusal, so words in a name or a message do not mislead it. */
 class JoinAdviceTest {
@@ -25,12 +25,13 @@ class JoinAdviceTest {
             String name, String id, String link, String address, String replaces, String advice) throws IOException {
         FakeCluster cluster = new FakeCluster();
         FakeNode member = cluster.addMachine("a", "a", 1);
-        new Creation(member.inspector()).run(Scenarios.given("clustername", "lab"), member.console(false));
+        new ClusterCreation(member.inspector())
+                .run(OperationScenarios.given("clustername", "lab"), member.console(false));
 
         JsonNode checks = member.service()
                 .api()
                 .answer(
-                        Tickets.ROOT,
+                        LoginTickets.ROOT,
                         "POST",
                         "/quorate/join/check",
                         Map.of(

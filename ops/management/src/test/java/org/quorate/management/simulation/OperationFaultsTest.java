@@ -11,26 +11,27 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever call of an operation a fault strikes, the cluster keeps quorum, cannot split, and the operation completes or rolls back. */
 class OperationFaultsTest {
-    private static final Set<Fault> MAIN_FAULTS = Set.of(Fault.KILL, Fault.ERROR, Fault.POWER_CUT_OF_PEER);
+    private static final Set<InjectedFault> MAIN_FAULTS =
+            Set.of(InjectedFault.KILL, InjectedFault.ERROR, InjectedFault.POWER_CUT_OF_PEER);
 
-    static List<Scenario> scenarios() {
-        return Scenarios.all();
+    static List<OperationScenario> scenarios() {
+        return OperationScenarios.all();
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("scenarios")
-    void survivesKillsErrorsAndTheLossOfAPeer(Scenario scenario) {
+    void survivesKillsErrorsAndTheLossOfAPeer(OperationScenario scenario) {
         assertSurvives(scenario, MAIN_FAULTS);
     }
 
     @Tag("soak")
     @ParameterizedTest(name = "{0}")
     @MethodSource("scenarios")
-    void survivesTheOtherFaults(Scenario scenario) {
+    void survivesTheOtherFaults(OperationScenario scenario) {
         assertSurvives(scenario, EnumSet.complementOf(EnumSet.copyOf(MAIN_FAULTS)));
     }
 
-    static void assertSurvives(Scenario scenario, Set<Fault> faults) {
+    static void assertSurvives(OperationScenario scenario, Set<InjectedFault> faults) {
         FaultSweep sweep = new FaultSweep(scenario);
         List<FaultSweep.Failure> failures = sweep.run(faults);
         assertThat(sweep.runs()).isPositive();

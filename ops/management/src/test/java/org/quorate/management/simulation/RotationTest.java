@@ -1,13 +1,13 @@
 package org.quorate.management.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.management.simulation.Scenarios.add;
-import static org.quorate.management.simulation.Scenarios.after;
-import static org.quorate.management.simulation.Scenarios.on;
-import static org.quorate.management.simulation.Scenarios.rotateAuthkey;
-import static org.quorate.management.simulation.Scenarios.rotateCa;
-import static org.quorate.management.simulation.Scenarios.switchedOff;
-import static org.quorate.management.simulation.Scenarios.withMachine;
+import static org.quorate.management.simulation.OperationScenarios.add;
+import static org.quorate.management.simulation.OperationScenarios.after;
+import static org.quorate.management.simulation.OperationScenarios.on;
+import static org.quorate.management.simulation.OperationScenarios.rotateAuthkey;
+import static org.quorate.management.simulation.OperationScenarios.rotateCa;
+import static org.quorate.management.simulation.OperationScenarios.switchedOff;
+import static org.quorate.management.simulation.OperationScenarios.withMachine;
 
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -17,16 +17,16 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.host.StandardPaths;
-import org.quorate.management.conf.ClusterConf;
-import org.quorate.management.host.ConfChange;
+import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.keys.StagedAuthkey;
-import org.quorate.management.simulation.Scenario.Operation;
+import org.quorate.management.simulation.OperationScenario.Operation;
 
 /** Tests what the rotations achieve and refuse. {@link OperationFaultsTest} interrupts them at every step. */
 class RotationTest {
-    private static final FakeCluster TWO =
-            after(withMachine(after(Scenarios.firstMachine(), Scenarios.create()), "b", "b", 2), add("b"));
+    private static final FakeCluster TWO = after(
+            withMachine(after(OperationScenarios.firstMachine(), OperationScenarios.create()), "b", "b", 2), add("b"));
     private static final FakeCluster THREE = after(withMachine(TWO, "c", "c", 3), add("c"));
     private static final String NEW_KEY = "ab".repeat(StagedAuthkey.KEY_BYTES);
 
@@ -34,10 +34,10 @@ class RotationTest {
         return Objects.requireNonNull(cluster.node(label).corosync).key;
     }
 
-    private static Operation edit(ConfChange.Edit edit) {
-        return on("a", (machine, operator) -> {
-            try (ConfChange change = ConfChange.begin(machine, operator)) {
-                ClusterConf _ = change.publish(edit);
+    private static Operation edit(CorosyncConfTransaction.Edit edit) {
+        return on("a", (managedHost, operator) -> {
+            try (CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, operator)) {
+                EditableCorosyncConf _ = change.publish(edit);
             }
         });
     }
@@ -45,14 +45,14 @@ class RotationTest {
     private static Operation stage(String label, String key) {
         return on(
                 label,
-                (machine, _) ->
-                        new StagedAuthkey(machine).stage(StagedAuthkey.STAGE_PARAMETERS.check(Map.of("key", key))));
+                (managedHost, _) ->
+                        new StagedAuthkey(managedHost).stage(StagedAuthkey.STAGE_PARAMETERS.check(Map.of("key", key))));
     }
 
     private static Operation install(String label, String sha256) {
         return on(
                 label,
-                (machine, _) -> new StagedAuthkey(machine)
+                (managedHost, _) -> new StagedAuthkey(managedHost)
                         .install(StagedAuthkey.INSTALL_PARAMETERS.check(Map.of("sha256", sha256))));
     }
 
@@ -154,7 +154,7 @@ class RotationTest {
     void aNodeWithoutACertificateGetsANewKeyFromUpdatecerts() {
         Path certificate = EtcPve.NODES.resolve("b/pve-ssl.pem");
         FakeCluster start =
-                after(THREE, on("a", (machine, _) -> machine.etcPve().write(certificate, "damaged")));
+                after(THREE, on("a", (managedHost, _) -> managedHost.etcPve().write(certificate, "damaged")));
         FakeCluster rotated = after(start, rotateCa());
         assertThat(String.join("\n", rotated.transcript)).contains("run 'pvecm updatecerts' on b");
         assertThat(rotated.node("a").files.content(EtcPve.NODES.resolve("b/pve-ssl.key")))

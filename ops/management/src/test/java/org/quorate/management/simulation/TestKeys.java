@@ -5,10 +5,10 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.management.x509.KeySource;
+import org.quorate.management.x509.KeyPairSource;
 
 /** Hands out small RSA keys that all runs share, because generating real ones would take far longer than the runs. */
-final class TestKeys implements KeySource {
+final class TestKeys implements KeyPairSource {
     private static final List<KeyPair> POOL = new ArrayList<>();
 
     private int used;

@@ -1,9 +1,9 @@
 package org.quorate.management.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.management.simulation.Scenarios.add;
-import static org.quorate.management.simulation.Scenarios.after;
-import static org.quorate.management.simulation.Scenarios.withMachine;
+import static org.quorate.management.simulation.OperationScenarios.add;
+import static org.quorate.management.simulation.OperationScenarios.after;
+import static org.quorate.management.simulation.OperationScenarios.withMachine;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -11,33 +11,33 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.management.Operator;
-import org.quorate.management.change.Removal;
-import org.quorate.management.host.ConfChange;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.change.NodeRemoval;
+import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
 
 /** A node gains and loses votes without a moment in which a partition could cause a split brain. */
 class VoteChangeTest {
-    static List<Scenario> scenarios() {
-        return Scenarios.voteChanges();
+    static List<OperationScenario> scenarios() {
+        return OperationScenarios.voteChanges();
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("scenarios")
-    void cannotSplitAtAnyStep(Scenario scenario) {
+    void cannotSplitAtAnyStep(OperationScenario scenario) {
         new FaultSweep(scenario).runUndisturbed();
     }
 
     @Tag("soak")
     @ParameterizedTest(name = "{0}")
     @MethodSource("scenarios")
-    void survivesEveryFault(Scenario scenario) {
-        OperationFaultsTest.assertSurvives(scenario, EnumSet.allOf(Fault.class));
+    void survivesEveryFault(OperationScenario scenario) {
+        OperationFaultsTest.assertSurvives(scenario, EnumSet.allOf(InjectedFault.class));
     }
 
     @Test
     void twoNodeAdmitsASecondNodeButNoThird() {
-        FakeCluster one = after(Scenarios.firstMachine(), Scenarios.create(), enable("two_node"));
+        FakeCluster one = after(OperationScenarios.firstMachine(), OperationScenarios.create(), enable("two_node"));
         FakeCluster two = after(withMachine(one, "b", "b", 2), add("b"));
         assertThat(two.node("a").confOnDisk().allVotes()).isEqualTo(2);
         assertRefused(withMachine(two, "c", "c", 3), "c", "two_node");
@@ -45,7 +45,8 @@ class VoteChangeTest {
 
     @Test
     void waitForAllRefusesAJoinThatWouldInterruptQuorum() {
-        FakeCluster cluster = after(Scenarios.firstMachine(), Scenarios.create(), enable("wait_for_all"));
+        FakeCluster cluster =
+                after(OperationScenarios.firstMachine(), OperationScenarios.create(), enable("wait_for_all"));
         cluster = after(withMachine(cluster, "b", "b", 2), add("b"));
         cluster = after(withMachine(cluster, "c", "c", 3), add("c"));
         cluster = withMachine(cluster, "d", "d", 4);
@@ -55,22 +56,23 @@ class VoteChangeTest {
 
     @Test
     void anAbsentNodeWithManyVotesIsRemovedOnlyIfDeclaredOff() {
-        FakeCluster cluster = Scenarios.switchedOff(scenarios().getLast().start(), "d");
+        FakeCluster cluster =
+                OperationScenarios.switchedOff(scenarios().getLast().start(), "d");
         FakeNode member = cluster.node("a");
-        assertThat(member.run((machine, operator) -> new Removal(machine).run("d", operator)))
+        assertThat(member.run((managedHost, operator) -> new NodeRemoval(managedHost).run("d", operator)))
                 .isFalse();
         assertThat(cluster.transcript).anyMatch(line -> line.contains("has 2 votes and is offline"));
         assertThat(member.confOnDisk().allVotes()).isEqualTo(5);
 
-        Operator agreeing = new Operator() {
+        OperatorConsole agreeing = new OperatorConsole() {
             @Override
-            public void tell(String line) {
+            public void print(String line) {
                 cluster.transcript.add(line);
             }
 
             @Override
             public void warn(String line) {
-                tell(line);
+                print(line);
             }
 
             @Override
@@ -78,7 +80,7 @@ class VoteChangeTest {
                 return question.contains("switched off");
             }
         };
-        assertThat(member.run((machine, _) -> new Removal(machine).run("d", agreeing)))
+        assertThat(member.run((managedHost, _) -> new NodeRemoval(managedHost).run("d", agreeing)))
                 .isTrue();
         assertThat(member.confOnDisk().allVotes()).isEqualTo(3);
     }
@@ -91,9 +93,9 @@ class VoteChangeTest {
         assertThat(cluster.node("a").pmxcfs.isWritable()).isTrue();
     }
 
-    private static Scenario.Operation enable(String option) {
-        return Scenarios.on("a", (machine, operator) -> {
-            try (ConfChange change = ConfChange.begin(machine, operator)) {
+    private static OperationScenario.Operation enable(String option) {
+        return OperationScenarios.on("a", (managedHost, operator) -> {
+            try (CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, operator)) {
                 change.publish(conf -> conf.root().sections("quorum").getFirst().set(option, "1"));
             }
         });

@@ -135,8 +135,8 @@ class CertificateIssuerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RSA_2048", "EC_P256"})
-    void opensslAcceptsAGeneratedKey(KeySource.Type type) throws Exception {
-        KeyPair key = KeySource.of(new SecureRandom()).generate(type);
+    void opensslAcceptsAGeneratedKey(KeyPairSource.Type type) throws Exception {
+        KeyPair key = KeyPairSource.of(new SecureRandom()).generate(type);
         write("new.key", Pem.of(key.getPrivate()));
         assertThat(openssl("pkey -in new.key -check -pubout"))
                 .contains("Key is valid", new String(Pem.of(key.getPublic()), US_ASCII));

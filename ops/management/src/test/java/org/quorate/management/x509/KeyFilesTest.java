@@ -75,7 +75,7 @@ class KeyFilesTest {
     @ParameterizedTest
     @CsvSource({"0000000000000000,01", "'',01", "damaged,01", "-5,01", "09,0A", "ff,0100", "0FFF,1000"})
     void theSerialFileCountsAsOpensslDoes(String last, String next) {
-        BigInteger serial = SerialFile.next(last + '\n');
-        assertThat(SerialFile.text(serial)).isEqualTo(next + '\n');
+        BigInteger serial = CaSerialFile.next(last + '\n');
+        assertThat(CaSerialFile.text(serial)).isEqualTo(next + '\n');
     }
 }

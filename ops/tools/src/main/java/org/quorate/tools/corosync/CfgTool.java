@@ -9,8 +9,8 @@ import org.quorate.config.reading.ConfigurationReload;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.LinkStatus;
-import org.quorate.tools.output.JsonDocument;
-import org.quorate.tools.output.LinkText;
+import org.quorate.tools.output.CfgtoolLinkFormatter;
+import org.quorate.tools.output.JsonOutput;
 
 /** Implements corosync-cfgtool (spec 50 §14), and adds {@code --json}. */
 public final class CfgTool {
@@ -45,8 +45,8 @@ public final class CfgTool {
         GetOpt options;
         try {
             options = new GetOpt("corosync-cfgtool", LETTERS, LONG, arguments);
-        } catch (GetOpt.Unusable unusable) {
-            environment.err().println(unusable.getMessage());
+        } catch (GetOpt.UsageException usageException) {
+            environment.err().println(usageException.getMessage());
             return 1;
         }
         for (GetOpt.Option option : options.options()) {
@@ -114,7 +114,7 @@ public final class CfgTool {
                 case 'R' -> {
                     access.reload();
                     environment.out().println("Done");
-                    tellWhatIsPending(access);
+                    printPendingSettings(access);
                 }
                 case 'L' -> access.reopenLogs();
                 default -> {
@@ -129,7 +129,7 @@ public final class CfgTool {
     }
 
     /** Prints the settings of the file that the running node has not applied yet. corosync at most logs them. */
-    private void tellWhatIsPending(ClusterAccess access) throws ClusterAccessException {
+    private void printPendingSettings(ClusterAccess access) throws ClusterAccessException {
         for (CmapValue pending : access.cmapList(ClusterAccess.CmapMap.ICMAP, ConfigurationReload.PENDING)
                 .values()) {
             environment.err().println(pending.asString());
@@ -156,9 +156,11 @@ public final class CfgTool {
 
     private void print(LinkStatus status, boolean nodes) {
         if (json) {
-            environment.out().println(JsonDocument.links(status));
+            environment.out().println(JsonOutput.links(status));
         } else {
-            environment.out().print(nodes ? LinkText.nodes(status) : LinkText.status(status, brief));
+            environment
+                    .out()
+                    .print(nodes ? CfgtoolLinkFormatter.nodes(status) : CfgtoolLinkFormatter.status(status, brief));
         }
     }
 

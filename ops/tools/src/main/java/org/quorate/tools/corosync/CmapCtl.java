@@ -18,9 +18,9 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccess.CmapMap;
 import org.quorate.daemon.control.ClusterAccessException;
-import org.quorate.host.ByteNames;
-import org.quorate.tools.libqb.LibqbAccess;
-import org.quorate.tools.output.JsonDocument;
+import org.quorate.host.RawFileNames;
+import org.quorate.tools.libqb.LibqbClusterAccess;
+import org.quorate.tools.output.JsonOutput;
 
 /** Implements corosync-cmapctl (spec 50 §16), and adds {@code --json}. */
 public final class CmapCtl {
@@ -30,7 +30,7 @@ public final class CmapCtl {
     private static final Pattern LEADING_INTEGER = Pattern.compile("\\s*([+-]?\\d+).*", Pattern.DOTALL);
 
     private final ToolEnvironment environment;
-    private final LibqbAccess.Connector libqb;
+    private final LibqbClusterAccess.Connector libqb;
     private String actionArgument = "";
     private CmapMap map = CmapMap.ICMAP;
     private char action = 'l';
@@ -43,7 +43,7 @@ public final class CmapCtl {
      *
      * @param libqb the connector for tracking keys and for clearing statistics
      */
-    public CmapCtl(ToolEnvironment environment, LibqbAccess.Connector libqb) {
+    public CmapCtl(ToolEnvironment environment, LibqbClusterAccess.Connector libqb) {
         this.libqb = libqb;
         this.environment = environment;
     }
@@ -53,8 +53,8 @@ public final class CmapCtl {
         GetOpt options;
         try {
             options = new GetOpt("corosync-cmapctl", LETTERS, Map.of("json", 'J'), arguments);
-        } catch (GetOpt.Unusable unusable) {
-            return complain(String.valueOf(unusable.getMessage()));
+        } catch (GetOpt.UsageException usageException) {
+            return complain(String.valueOf(usageException.getMessage()));
         }
         for (GetOpt.Option option : options.options()) {
             switch (option.letter()) {
@@ -111,13 +111,13 @@ public final class CmapCtl {
     }
 
     private int track(List<String> keys) throws ClusterAccessException {
-        try (LibqbAccess access = libqb.connect(ToolEnvironment.STATE_BUDGET)) {
+        try (LibqbClusterAccess access = libqb.connect(ToolEnvironment.STATE_BUDGET)) {
             return new CmapTracking(environment, this::print, !json).run(access, map, keys, action == 'T');
         }
     }
 
     private void clear(String key, CmapValue value) throws ClusterAccessException {
-        try (LibqbAccess access = libqb.connect(ToolEnvironment.STATE_BUDGET)) {
+        try (LibqbClusterAccess access = libqb.connect(ToolEnvironment.STATE_BUDGET)) {
             access.map(CmapMap.STATS).set(key, value);
         }
     }
@@ -140,7 +140,8 @@ public final class CmapCtl {
     }
 
     private int load(ClusterAccess access) throws ClusterAccessException {
-        try (BufferedReader lines = Files.newBufferedReader(ByteNames.path(actionArgument), SurrogateEscape.CHARSET)) {
+        try (BufferedReader lines =
+                Files.newBufferedReader(RawFileNames.path(actionArgument), SurrogateEscape.CHARSET)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (!line.isBlank() && apply(access, List.of(line.strip().split(" +"))) != 0) {
                     return 1;
@@ -148,7 +149,7 @@ public final class CmapCtl {
             }
         } catch (IOException unreadable) {
             // corosync-cmapctl does not treat this as a failure.
-            environment.err().println("Couldn't open file.: " + Keygen.reason(unreadable));
+            environment.err().println("Couldn't open file.: " + KeygenTool.reason(unreadable));
         }
         return 0;
     }
@@ -199,7 +200,7 @@ public final class CmapCtl {
 
     private void print(String key, CmapValue value) {
         if (json) {
-            environment.out().println(JsonDocument.cmapEntry(key, value));
+            environment.out().println(JsonOutput.cmapEntry(key, value));
             return;
         }
         String name = quiet ? "" : key + " (";
@@ -238,7 +239,7 @@ public final class CmapCtl {
         try {
             value = type == CmapType.BINARY ? CmapValue.ofBytes(type, bytes(text)) : parse(type, text);
         } catch (IOException unreadable) {
-            return complain("Can't open input file: " + Keygen.reason(unreadable));
+            return complain("Can't open input file: " + KeygenTool.reason(unreadable));
         } catch (ArithmeticException outOfRange) {
             return complain(text + " is not valid " + word + " integer");
         }

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.quorate.client.request.MapRequests;
+import org.quorate.client.request.CmapRequests;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.ClusterAccess.CmapMap;
 import org.quorate.daemon.control.ClusterAccessException;
-import org.quorate.tools.libqb.LibqbAccess;
+import org.quorate.tools.libqb.LibqbClusterAccess;
 
 /**
  * Implements {@code corosync-cmapctl -t} and {@code -T} (spec 50 §16).
@@ -21,9 +21,9 @@ import org.quorate.tools.libqb.LibqbAccess;
  */
 record CmapTracking(ToolEnvironment environment, BiConsumer<String, CmapValue> printer, boolean labelled) {
     /** Prints changes until the user quits or the daemon exits, and returns the exit status. */
-    int run(LibqbAccess access, CmapMap which, List<String> keys, boolean prefix) throws ClusterAccessException {
+    int run(LibqbClusterAccess access, CmapMap which, List<String> keys, boolean prefix) throws ClusterAccessException {
         CompletableFuture<Optional<String>> complaint = new CompletableFuture<>();
-        MapRequests<ClusterAccessException> map = access.watch(
+        CmapRequests<ClusterAccessException> map = access.watch(
                 which,
                 this::print,
                 end -> complaint.complete(

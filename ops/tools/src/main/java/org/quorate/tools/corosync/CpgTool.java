@@ -5,9 +5,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.quorate.base.wire.SurrogateEscape;
-import org.quorate.client.oneshot.GroupEntry;
+import org.quorate.client.oneshot.CpgGroupEntry;
 import org.quorate.daemon.control.ClusterAccessException;
-import org.quorate.tools.libqb.LibqbAccess;
+import org.quorate.tools.libqb.LibqbClusterAccess;
 
 /** Implements corosync-cpgtool (spec 50 §17). */
 public final class CpgTool {
@@ -22,7 +22,7 @@ public final class CpgTool {
     /** Queries the daemon for its groups. */
     @FunctionalInterface
     interface Groups {
-        List<GroupEntry> list(boolean namesOnly) throws ClusterAccessException;
+        List<CpgGroupEntry> list(boolean namesOnly) throws ClusterAccessException;
     }
 
     CpgTool(ToolEnvironment environment, Groups groups) {
@@ -30,9 +30,9 @@ public final class CpgTool {
         this.groups = groups;
     }
 
-    public static CpgTool of(ToolEnvironment environment, LibqbAccess.Connector connector) {
+    public static CpgTool of(ToolEnvironment environment, LibqbClusterAccess.Connector connector) {
         return new CpgTool(environment, namesOnly -> {
-            try (LibqbAccess access = connector.connect(ToolEnvironment.STATE_BUDGET)) {
+            try (LibqbClusterAccess access = connector.connect(ToolEnvironment.STATE_BUDGET)) {
                 return access.groups(namesOnly);
             }
         });
@@ -52,11 +52,11 @@ public final class CpgTool {
                     }
                 }
             }
-            List<GroupEntry> entries = groups.list(namesOnly);
+            List<CpgGroupEntry> entries = groups.list(namesOnly);
             environment.out().print(namesOnly ? names(entries) : delimiter.isEmpty() ? table(entries) : rows(entries));
             return 0;
-        } catch (GetOpt.Unusable unusable) {
-            environment.err().println(unusable.getMessage());
+        } catch (GetOpt.UsageException usageException) {
+            environment.err().println(usageException.getMessage());
             return 1;
         } catch (ClusterAccessException failed) {
             environment
@@ -71,17 +71,17 @@ public final class CpgTool {
         return SurrogateEscape.decode(Arrays.copyOf(SurrogateEscape.encode(word), 1));
     }
 
-    private String names(List<GroupEntry> entries) {
+    private String names(List<CpgGroupEntry> entries) {
         StringBuilder text = new StringBuilder();
-        for (GroupEntry entry : entries) {
+        for (CpgGroupEntry entry : entries) {
             text.append(name(entry)).append(delimiter.isEmpty() ? "\n" : delimiter);
         }
         return text.append(delimiter.isEmpty() ? "" : "\n").toString();
     }
 
-    private String rows(List<GroupEntry> entries) {
+    private String rows(List<CpgGroupEntry> entries) {
         StringBuilder text = new StringBuilder(String.join(delimiter, "GRP_NAME", "PID", "NODEID\n"));
-        for (GroupEntry entry : entries) {
+        for (CpgGroupEntry entry : entries) {
             text.append(String.join(
                             delimiter,
                             name(entry),
@@ -92,10 +92,10 @@ public final class CpgTool {
         return text.toString();
     }
 
-    private String table(List<GroupEntry> entries) {
+    private String table(List<CpgGroupEntry> entries) {
         StringBuilder text = new StringBuilder("Group Name\t       PID\t   Node ID\n");
         String group = null;
-        for (GroupEntry entry : entries) {
+        for (CpgGroupEntry entry : entries) {
             if (!entry.group().equals(group)) {
                 group = entry.group();
                 text.append(name(entry)).append('\n');
@@ -111,7 +111,7 @@ public final class CpgTool {
         return " ".repeat(COLUMN - digits.length()) + digits;
     }
 
-    private String name(GroupEntry entry) {
+    private String name(CpgGroupEntry entry) {
         if (!escaped) {
             return entry.group();
         }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.base.Spelling;
+import org.quorate.base.SpellingSuggestions;
 
 /** Parses command lines like GNU getopt_long. Short options may be combined, and options may follow operands. */
 public final class GetOpt {
@@ -20,10 +20,10 @@ public final class GetOpt {
     public record Option(char letter, String argument) {}
 
     /** Thrown for an invalid command line, with getopt's message. */
-    public static final class Unusable extends Exception {
+    public static final class UsageException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        Unusable(String message) {
+        UsageException(String message) {
             super(message);
         }
     }
@@ -35,7 +35,7 @@ public final class GetOpt {
      * @param longOptions maps long option names to letters
      */
     public GetOpt(String program, String letters, Map<String, Character> longOptions, List<String> arguments)
-            throws Unusable {
+            throws UsageException {
         for (int i = 0; i < arguments.size(); i++) {
             String word = arguments.get(i);
             if (word.equals("--")) {
@@ -59,13 +59,13 @@ public final class GetOpt {
     /** Parses a long option, and returns the number of additional arguments that it consumed. */
     private int longOption(
             String program, String letters, Map<String, Character> names, String word, @Nullable String following)
-            throws Unusable {
+            throws UsageException {
         int equals = word.indexOf('=');
         String name = word.substring(2, equals < 0 ? word.length() : equals);
         Character letter = names.get(name);
         if (letter == null) {
-            throw new Unusable(
-                    program + ": unrecognized option '--" + name + "'" + Spelling.hint(name, candidates(names)));
+            throw new UsageException(program + ": unrecognized option '--" + name + "'"
+                    + SpellingSuggestions.hint(name, candidates(names)));
         }
         if (!takesArgument(letters, letter)) {
             options.add(new Option(letter, ""));
@@ -76,7 +76,7 @@ public final class GetOpt {
             return 0;
         }
         if (following == null) {
-            throw new Unusable(program + ": option '--" + name + "' requires an argument");
+            throw new UsageException(program + ": option '--" + name + "' requires an argument");
         }
         options.add(new Option(letter, following));
         return 1;
@@ -92,11 +92,12 @@ public final class GetOpt {
                 .toList();
     }
 
-    private int shortOptions(String program, String letters, String word, @Nullable String following) throws Unusable {
+    private int shortOptions(String program, String letters, String word, @Nullable String following)
+            throws UsageException {
         for (int i = 1; i < word.length(); i++) {
             char letter = word.charAt(i);
             if (letter == ':' || letters.indexOf(letter) < 0) {
-                throw new Unusable(program + ": invalid option -- '" + letter + "'");
+                throw new UsageException(program + ": invalid option -- '" + letter + "'");
             }
             if (!takesArgument(letters, letter)) {
                 options.add(new Option(letter, ""));
@@ -107,7 +108,7 @@ public final class GetOpt {
                 return 0;
             }
             if (following == null) {
-                throw new Unusable(program + ": option requires an argument -- '" + letter + "'");
+                throw new UsageException(program + ": option requires an argument -- '" + letter + "'");
             }
             options.add(new Option(letter, following));
             return 1;

@@ -22,19 +22,19 @@ import org.quorate.posix.event.Epoll;
 import org.quorate.posix.event.EventFd;
 import org.quorate.posix.event.Poll;
 import org.quorate.posix.event.ProcessSignal;
-import org.quorate.posix.event.Signals;
+import org.quorate.posix.event.SignalReceiver;
 import org.quorate.posix.local.Syslog;
 import org.quorate.posix.local.SystemdNotify;
-import org.quorate.tools.libqb.LibqbAccess;
-import org.quorate.tools.notify.NoticeOutputs;
-import org.quorate.tools.notify.NoticeSource;
-import org.quorate.tools.notify.SystemBus;
-import org.quorate.tools.notify.TrapSender;
+import org.quorate.tools.libqb.LibqbClusterAccess;
+import org.quorate.tools.notify.DbusSignalSender;
+import org.quorate.tools.notify.NotifydEventSource;
+import org.quorate.tools.notify.NotifydOutputs;
+import org.quorate.tools.notify.SnmpTrapSender;
 
 /** Implements corosync-notifyd (spec 50 §19). */
 public final class Notifyd {
     private final ToolEnvironment environment;
-    private final LibqbAccess.Connector connector;
+    private final LibqbClusterAccess.Connector connector;
     private boolean foreground;
     private boolean logged;
     private boolean printed;
@@ -44,7 +44,7 @@ public final class Notifyd {
     private String community = "public";
     private String trapDestination = "localhost";
 
-    public Notifyd(ToolEnvironment environment, LibqbAccess.Connector connector) {
+    public Notifyd(ToolEnvironment environment, LibqbClusterAccess.Connector connector) {
         this.environment = environment;
         this.connector = connector;
     }
@@ -62,7 +62,7 @@ public final class Notifyd {
             return 1;
         }
         try (Syslog syslog = new Syslog("notifyd");
-                SystemBus bus = new SystemBus(System.getenv("DBUS_SYSTEM_BUS_ADDRESS"))) {
+                DbusSignalSender bus = new DbusSignalSender(System.getenv("DBUS_SYSTEM_BUS_ADDRESS"))) {
             Optional<String> failure = start((level, text) -> log(syslog, level, text), bus);
             failure.ifPresent(text -> log(syslog, Level.ERROR, text));
             return failure.isPresent() ? 1 : 0;
@@ -76,8 +76,8 @@ public final class Notifyd {
         GetOpt options;
         try {
             options = new GetOpt("corosync-notifyd", "c:floshdnm:", Map.of(), arguments);
-        } catch (GetOpt.Unusable unusable) {
-            environment.err().println(unusable.getMessage());
+        } catch (GetOpt.UsageException usageException) {
+            environment.err().println(usageException.getMessage());
             return false;
         }
         for (GetOpt.Option option : options.options()) {
@@ -113,19 +113,19 @@ public final class Notifyd {
     }
 
     /** Starts sending notifications, and returns the error message if that fails. */
-    private Optional<String> start(BiConsumer<Level, String> log, SystemBus bus) throws IOException {
+    private Optional<String> start(BiConsumer<Level, String> log, DbusSignalSender bus) throws IOException {
         if (!logged && !traps && !signals) {
             return Optional.of("no event type enabled, see corosync-notifyd -h, exiting.");
         }
         if (printed && !foreground) {
             return Optional.of("configured to print to stdout and run in the background, exiting");
         }
-        NoticeOutputs outputs = new NoticeOutputs(log);
+        NotifydOutputs outputs = new NotifydOutputs(log);
         if (logged) {
-            outputs.add("log line", notice -> log.accept(Level.NOTICE, notice.text()));
+            outputs.add("log line", notifydEvent -> log.accept(Level.NOTICE, notifydEvent.text()));
         }
         if (traps) {
-            outputs.add("SNMP trap", new TrapSender(trapDestination, community)::send);
+            outputs.add("SNMP trap", new SnmpTrapSender(trapDestination, community)::send);
         }
         if (signals) {
             outputs.add("DBus signal", bus::send);
@@ -140,11 +140,11 @@ public final class Notifyd {
         return watch(outputs);
     }
 
-    private Optional<String> watch(NoticeOutputs outputs) throws IOException {
+    private Optional<String> watch(NotifydOutputs outputs) throws IOException {
         AtomicReference<@Nullable String> failure = new AtomicReference<>();
         try (EventFd ended = new EventFd();
-                LibqbAccess access = connector.connect(ToolEnvironment.ACTION_BUDGET);
-                Signals stop = new Signals(Set.of(ProcessSignal.TERMINATE, ProcessSignal.INTERRUPT))) {
+                LibqbClusterAccess access = connector.connect(ToolEnvironment.ACTION_BUDGET);
+                SignalReceiver stop = new SignalReceiver(Set.of(ProcessSignal.TERMINATE, ProcessSignal.INTERRUPT))) {
             Consumer<String> end = why -> {
                 if (failure.compareAndSet(null, why)) {
                     ended.signal();
@@ -152,7 +152,7 @@ public final class Notifyd {
             };
             UnaryOperator<String> names = numeric ? UnaryOperator.identity() : environment.names()::nameOf;
             String host = HostName.full();
-            new NoticeSource(access, host, names, outputs::tell, end).start();
+            new NotifydEventSource(access, host, names, outputs::send, end).start();
             SystemdNotify.fromEnvironment().ready();
             while (failure.get() == null && stop.drain().isEmpty()) {
                 Poll.await(stop.fd(), Epoll.IN, ended.fd(), Epoll.IN, -1);

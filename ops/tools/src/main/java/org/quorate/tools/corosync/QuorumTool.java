@@ -10,8 +10,8 @@ import org.quorate.base.StatusCode;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.QuorumStatus;
-import org.quorate.tools.output.JsonDocument;
-import org.quorate.tools.output.QuorumText;
+import org.quorate.tools.output.JsonOutput;
+import org.quorate.tools.output.QuorumtoolFormatter;
 
 /** Implements corosync-quorumtool (spec 50 §15), and adds {@code --json}. */
 public final class QuorumTool {
@@ -27,7 +27,7 @@ public final class QuorumTool {
     private boolean allAddresses;
     private boolean deviceColumn;
     private boolean hexadecimal;
-    private QuorumText.Order order = QuorumText.Order.ADDRESS;
+    private QuorumtoolFormatter.Order order = QuorumtoolFormatter.Order.ADDRESS;
     private int number;
     private int nodeId;
 
@@ -40,8 +40,8 @@ public final class QuorumTool {
         GetOpt options;
         try {
             options = new GetOpt("corosync-quorumtool", LETTERS, Map.of("json", 'J'), arguments);
-        } catch (GetOpt.Unusable unusable) {
-            environment.err().println(unusable.getMessage());
+        } catch (GetOpt.UsageException usageException) {
+            environment.err().println(usageException.getMessage());
             environment.out().print(HelpText.of("quorumtool"));
             return 1;
         }
@@ -106,9 +106,9 @@ public final class QuorumTool {
 
     private @Nullable String acceptOrder(String word) {
         switch (word) {
-            case "a" -> order = QuorumText.Order.ADDRESS;
-            case "i" -> order = QuorumText.Order.NODE_ID;
-            case "n" -> order = QuorumText.Order.NAME;
+            case "a" -> order = QuorumtoolFormatter.Order.ADDRESS;
+            case "i" -> order = QuorumtoolFormatter.Order.NODE_ID;
+            case "n" -> order = QuorumtoolFormatter.Order.NAME;
             default -> {
                 return "Invalid ordering option. valid orders are a(address), i(node ID) or n(name)";
             }
@@ -141,14 +141,15 @@ public final class QuorumTool {
         }
     }
 
-    private QuorumText text() {
-        return new QuorumText(
-                new QuorumText.Style(addresses, allAddresses, deviceColumn, hexadecimal, order), environment.names());
+    private QuorumtoolFormatter text() {
+        return new QuorumtoolFormatter(
+                new QuorumtoolFormatter.Style(addresses, allAddresses, deviceColumn, hexadecimal, order),
+                environment.names());
     }
 
     private int status(QuorumStatus status) {
         if (json) {
-            environment.out().println(JsonDocument.quorum(status));
+            environment.out().println(JsonOutput.quorum(status));
             return status.quorate() ? 0 : NOT_QUORATE;
         }
         if (status.votes() == null) {
@@ -161,7 +162,7 @@ public final class QuorumTool {
 
     private int list(QuorumStatus status) {
         if (json) {
-            environment.out().println(JsonDocument.quorum(status));
+            environment.out().println(JsonOutput.quorum(status));
         } else {
             environment.out().print(text().membership(status));
         }

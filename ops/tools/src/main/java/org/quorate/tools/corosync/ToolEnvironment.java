@@ -6,7 +6,7 @@ import java.time.ZonedDateTime;
 import java.util.function.Supplier;
 import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
-import org.quorate.tools.output.QuorumText;
+import org.quorate.tools.output.QuorumtoolFormatter;
 
 /**
  * The environment of a tool, which replaces direct access to the process.
@@ -19,7 +19,7 @@ public record ToolEnvironment(
         PrintStream err,
         Connector connector,
         Supplier<ZonedDateTime> clock,
-        QuorumText.NodeNames names) {
+        QuorumtoolFormatter.NodeNames names) {
     /**
      * The timeout for status queries. Within it, a tool reports the state or that it is unknown, even if the daemon
      * hangs.

@@ -42,22 +42,22 @@ final class SnmpTrap {
     private SnmpTrap() {}
 
     /** Returns the datagram, or {@code null} for a notification that has no trap. */
-    static byte @Nullable [] encode(Notice notice, String community, int requestId, long epochSeconds) {
-        byte[] variables = switch (notice) {
-            case Notice.OfMember member ->
+    static byte @Nullable [] encode(NotifydEvent notifydEvent, String community, int requestId, long epochSeconds) {
+        byte[] variables = switch (notifydEvent) {
+            case NotifydEvent.MemberChange member ->
                 joined(
                         kind(NODE_TRAP),
                         variable(NODE_NAME, text(member.name())),
                         variable(NODE_ID, unsigned(member.nodeId())),
                         variable(NODE_ADDRESS, text(member.address())),
                         variable(NODE_STATUS, text(member.state())));
-            case Notice.OfQuorum quorum ->
+            case NotifydEvent.QuorumChange quorum ->
                 joined(
                         kind(QUORUM_TRAP),
                         variable(NODE_NAME, text(quorum.host())),
                         variable(NODE_ID, unsigned(quorum.nodeId())),
                         variable(QUORUM, text(quorum.state())));
-            case Notice.OfLink link ->
+            case NotifydEvent.LinkChange link ->
                 joined(
                         kind(LINK_TRAP),
                         variable(NODE_NAME, text(link.host())),
@@ -65,7 +65,7 @@ final class SnmpTrap {
                         variable(NODE_ID, unsigned(link.peerId())),
                         variable(LINK_NUMBER, number(INTEGER, link.link())),
                         variable(LINK_STATUS, text(link.state())));
-            case Notice.OfClient _ -> null;
+            case NotifydEvent.ClientChange _ -> null;
         };
         if (variables == null) {
             return null;

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import org.quorate.qdevice.UnusableSetting;
-import org.quorate.qdevice.daemons.process.DaemonLog;
+import org.quorate.qdevice.InvalidSettingException;
+import org.quorate.qdevice.daemons.process.QdeviceDaemonLog;
 import org.quorate.tools.corosync.GetOpt;
 import org.quorate.tools.corosync.HelpText;
 
@@ -42,21 +42,21 @@ public final class QdeviceCommands {
             return switch (name) {
                 case "qnetd" ->
                     words.indexOf("invite") == 0
-                            ? Inviting.run(words.subList(1, words.size()))
-                            : DaemonCommands.server(words);
-                case "qdevice" -> DaemonCommands.device(words);
-                case "qnetd-certutil" -> Certutil.ofServer(words);
-                case "qdevice-net-certutil" -> Certutil.ofNode(words);
-                default -> StatusTool.run(name, words);
+                            ? QnetdInviteCommand.run(words.subList(1, words.size()))
+                            : QdeviceDaemonCommands.server(words);
+                case "qdevice" -> QdeviceDaemonCommands.device(words);
+                case "qnetd-certutil" -> QdeviceCertutil.ofServer(words);
+                case "qdevice-net-certutil" -> QdeviceCertutil.ofNode(words);
+                default -> QdeviceStatusTool.run(name, words);
             };
-        } catch (GetOpt.Unusable e) {
+        } catch (GetOpt.UsageException e) {
             System.err.println(e.getMessage());
             return usage(name);
-        } catch (Complaint e) {
+        } catch (ToolExitException e) {
             System.err.println(e.getMessage());
             return e.status;
-        } catch (IOException | UnusableSetting | InvalidPathException e) {
-            System.err.println("corosync-" + name + ": " + DaemonLog.reason(e));
+        } catch (IOException | InvalidSettingException | InvalidPathException e) {
+            System.err.println("corosync-" + name + ": " + QdeviceDaemonLog.reason(e));
             return 1;
         }
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.tools.libqb.LibqbAccess;
+import org.quorate.tools.libqb.LibqbClusterAccess;
 
 final class CmapCtlTest {
     @Test
@@ -29,12 +29,12 @@ final class CmapCtlTest {
                 p.x u8
                 p.y u8 1
                 """);
-        RecordedCluster cluster = new RecordedCluster(1, Set.of(1), Set.of(), 5, true);
+        FakeThreeNodeCluster cluster = new FakeThreeNodeCluster(1, Set.of(1), Set.of(), 5, true);
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
         ToolEnvironment environment =
                 new ToolEnvironment(out, out, budget -> cluster, ZonedDateTime::now, address -> address);
-        LibqbAccess.Connector none = budget -> LibqbAccess.connect(directory, budget);
+        LibqbClusterAccess.Connector none = budget -> LibqbClusterAccess.connect(directory, budget);
 
         assertThat(new CmapCtl(environment, none).run(List.of("-p", file.toString())))
                 .isOne();

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.base.StatusCode;
-import org.quorate.client.oneshot.GroupEntry;
+import org.quorate.client.oneshot.CpgGroupEntry;
 import org.quorate.daemon.control.ClusterAccessException;
-import org.quorate.tools.libqb.LibqbAccess;
+import org.quorate.tools.libqb.LibqbClusterAccess;
 
 /**
  * Compares the tools with what corosync's tools printed in the same cluster state. It checks standard output, standard
@@ -67,7 +67,7 @@ final class RecordedToolsTest {
             "cmap-members-node3",
             "q-m");
 
-    private static final LibqbAccess.Connector NO_DAEMON = budget -> {
+    private static final LibqbClusterAccess.Connector NO_DAEMON = budget -> {
         throw new ClusterAccessException(StatusCode.LIBRARY, "no daemon");
     };
 
@@ -85,7 +85,7 @@ final class RecordedToolsTest {
         "tools-1node-extra, 15",
     })
     void printWhatTheOriginalsPrinted(String file, int least) throws IOException {
-        Map<Integer, RecordedCluster> clusters = new HashMap<>();
+        Map<Integer, FakeThreeNodeCluster> clusters = new HashMap<>();
         List<String> compared = new ArrayList<>();
         for (JsonNode recorded : recording(file)) {
             String name = recorded.get("name").asText();
@@ -97,7 +97,7 @@ final class RecordedToolsTest {
             if (name.equals("cmap-g-bin")) {
                 cluster(clusters, file, name, node).storeBinary("test.bin", new byte[] {1, 0x7F, '\\', 'a', 'b', '\n'});
             }
-            RecordedCluster cluster = file.equals("tools-no-daemon") ? null : cluster(clusters, file, name, node);
+            FakeThreeNodeCluster cluster = file.equals("tools-no-daemon") ? null : cluster(clusters, file, name, node);
             Outcome expected = new Outcome(
                     recorded.get("stdout").asText(),
                     // The debug lines come from libqb.
@@ -111,15 +111,15 @@ final class RecordedToolsTest {
         assertThat(compared).hasSizeGreaterThanOrEqualTo(least);
     }
 
-    private static List<GroupEntry> groups(String name, boolean namesOnly) {
+    private static List<CpgGroupEntry> groups(String name, boolean namesOnly) {
         List<String> first = List.of("10.20.0.1", "10.20.1.1");
         List<String> second = List.of("10.20.0.2", "10.20.1.2");
-        List<GroupEntry> all = List.of(
-                new GroupEntry("pve_dcdb_v1\0", 7204, 2, second),
-                new GroupEntry("a\\b\1\n\177zé", 7199, 1, first),
-                new GroupEntry("pve_dcdb_v1", 7199, 1, first),
-                new GroupEntry("pve_kvstore_v1", 7199, 1, first),
-                new GroupEntry("pve_kvstore_v1", 7204, 2, second));
+        List<CpgGroupEntry> all = List.of(
+                new CpgGroupEntry("pve_dcdb_v1\0", 7204, 2, second),
+                new CpgGroupEntry("a\\b\1\n\177zé", 7199, 1, first),
+                new CpgGroupEntry("pve_dcdb_v1", 7199, 1, first),
+                new CpgGroupEntry("pve_kvstore_v1", 7199, 1, first),
+                new CpgGroupEntry("pve_kvstore_v1", 7204, 2, second));
         return name.startsWith("cpg-groups") ? all.subList(0, namesOnly ? 4 : 5) : List.of();
     }
 
@@ -140,20 +140,22 @@ final class RecordedToolsTest {
         return words.subList(1, words.size());
     }
 
-    private static RecordedCluster cluster(Map<Integer, RecordedCluster> clusters, String file, String name, int node) {
+    private static FakeThreeNodeCluster cluster(
+            Map<Integer, FakeThreeNodeCluster> clusters, String file, String name, int node) {
         return clusters.computeIfAbsent(name.startsWith("noq") ? -node : node, any -> switch (file) {
             case "tools-3node-degraded-link" ->
-                new RecordedCluster(node, Set.of(1, 2, 3), node == 3 ? Set.of("1/1", "2/1") : Set.of("3/1"), 9, true);
+                new FakeThreeNodeCluster(
+                        node, Set.of(1, 2, 3), node == 3 ? Set.of("1/1", "2/1") : Set.of("3/1"), 9, true);
             case "tools-3node-one-isolated" ->
                 node == 3
-                        ? new RecordedCluster(3, Set.of(3), Set.of("1/0", "1/1", "2/0", "2/1"), 0xd, true)
-                        : new RecordedCluster(node, Set.of(1, 2), Set.of("3/0", "3/1"), 0xd, true);
-            case "tools-3node-rejoined" -> new RecordedCluster(node, Set.of(1, 2, 3), Set.of(), 0x11, true);
+                        ? new FakeThreeNodeCluster(3, Set.of(3), Set.of("1/0", "1/1", "2/0", "2/1"), 0xd, true)
+                        : new FakeThreeNodeCluster(node, Set.of(1, 2), Set.of("3/0", "3/1"), 0xd, true);
+            case "tools-3node-rejoined" -> new FakeThreeNodeCluster(node, Set.of(1, 2, 3), Set.of(), 0x11, true);
             case "tools-2of3-lost-quorum" ->
-                new RecordedCluster(1, Set.of(1), Set.of("2/0", "2/1", "3/0", "3/1"), 0x3e, true);
+                new FakeThreeNodeCluster(1, Set.of(1), Set.of("2/0", "2/1", "3/0", "3/1"), 0x3e, true);
             case "tools-1node-extra" ->
-                new RecordedCluster(1, Set.of(1), Set.of("2/0", "2/1", "3/0", "3/1"), 5, !name.startsWith("noq"));
-            default -> new RecordedCluster(node, Set.of(1, 2, 3), Set.of(), 9, true);
+                new FakeThreeNodeCluster(1, Set.of(1), Set.of("2/0", "2/1", "3/0", "3/1"), 5, !name.startsWith("noq"));
+            default -> new FakeThreeNodeCluster(node, Set.of(1, 2, 3), Set.of(), 9, true);
         });
     }
 
@@ -166,7 +168,11 @@ final class RecordedToolsTest {
     }
 
     private static Outcome run(
-            String name, String program, List<String> arguments, @Nullable RecordedCluster cluster, ZonedDateTime now) {
+            String name,
+            String program,
+            List<String> arguments,
+            @Nullable FakeThreeNodeCluster cluster,
+            ZonedDateTime now) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         ToolEnvironment environment = new ToolEnvironment(

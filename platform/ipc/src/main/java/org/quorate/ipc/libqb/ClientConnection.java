@@ -26,13 +26,13 @@ public interface ClientConnection {
 
     /**
      * Returns whether the backlog is so large that the client should read before it sends; see
-     * {@link EventLimits#holdBackBytes}.
+     * {@link IpcEventQueueLimits#holdBackBytes}.
      */
     boolean isBehind();
 
     /**
      * Returns whether the backlog is so large that no more requests should be accepted from the client; see
-     * {@link EventLimits#maxSilentBytes}.
+     * {@link IpcEventQueueLimits#maxSilentBytes}.
      */
     boolean isOverwhelmed();
 

@@ -36,12 +36,12 @@ final class EventBacklog {
         }
     }
 
-    private final EventMemory budget;
+    private final EventMemoryBudget budget;
     private final ArrayDeque<Block> blocks = new ArrayDeque<>();
     private int size;
     private long bytes;
 
-    EventBacklog(EventMemory budget) {
+    EventBacklog(EventMemoryBudget budget) {
         this.budget = budget;
     }
 

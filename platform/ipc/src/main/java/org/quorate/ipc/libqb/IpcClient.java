@@ -21,7 +21,7 @@ public final class IpcClient implements AutoCloseable {
     /** The flow-control limit for a cpg multicast, which is also refused while the ring is busy or synchronizing. */
     public static final int MULTICAST = 2;
 
-    private static final int MIN_BUFFER_BYTES = SetupResponse.BYTES;
+    private static final int MIN_BUFFER_BYTES = IpcSetupResponse.BYTES;
     private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(10);
     /** The interval at which a waiting call checks whether the server is still alive. */
     private static final int SLICE_MILLIS = 500;
@@ -29,13 +29,13 @@ public final class IpcClient implements AutoCloseable {
     private static final int GONE = Epoll.HUP | Epoll.ERR | Poll.NVAL;
 
     private final UnixSocket setup;
-    private final ClientChannel channel;
+    private final IpcClientTransport channel;
     private final @Nullable PeerCredentials server;
     private final int bufferBytes;
     private boolean closed;
     private boolean late;
 
-    private IpcClient(UnixSocket setup, ClientChannel channel, @Nullable PeerCredentials server, int bufferBytes) {
+    private IpcClient(UnixSocket setup, IpcClientTransport channel, @Nullable PeerCredentials server, int bufferBytes) {
         this.setup = setup;
         this.channel = channel;
         this.server = server;
@@ -68,7 +68,7 @@ public final class IpcClient implements AutoCloseable {
         boolean done = false;
         try {
             setup.passCredentials(true);
-            byte[] request = new SetupRequest(Math.max(wantedBufferBytes, MIN_BUFFER_BYTES)).encode();
+            byte[] request = new IpcSetupRequest(Math.max(wantedBufferBytes, MIN_BUFFER_BYTES)).encode();
             int written = setup.write(request, 0, request.length);
             if (written != request.length) {
                 throw new PosixException("send to " + service, written < 0 ? -written : Errno.EAGAIN);
@@ -84,7 +84,7 @@ public final class IpcClient implements AutoCloseable {
     }
 
     private static IpcClient receiveAnswer(UnixSocket setup, String service, Duration timeout) throws PosixException {
-        byte[] answer = new byte[SetupResponse.BYTES];
+        byte[] answer = new byte[IpcSetupResponse.BYTES];
         PeerCredentials[] server = new PeerCredentials[1];
         int received = 0;
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -107,20 +107,20 @@ public final class IpcClient implements AutoCloseable {
             }
         }
         setup.passCredentials(false);
-        SetupResponse response = SetupResponse.decode(answer);
+        IpcSetupResponse response = IpcSetupResponse.decode(answer);
         if (response == null) {
             throw new PosixException("answer of " + service, Errno.EBADMSG);
         }
         if (response.error() != 0) {
             throw new PosixException("connect to " + service, -response.error());
         }
-        TransportKind kind = TransportKind.ofNumber(response.transport());
+        IpcTransportKind kind = IpcTransportKind.ofNumber(response.transport());
         if (kind == null) {
             throw new PosixException("transport of " + service, Errno.EOPNOTSUPP);
         }
-        ClientChannel channel = kind == TransportKind.SHM
-                ? RingClientChannel.open(setup, response)
-                : SocketClientChannel.open(response);
+        IpcClientTransport channel = kind == IpcTransportKind.SHM
+                ? ShmClientTransport.open(setup, response)
+                : SocketClientTransport.open(response);
         return new IpcClient(setup, channel, server[0], response.bufferBytes());
     }
 

@@ -41,7 +41,7 @@ public final class IpcConnection implements ClientConnection {
     private final IpcServer server;
     private final long number;
     private final UnixSocket setup;
-    private final ServerChannel channel;
+    private final IpcServerTransport channel;
     private final PeerCredentials peer;
     private final String directory;
     private final int bufferBytes;
@@ -72,7 +72,7 @@ public final class IpcConnection implements ClientConnection {
             IpcServer server,
             long number,
             UnixSocket setup,
-            ServerChannel channel,
+            IpcServerTransport channel,
             PeerCredentials peer,
             String directory,
             int bufferBytes) {
@@ -356,7 +356,7 @@ public final class IpcConnection implements ClientConnection {
      * Processes a request that has been held for too long, if it can be refused. Returns the time of the next check in
      * nanoseconds, or {@link Long#MAX_VALUE} if none is needed.
      */
-    long endPatience(long nowNanos) {
+    long checkHoldTimeout(long nowNanos) {
         if (!open || !isHeld) {
             heldUntilNanos = Long.MAX_VALUE;
             return Long.MAX_VALUE;
@@ -529,7 +529,7 @@ public final class IpcConnection implements ClientConnection {
         }
         while (!backlog.isEmpty()) {
             if (tryEvent(backlog.first()) == -Errno.EAGAIN) {
-                isSilent = nowNanos - progressNanos >= EventLimits.READING_NANOS;
+                isSilent = nowNanos - progressNanos >= IpcEventQueueLimits.READING_NANOS;
                 endIfSilent(nowNanos);
                 return;
             }

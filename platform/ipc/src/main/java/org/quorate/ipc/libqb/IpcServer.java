@@ -8,11 +8,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
-import org.quorate.base.log.Subsystem;
+import org.quorate.base.log.LogSubsystem;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
-import org.quorate.posix.file.FileCalls;
+import org.quorate.posix.file.FileSyscalls;
 import org.quorate.posix.local.PeerCredentials;
 import org.quorate.posix.local.UnixAddress;
 import org.quorate.posix.local.UnixListener;
@@ -45,12 +45,12 @@ public final class IpcServer implements AutoCloseable {
 
     private final IpcSettings settings;
     private final IpcService service;
-    private final Readiness readiness;
-    private final EventMemory eventMemory;
+    private final DescriptorPoller descriptorPoller;
+    private final EventMemoryBudget eventMemory;
     private final Log log;
     private final UnixListener listener;
     private final @Nullable String socketPath;
-    private final Set<SetupSession> unfinished = new LinkedHashSet<>();
+    private final Set<PendingIpcHandshake> unfinished = new LinkedHashSet<>();
     private final Set<IpcConnection> connections = new LinkedHashSet<>();
     private List<IpcConnection> dirty = new ArrayList<>();
     private List<IpcConnection> flushing = new ArrayList<>();
@@ -73,14 +73,14 @@ public final class IpcServer implements AutoCloseable {
     private IpcServer(
             IpcSettings settings,
             IpcService service,
-            Readiness readiness,
-            EventMemory eventMemory,
+            DescriptorPoller descriptorPoller,
+            EventMemoryBudget eventMemory,
             Log log,
             UnixListener listener,
             @Nullable String socketPath) {
         this.settings = settings;
         this.service = service;
-        this.readiness = readiness;
+        this.descriptorPoller = descriptorPoller;
         this.eventMemory = eventMemory;
         this.log = log;
         this.listener = listener;
@@ -93,12 +93,16 @@ public final class IpcServer implements AutoCloseable {
      * @param eventMemory the budget that is shared with the other servers of this process
      */
     public static IpcServer listen(
-            IpcSettings settings, IpcService service, Readiness readiness, EventMemory eventMemory, Log log)
+            IpcSettings settings,
+            IpcService service,
+            DescriptorPoller descriptorPoller,
+            EventMemoryBudget eventMemory,
+            Log log)
             throws PosixException {
         String directory = settings.socketDirectory();
         String path = directory == null ? null : directory + '/' + settings.service();
         if (path != null) {
-            FileCalls.unlink(path);
+            FileSyscalls.unlink(path);
         }
         UnixAddress address =
                 path == null ? UnixAddress.ofPaddedAbstract(settings.service()) : UnixAddress.ofPath(path);
@@ -106,10 +110,10 @@ public final class IpcServer implements AutoCloseable {
         boolean done = false;
         try {
             if (path != null) {
-                FileCalls.changeMode(path, SOCKET_FILE_MODE);
+                FileSyscalls.changeMode(path, SOCKET_FILE_MODE);
             }
-            IpcServer server = new IpcServer(settings, service, readiness, eventMemory, log, listener, path);
-            readiness.add(listener.fd(), Epoll.IN, conditions -> server.onConnect());
+            IpcServer server = new IpcServer(settings, service, descriptorPoller, eventMemory, log, listener, path);
+            descriptorPoller.add(listener.fd(), Epoll.IN, conditions -> server.onConnect());
             done = true;
             return server;
         } finally {
@@ -141,10 +145,10 @@ public final class IpcServer implements AutoCloseable {
         if (unfinished.size() == MAX_UNFINISHED) {
             abandon(unfinished.iterator().next());
         }
-        SetupSession session = new SetupSession(this, socket);
+        PendingIpcHandshake session = new PendingIpcHandshake(this, socket);
         try {
             socket.passCredentials(true);
-            readiness.add(socket.fd(), Epoll.IN, session::onReady);
+            descriptorPoller.add(socket.fd(), Epoll.IN, session::onReady);
             unfinished.add(session);
         } catch (PosixException e) {
             socket.close();
@@ -160,28 +164,28 @@ public final class IpcServer implements AutoCloseable {
 
     private void watchListener(int interest) {
         try {
-            readiness.modify(listener.fd(), interest);
+            descriptorPoller.modify(listener.fd(), interest);
         } catch (PosixException e) {
             throw new IllegalStateException("cannot modify the epoll registration of the listening socket", e);
         }
     }
 
     /** Closes the connection without an answer. */
-    void abandon(SetupSession session) {
+    void abandon(PendingIpcHandshake session) {
         forget(session);
         session.socket().close();
     }
 
-    private void forget(SetupSession session) {
+    private void forget(PendingIpcHandshake session) {
         unfinished.remove(session);
-        readiness.remove(session.socket().fd());
+        descriptorPoller.remove(session.socket().fd());
     }
 
     /**
      * Handles a complete setup request. It admits the client, creates the channels and answers, and only then notifies
      * the service (spec 40 §2.5).
      */
-    void accept(SetupSession session, SetupRequest request, PeerCredentials client) {
+    void accept(PendingIpcHandshake session, IpcSetupRequest request, PeerCredentials client) {
         forget(session);
         UnixSocket socket = session.socket();
         String name = settings.sharedDirectory() + "/qb-"
@@ -211,25 +215,25 @@ public final class IpcServer implements AutoCloseable {
     }
 
     private static void refuse(UnixSocket socket, int error) {
-        byte[] answer = SetupResponse.refusal(error).encode();
+        byte[] answer = IpcSetupResponse.refusal(error).encode();
         int _ = socket.write(answer, 0, answer.length);
         socket.close();
     }
 
-    private void connect(UnixSocket socket, String name, SetupRequest request, PeerCredentials client)
+    private void connect(UnixSocket socket, String name, IpcSetupRequest request, PeerCredentials client)
             throws PosixException {
         int bufferBytes = grantedBuffer(request.bufferBytes());
-        String directory = FileCalls.makeTemporaryDirectory(name + "-XXXXXX");
-        ServerChannel channel = null;
+        String directory = FileSyscalls.makeTemporaryDirectory(name + "-XXXXXX");
+        IpcServerTransport channel = null;
         IpcConnection connection = null;
         boolean done = false;
         try {
-            channel = settings.transport() == TransportKind.SHM
-                    ? RingServerChannel.create(socket, settings.service(), directory, bufferBytes, client)
-                    : SocketServerChannel.create(settings.service(), directory, bufferBytes, client);
+            channel = settings.transport() == IpcTransportKind.SHM
+                    ? ShmServerTransport.create(socket, settings.service(), directory, bufferBytes, client)
+                    : SocketServerTransport.create(settings.service(), directory, bufferBytes, client);
             // The client's user gets access only now, when the server creates nothing more in the directory.
-            FileCalls.changeMode(directory, DIRECTORY_MODE);
-            FileCalls.changeOwner(directory, client.uid(), client.gid());
+            FileSyscalls.changeMode(directory, DIRECTORY_MODE);
+            FileSyscalls.changeOwner(directory, client.uid(), client.gid());
             socket.passCredentials(false);
             if (requestBuffer.length < bufferBytes) {
                 requestBuffer = new byte[bufferBytes];
@@ -264,7 +268,7 @@ public final class IpcServer implements AutoCloseable {
      * Removes a connection's directory. If the client, which owns it, has put something into it, the directory stays.
      */
     static void removeDirectory(String directory) {
-        FileCalls.removeDirectory(directory);
+        FileSyscalls.removeDirectory(directory);
     }
 
     // ---- Request rate
@@ -310,7 +314,7 @@ public final class IpcServer implements AutoCloseable {
         held.add(connection);
     }
 
-    private void endPatience(long nowNanos) {
+    private void checkHoldTimeouts(long nowNanos) {
         patienceEndNanos = NEVER;
         if (held.isEmpty()) {
             return;
@@ -318,7 +322,7 @@ public final class IpcServer implements AutoCloseable {
         List<IpcConnection> now = List.copyOf(held);
         held.clear();
         for (IpcConnection connection : now) {
-            long end = connection.endPatience(nowNanos);
+            long end = connection.checkHoldTimeout(nowNanos);
             if (end != NEVER) {
                 held.add(connection);
                 patienceEndNanos = Math.min(patienceEndNanos, end);
@@ -344,7 +348,7 @@ public final class IpcServer implements AutoCloseable {
      * Wakes the clients for the events sent since the last call, sends queued events, and closes failed connections.
      */
     public void flush(long nowNanos) {
-        endPatience(nowNanos);
+        checkHoldTimeouts(nowNanos);
         retryNanos = NEVER;
         if (!dirty.isEmpty()) {
             List<IpcConnection> now = dirty;
@@ -402,7 +406,7 @@ public final class IpcServer implements AutoCloseable {
     }
 
     /** Reports the clients that have queued events and are able to read them. */
-    public void tellLag(long nowNanos, LagObserver observer) {
+    public void reportLag(long nowNanos, ClientLagObserver observer) {
         for (IpcConnection connection : connections) {
             if (connection.isAwaited()) {
                 observer.onLag(connection.waitingBytes(), connection.silentNanos(nowNanos));
@@ -424,11 +428,11 @@ public final class IpcServer implements AutoCloseable {
         return settings;
     }
 
-    Readiness readiness() {
-        return readiness;
+    DescriptorPoller readiness() {
+        return descriptorPoller;
     }
 
-    EventMemory eventMemory() {
+    EventMemoryBudget eventMemory() {
         return eventMemory;
     }
 
@@ -437,7 +441,7 @@ public final class IpcServer implements AutoCloseable {
     }
 
     void log(Level level, String template, Object... arguments) {
-        log.log(Subsystem.QB, level, template, arguments);
+        log.log(LogSubsystem.QB, level, template, arguments);
     }
 
     void onClosed(IpcConnection connection) {
@@ -468,10 +472,10 @@ public final class IpcServer implements AutoCloseable {
             return;
         }
         over = true;
-        readiness.remove(listener.fd());
+        descriptorPoller.remove(listener.fd());
         listener.close();
         if (socketPath != null) {
-            FileCalls.unlink(socketPath);
+            FileSyscalls.unlink(socketPath);
         }
         List.copyOf(unfinished).forEach(this::abandon);
         List.copyOf(connections).forEach(IpcConnection::close);

@@ -15,18 +15,18 @@ import org.jspecify.annotations.Nullable;
  */
 public record IpcSettings(
         String service,
-        TransportKind transport,
+        IpcTransportKind transport,
         @Nullable String socketDirectory,
         String sharedDirectory,
         int maxConnections,
         int maxBufferBytes,
-        EventLimits events) {
+        IpcEventQueueLimits events) {
     /** The buffer size that all corosync libraries request. */
     public static final int CLIENT_BUFFER_BYTES = 1024 * 1024;
 
     /** Returns settings with an abstract socket and the default limits. */
-    public static IpcSettings of(String service, TransportKind transport) {
+    public static IpcSettings of(String service, IpcTransportKind transport) {
         return new IpcSettings(
-                service, transport, null, "/dev/shm", 2000, 16 * CLIENT_BUFFER_BYTES, EventLimits.GENEROUS);
+                service, transport, null, "/dev/shm", 2000, 16 * CLIENT_BUFFER_BYTES, IpcEventQueueLimits.GENEROUS);
     }
 }

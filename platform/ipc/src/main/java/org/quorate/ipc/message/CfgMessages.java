@@ -44,7 +44,7 @@ public final class CfgMessages {
      * The request to kill a node, 288 bytes: node u32 @16, length of the reason with its NUL u16 @24, reason char[256]
      * @26 (not aligned).
      */
-    public record KillNode(int nodeId, String reason) implements Message {
+    public record KillNode(int nodeId, String reason) implements IpcMessage {
         private static final int BYTES = 288;
         private static final int NODE = 16;
         private static final int REASON_LENGTH = 24;
@@ -53,10 +53,10 @@ public final class CfgMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(KILL_NODE, BYTES);
+            byte[] message = IpcMessageHeader.request(KILL_NODE, BYTES);
             Endian.LITTLE.putInt(message, NODE, nodeId);
             Endian.LITTLE.putShort(message, REASON_LENGTH, Math.min(reason.length() + 1, REASON_BYTES));
-            Field.putText(message, REASON, REASON_BYTES, reason);
+            IpcFieldCodec.putText(message, REASON, REASON_BYTES, reason);
             return message;
         }
 
@@ -67,7 +67,7 @@ public final class CfgMessages {
             int said = Endian.LITTLE.getU16(buffer, offset + REASON_LENGTH);
             return new KillNode(
                     Endian.LITTLE.getInt(buffer, offset + NODE),
-                    Field.text(buffer, offset + REASON, Math.min(said, REASON_BYTES)));
+                    IpcFieldCodec.text(buffer, offset + REASON, Math.min(said, REASON_BYTES)));
         }
     }
 
@@ -75,13 +75,13 @@ public final class CfgMessages {
      * A request with one number, 24 bytes: u32 @16. It is used for try shutdown (0 ask, 1 regardless, 2 immediately),
      * reply to shutdown (0 no, 1 yes) and get node addresses (the node ID). Track start has an ignored u8 @16 instead.
      */
-    public record NumberRequest(int id, int number) implements Message {
+    public record NumberRequest(int id, int number) implements IpcMessage {
         private static final int BYTES = 24;
         private static final int NUMBER = 16;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(id, BYTES);
+            byte[] message = IpcMessageHeader.request(id, BYTES);
             if (id == TRACK_START) {
                 message[NUMBER] = (byte) number;
             } else {
@@ -94,7 +94,7 @@ public final class CfgMessages {
             if (length < BYTES) {
                 return null;
             }
-            int id = MessageHeader.id(buffer, offset);
+            int id = IpcMessageHeader.id(buffer, offset);
             int at = offset + NUMBER;
             return new NumberRequest(
                     id, id == TRACK_START ? Endian.getU8(buffer, at) : Endian.LITTLE.getInt(buffer, at));
@@ -102,14 +102,14 @@ public final class CfgMessages {
     }
 
     /** The request for a node's link status, 32 bytes: node u32 @16, version of the answer u32 @24. */
-    public record NodeStatusGet(int nodeId, int version) implements Message {
+    public record NodeStatusGet(int nodeId, int version) implements IpcMessage {
         private static final int BYTES = 32;
         private static final int NODE = 16;
         private static final int VERSION = 24;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(NODE_STATUS_GET, BYTES);
+            byte[] message = IpcMessageHeader.request(NODE_STATUS_GET, BYTES);
             Endian.LITTLE.putInt(message, NODE, nodeId);
             Endian.LITTLE.putInt(message, VERSION, version);
             return message;
@@ -134,7 +134,7 @@ public final class CfgMessages {
      * The response with the ring status, 10272 bytes: count u32 @24, names char[16][128] @32, states char[16][512]
      * @2080.
      */
-    public record RingStatusResponse(int error, List<Interface> interfaces) implements Message {
+    public record RingStatusResponse(int error, List<Interface> interfaces) implements IpcMessage {
         /** The maximum lengths of a name and, below, of a status, in characters. */
         public static final int MAX_NAME = 124;
 
@@ -154,11 +154,11 @@ public final class CfgMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.response(RING_STATUS_RESPONSE, BYTES, error);
+            byte[] message = IpcMessageHeader.response(RING_STATUS_RESPONSE, BYTES, error);
             Endian.LITTLE.putInt(message, COUNT, interfaces.size());
             for (int i = 0; i < interfaces.size(); i++) {
-                Field.putText(message, NAMES + NAME_BYTES * i, NAME_BYTES, interfaces.get(i).name);
-                Field.putText(message, STATES + STATUS_BYTES * i, STATUS_BYTES, interfaces.get(i).status);
+                IpcFieldCodec.putText(message, NAMES + NAME_BYTES * i, NAME_BYTES, interfaces.get(i).name);
+                IpcFieldCodec.putText(message, STATES + STATUS_BYTES * i, STATUS_BYTES, interfaces.get(i).status);
             }
             return message;
         }
@@ -167,7 +167,7 @@ public final class CfgMessages {
             if (length < BYTES) {
                 return null;
             }
-            int error = MessageHeader.error(buffer, offset);
+            int error = IpcMessageHeader.error(buffer, offset);
             int count = Endian.LITTLE.getInt(buffer, offset + COUNT);
             if (error != OK) {
                 return new RingStatusResponse(error, List.of());
@@ -178,8 +178,8 @@ public final class CfgMessages {
             List<Interface> interfaces = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
                 interfaces.add(new Interface(
-                        Field.text(buffer, offset + NAMES + NAME_BYTES * i, NAME_BYTES),
-                        Field.text(buffer, offset + STATES + STATUS_BYTES * i, STATUS_BYTES)));
+                        IpcFieldCodec.text(buffer, offset + NAMES + NAME_BYTES * i, NAME_BYTES),
+                        IpcFieldCodec.text(buffer, offset + STATES + STATUS_BYTES * i, STATUS_BYTES)));
             }
             return new RingStatusResponse(error, interfaces);
         }
@@ -191,7 +191,7 @@ public final class CfgMessages {
      *
      * @param addresses the addresses, each 4 or 16 bytes long
      */
-    public record NodeAddressesResponse(int error, List<byte[]> addresses) implements Message {
+    public record NodeAddressesResponse(int error, List<byte[]> addresses) implements IpcMessage {
         private static final int FAMILY = 24;
         private static final int COUNT = 28;
         private static final int ADDRESSES = 32;
@@ -207,7 +207,7 @@ public final class CfgMessages {
         @Override
         public byte[] encode() {
             int bytes = ADDRESSES + ADDRESS_BYTES * addresses.size();
-            byte[] message = MessageHeader.response(NODE_ADDRESSES_RESPONSE, bytes, error);
+            byte[] message = IpcMessageHeader.response(NODE_ADDRESSES_RESPONSE, bytes, error);
             boolean v4 = addresses.isEmpty() || addresses.getFirst().length == V4_BYTES;
             Endian.LITTLE.putInt(message, FAMILY, error == OK ? v4 ? AF_INET : AF_INET6 : 0);
             Endian.LITTLE.putInt(message, COUNT, addresses.size());
@@ -222,12 +222,12 @@ public final class CfgMessages {
             if (length < ADDRESSES) {
                 return null;
             }
-            int error = MessageHeader.error(buffer, offset);
+            int error = IpcMessageHeader.error(buffer, offset);
             if (error != OK) {
                 return new NodeAddressesResponse(error, List.of());
             }
             int count = Endian.LITTLE.getInt(buffer, offset + COUNT);
-            if (!Field.fits(count, ADDRESS_BYTES, ADDRESSES, length)) {
+            if (!IpcFieldCodec.fits(count, ADDRESS_BYTES, ADDRESSES, length)) {
                 return null;
             }
             int bytes = Endian.LITTLE.getInt(buffer, offset + FAMILY) == AF_INET6 ? ADDRESS_BYTES : V4_BYTES;
@@ -241,13 +241,13 @@ public final class CfgMessages {
     }
 
     /** The response with the local node ID, 32 bytes: node u32 @24. */
-    public record LocalGetResponse(int error, int nodeId) implements Message {
+    public record LocalGetResponse(int error, int nodeId) implements IpcMessage {
         private static final int BYTES = 32;
         private static final int NODE = 24;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.response(LOCAL_GET_RESPONSE, BYTES, error);
+            byte[] message = IpcMessageHeader.response(LOCAL_GET_RESPONSE, BYTES, error);
             Endian.LITTLE.putInt(message, NODE, nodeId);
             return message;
         }
@@ -256,7 +256,7 @@ public final class CfgMessages {
             return length < BYTES
                     ? null
                     : new LocalGetResponse(
-                            MessageHeader.error(buffer, offset), Endian.LITTLE.getInt(buffer, offset + NODE));
+                            IpcMessageHeader.error(buffer, offset), Endian.LITTLE.getInt(buffer, offset + NODE));
         }
     }
 
@@ -264,13 +264,13 @@ public final class CfgMessages {
      * The event that asks a client to agree to a shutdown, 32 bytes: flags u32 @24. The error field is 1, or 5 after
      * the timeout.
      */
-    public record TestShutdown(int error, int flags) implements Message {
+    public record TestShutdown(int error, int flags) implements IpcMessage {
         private static final int BYTES = 32;
         private static final int FLAGS = 24;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.response(TEST_SHUTDOWN_EVENT, BYTES, error);
+            byte[] message = IpcMessageHeader.response(TEST_SHUTDOWN_EVENT, BYTES, error);
             Endian.LITTLE.putInt(message, FLAGS, flags);
             return message;
         }
@@ -279,7 +279,7 @@ public final class CfgMessages {
             return length < BYTES
                     ? null
                     : new TestShutdown(
-                            MessageHeader.error(buffer, offset), Endian.LITTLE.getInt(buffer, offset + FLAGS));
+                            IpcMessageHeader.error(buffer, offset), Endian.LITTLE.getInt(buffer, offset + FLAGS));
         }
     }
 }

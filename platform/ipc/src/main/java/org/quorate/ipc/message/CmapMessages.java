@@ -33,7 +33,7 @@ public final class CmapMessages {
     private CmapMessages() {}
 
     /** The request to set a key, 296+n bytes: key @16, n u64 @280, type u8 @288, value @296. */
-    public record Set(String key, int type, byte[] value) implements Message {
+    public record Set(String key, int type, byte[] value) implements IpcMessage {
         private static final int KEY = 16;
         private static final int LENGTH = 280;
         private static final int TYPE = 288;
@@ -41,8 +41,8 @@ public final class CmapMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(SET, VALUE + value.length);
-            Field.putName(message, KEY, key);
+            byte[] message = IpcMessageHeader.request(SET, VALUE + value.length);
+            IpcFieldCodec.putName(message, KEY, key);
             Endian.LITTLE.putLong(message, LENGTH, value.length);
             message[TYPE] = (byte) type;
             System.arraycopy(value, 0, message, VALUE, value.length);
@@ -59,21 +59,21 @@ public final class CmapMessages {
             }
             int start = offset + VALUE;
             return new Set(
-                    Field.name(buffer, offset + KEY),
+                    IpcFieldCodec.name(buffer, offset + KEY),
                     Endian.getU8(buffer, offset + TYPE),
                     Arrays.copyOfRange(buffer, start, start + (int) bytes));
         }
     }
 
     /** The request to delete a key, or to start an iteration over a prefix, 280 bytes: key @16. */
-    public record KeyRequest(int id, String key) implements Message {
+    public record KeyRequest(int id, String key) implements IpcMessage {
         private static final int BYTES = 280;
         private static final int KEY = 16;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(id, BYTES);
-            Field.putName(message, KEY, key);
+            byte[] message = IpcMessageHeader.request(id, BYTES);
+            IpcFieldCodec.putName(message, KEY, key);
             return message;
         }
 
@@ -82,9 +82,9 @@ public final class CmapMessages {
             if (length < BYTES) {
                 return null;
             }
-            int id = MessageHeader.id(buffer, offset);
-            boolean all = id == ITERATION_INITIALIZE && Field.nameLength(buffer, offset + KEY) == 0;
-            return new KeyRequest(id, all ? "" : Field.name(buffer, offset + KEY));
+            int id = IpcMessageHeader.id(buffer, offset);
+            boolean all = id == ITERATION_INITIALIZE && IpcFieldCodec.nameLength(buffer, offset + KEY) == 0;
+            return new KeyRequest(id, all ? "" : IpcFieldCodec.name(buffer, offset + KEY));
         }
     }
 
@@ -93,15 +93,15 @@ public final class CmapMessages {
      *
      * @param bufferBytes the buffer size; 0 requests only the length and the type
      */
-    public record Get(String key, long bufferBytes) implements Message {
+    public record Get(String key, long bufferBytes) implements IpcMessage {
         private static final int BYTES = 288;
         private static final int KEY = 16;
         private static final int LENGTH = 280;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(GET, BYTES);
-            Field.putName(message, KEY, key);
+            byte[] message = IpcMessageHeader.request(GET, BYTES);
+            IpcFieldCodec.putName(message, KEY, key);
             Endian.LITTLE.putLong(message, LENGTH, bufferBytes);
             return message;
         }
@@ -109,20 +109,20 @@ public final class CmapMessages {
         public static @Nullable Get decode(byte[] buffer, int offset, int length) {
             return length < BYTES
                     ? null
-                    : new Get(Field.name(buffer, offset + KEY), Endian.LITTLE.getLong(buffer, offset + LENGTH));
+                    : new Get(IpcFieldCodec.name(buffer, offset + KEY), Endian.LITTLE.getLong(buffer, offset + LENGTH));
         }
     }
 
     /** The request to add to an integer value, 288 bytes: key @16, what to add i32 @280. */
-    public record Adjust(String key, int step) implements Message {
+    public record Adjust(String key, int step) implements IpcMessage {
         private static final int BYTES = 288;
         private static final int KEY = 16;
         private static final int STEP = 280;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(ADJUST, BYTES);
-            Field.putName(message, KEY, key);
+            byte[] message = IpcMessageHeader.request(ADJUST, BYTES);
+            IpcFieldCodec.putName(message, KEY, key);
             Endian.LITTLE.putInt(message, STEP, step);
             return message;
         }
@@ -130,18 +130,18 @@ public final class CmapMessages {
         public static @Nullable Adjust decode(byte[] buffer, int offset, int length) {
             return length < BYTES
                     ? null
-                    : new Adjust(Field.name(buffer, offset + KEY), Endian.LITTLE.getInt(buffer, offset + STEP));
+                    : new Adjust(IpcFieldCodec.name(buffer, offset + KEY), Endian.LITTLE.getInt(buffer, offset + STEP));
         }
     }
 
     /** The request for iteration next, iteration finalize or track delete, 24 bytes: handle u64 @16. */
-    public record HandleRequest(int id, long handle) implements Message {
+    public record HandleRequest(int id, long handle) implements IpcMessage {
         private static final int BYTES = 24;
         private static final int HANDLE = 16;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(id, BYTES);
+            byte[] message = IpcMessageHeader.request(id, BYTES);
             Endian.LITTLE.putLong(message, HANDLE, handle);
             return message;
         }
@@ -150,7 +150,7 @@ public final class CmapMessages {
             return length < BYTES
                     ? null
                     : new HandleRequest(
-                            MessageHeader.id(buffer, offset), Endian.LITTLE.getLong(buffer, offset + HANDLE));
+                            IpcMessageHeader.id(buffer, offset), Endian.LITTLE.getLong(buffer, offset + HANDLE));
         }
     }
 
@@ -161,7 +161,7 @@ public final class CmapMessages {
      * @param trackType a bit set: 1 delete, 2 modify, 4 add, 8 prefix
      * @param instance a value that is repeated in the events
      */
-    public record TrackAdd(String key, int trackType, long instance) implements Message {
+    public record TrackAdd(String key, int trackType, long instance) implements IpcMessage {
         public static final int DELETES = 1;
         public static final int MODIFIES = 2;
         public static final int ADDS = 4;
@@ -174,8 +174,8 @@ public final class CmapMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(TRACK_ADD, BYTES);
-            Field.putName(message, KEY, key);
+            byte[] message = IpcMessageHeader.request(TRACK_ADD, BYTES);
+            IpcFieldCodec.putName(message, KEY, key);
             Endian.LITTLE.putInt(message, TYPE, trackType);
             Endian.LITTLE.putLong(message, INSTANCE, instance);
             return message;
@@ -185,9 +185,9 @@ public final class CmapMessages {
             if (length < BYTES) {
                 return null;
             }
-            boolean all = Field.nameLength(buffer, offset + KEY) == 0;
+            boolean all = IpcFieldCodec.nameLength(buffer, offset + KEY) == 0;
             return new TrackAdd(
-                    all ? "" : Field.name(buffer, offset + KEY),
+                    all ? "" : IpcFieldCodec.name(buffer, offset + KEY),
                     Endian.LITTLE.getInt(buffer, offset + TYPE),
                     Endian.LITTLE.getLong(buffer, offset + INSTANCE));
         }
@@ -196,13 +196,13 @@ public final class CmapMessages {
     /**
      * The request to select a map, 24 bytes: map i32 @16, which is 0 for the configuration and 1 for the statistics.
      */
-    public record SetCurrentMap(int map) implements Message {
+    public record SetCurrentMap(int map) implements IpcMessage {
         private static final int BYTES = 24;
         private static final int MAP = 16;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(SET_CURRENT_MAP, BYTES);
+            byte[] message = IpcMessageHeader.request(SET_CURRENT_MAP, BYTES);
             Endian.LITTLE.putInt(message, MAP, map);
             return message;
         }
@@ -220,7 +220,7 @@ public final class CmapMessages {
      * @param value the value; empty if only the length and the type are returned
      * @param room the number of bytes that the message reserves for the value
      */
-    public record GetResponse(int error, long valueBytes, int type, byte[] value, int room) implements Message {
+    public record GetResponse(int error, long valueBytes, int type, byte[] value, int room) implements IpcMessage {
         private static final int LENGTH = 24;
         private static final int TYPE = 32;
         private static final int VALUE = 40;
@@ -231,7 +231,7 @@ public final class CmapMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.response(GET_RESPONSE, VALUE + room, error);
+            byte[] message = IpcMessageHeader.response(GET_RESPONSE, VALUE + room, error);
             Endian.LITTLE.putLong(message, LENGTH, valueBytes);
             message[TYPE] = (byte) type;
             System.arraycopy(value, 0, message, VALUE, Math.min(room, value.length));
@@ -242,7 +242,7 @@ public final class CmapMessages {
             if (length < VALUE) {
                 return null;
             }
-            int error = MessageHeader.error(buffer, offset);
+            int error = IpcMessageHeader.error(buffer, offset);
             int room = length - VALUE;
             long bytes = Endian.LITTLE.getLong(buffer, offset + LENGTH);
             if (error != OK) {
@@ -258,13 +258,13 @@ public final class CmapMessages {
     }
 
     /** The response to iteration initialize, track add or track delete, 32 bytes: handle u64 @24. */
-    public record HandleResponse(int id, int error, long handle) implements Message {
+    public record HandleResponse(int id, int error, long handle) implements IpcMessage {
         private static final int BYTES = 32;
         private static final int HANDLE = 24;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.response(id, BYTES, error);
+            byte[] message = IpcMessageHeader.response(id, BYTES, error);
             Endian.LITTLE.putLong(message, HANDLE, handle);
             return message;
         }
@@ -273,14 +273,14 @@ public final class CmapMessages {
             return length < BYTES
                     ? null
                     : new HandleResponse(
-                            MessageHeader.id(buffer, offset),
-                            MessageHeader.error(buffer, offset),
+                            IpcMessageHeader.id(buffer, offset),
+                            IpcMessageHeader.error(buffer, offset),
                             Endian.LITTLE.getLong(buffer, offset + HANDLE));
         }
     }
 
     /** The response with the next key of an iteration, 304 bytes: key @24, length u64 @288, type u8 @296. */
-    public record IterationNextResponse(int error, String key, long valueBytes, int type) implements Message {
+    public record IterationNextResponse(int error, String key, long valueBytes, int type) implements IpcMessage {
         private static final int BYTES = 304;
         private static final int KEY = 24;
         private static final int LENGTH = 288;
@@ -292,8 +292,8 @@ public final class CmapMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.response(ITERATION_NEXT_RESPONSE, BYTES, error);
-            Field.putName(message, KEY, key);
+            byte[] message = IpcMessageHeader.response(ITERATION_NEXT_RESPONSE, BYTES, error);
+            IpcFieldCodec.putName(message, KEY, key);
             Endian.LITTLE.putLong(message, LENGTH, valueBytes);
             message[TYPE] = (byte) type;
             return message;
@@ -303,8 +303,8 @@ public final class CmapMessages {
             return length < BYTES
                     ? null
                     : new IterationNextResponse(
-                            MessageHeader.error(buffer, offset),
-                            Field.name(buffer, offset + KEY),
+                            IpcMessageHeader.error(buffer, offset),
+                            IpcFieldCodec.name(buffer, offset + KEY),
                             Endian.LITTLE.getLong(buffer, offset + LENGTH),
                             Endian.getU8(buffer, offset + TYPE));
         }
@@ -326,7 +326,7 @@ public final class CmapMessages {
      */
     public record Notify(
             long instance, String key, int event, int newType, byte[] newValue, int oldType, byte[] oldValue)
-            implements Message {
+            implements IpcMessage {
         private static final int INSTANCE = 24;
         private static final int KEY = 32;
         private static final int EVENT = 296;
@@ -338,9 +338,9 @@ public final class CmapMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.event(NOTIFY_EVENT, VALUES + newValue.length + oldValue.length);
+            byte[] message = IpcMessageHeader.event(NOTIFY_EVENT, VALUES + newValue.length + oldValue.length);
             Endian.LITTLE.putLong(message, INSTANCE, instance);
-            Field.putName(message, KEY, key);
+            IpcFieldCodec.putName(message, KEY, key);
             Endian.LITTLE.putInt(message, EVENT, event);
             message[NEW_TYPE] = (byte) newType;
             message[OLD_TYPE] = (byte) oldType;
@@ -365,7 +365,7 @@ public final class CmapMessages {
             int middle = start + (int) newBytes;
             return new Notify(
                     Endian.LITTLE.getLong(buffer, offset + INSTANCE),
-                    Field.name(buffer, offset + KEY),
+                    IpcFieldCodec.name(buffer, offset + KEY),
                     Endian.LITTLE.getInt(buffer, offset + EVENT),
                     Endian.getU8(buffer, offset + NEW_TYPE),
                     Arrays.copyOfRange(buffer, start, middle),

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.wire.Endian;
 
-/** The messages of the cpg service (spec 40 §15), except those that carry application data ({@link CpgData}). */
+/** The messages of the cpg service (spec 40 §15), except those that carry application data ({@link CpgDataMessages}). */
 public final class CpgMessages {
     public static final int JOIN = 0;
     public static final int LEAVE = 1;
@@ -49,7 +49,7 @@ public final class CpgMessages {
      *
      * @param group the name, or {@code null} if it is longer than 128 bytes
      */
-    public record Join(byte @Nullable [] group, int pid, int flags) implements Message {
+    public record Join(byte @Nullable [] group, int pid, int flags) implements IpcMessage {
         private static final int BYTES = 168;
         private static final int GROUP = 16;
         private static final int PID = 152;
@@ -57,8 +57,8 @@ public final class CpgMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(JOIN, BYTES);
-            Field.putGroup(message, GROUP, group);
+            byte[] message = IpcMessageHeader.request(JOIN, BYTES);
+            IpcFieldCodec.putGroup(message, GROUP, group);
             Endian.LITTLE.putInt(message, PID, pid);
             Endian.LITTLE.putInt(message, FLAGS, flags);
             return message;
@@ -68,22 +68,22 @@ public final class CpgMessages {
             return length < BYTES
                     ? null
                     : new Join(
-                            Field.group(buffer, offset + GROUP),
+                            IpcFieldCodec.group(buffer, offset + GROUP),
                             Endian.LITTLE.getInt(buffer, offset + PID),
                             Endian.LITTLE.getInt(buffer, offset + FLAGS));
         }
     }
 
     /** The request to leave a group, 160 bytes: group @16, pid u32 @152. The server already knows both. */
-    public record Leave(byte @Nullable [] group, int pid) implements Message {
+    public record Leave(byte @Nullable [] group, int pid) implements IpcMessage {
         private static final int BYTES = 160;
         private static final int GROUP = 16;
         private static final int PID = 152;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(LEAVE, BYTES);
-            Field.putGroup(message, GROUP, group);
+            byte[] message = IpcMessageHeader.request(LEAVE, BYTES);
+            IpcFieldCodec.putGroup(message, GROUP, group);
             Endian.LITTLE.putInt(message, PID, pid);
             return message;
         }
@@ -91,24 +91,25 @@ public final class CpgMessages {
         public static @Nullable Leave decode(byte[] buffer, int offset, int length) {
             return length < BYTES
                     ? null
-                    : new Leave(Field.group(buffer, offset + GROUP), Endian.LITTLE.getInt(buffer, offset + PID));
+                    : new Leave(
+                            IpcFieldCodec.group(buffer, offset + GROUP), Endian.LITTLE.getInt(buffer, offset + PID));
         }
     }
 
     /** The request for a group's members, 152 bytes: group @16. */
-    public record MembershipGet(byte @Nullable [] group) implements Message {
+    public record MembershipGet(byte @Nullable [] group) implements IpcMessage {
         private static final int BYTES = 152;
         private static final int GROUP = 16;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(MEMBERSHIP_GET, BYTES);
-            Field.putGroup(message, GROUP, group);
+            byte[] message = IpcMessageHeader.request(MEMBERSHIP_GET, BYTES);
+            IpcFieldCodec.putGroup(message, GROUP, group);
             return message;
         }
 
         public static @Nullable MembershipGet decode(byte[] buffer, int offset, int length) {
-            return length < BYTES ? null : new MembershipGet(Field.group(buffer, offset + GROUP));
+            return length < BYTES ? null : new MembershipGet(IpcFieldCodec.group(buffer, offset + GROUP));
         }
     }
 
@@ -118,15 +119,15 @@ public final class CpgMessages {
      * @param type 1 for names only, 2 for one group, 3 for all groups
      * @param group the name, which is undefined unless the type is 2
      */
-    public record IterationInitialize(int type, byte @Nullable [] group) implements Message {
+    public record IterationInitialize(int type, byte @Nullable [] group) implements IpcMessage {
         private static final int BYTES = 160;
         private static final int GROUP = 16;
         private static final int TYPE = 152;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(ITERATION_INITIALIZE, BYTES);
-            Field.putGroup(message, GROUP, group);
+            byte[] message = IpcMessageHeader.request(ITERATION_INITIALIZE, BYTES);
+            IpcFieldCodec.putGroup(message, GROUP, group);
             Endian.LITTLE.putInt(message, TYPE, type);
             return message;
         }
@@ -135,18 +136,18 @@ public final class CpgMessages {
             return length < BYTES
                     ? null
                     : new IterationInitialize(
-                            Endian.LITTLE.getInt(buffer, offset + TYPE), Field.group(buffer, offset + GROUP));
+                            Endian.LITTLE.getInt(buffer, offset + TYPE), IpcFieldCodec.group(buffer, offset + GROUP));
         }
     }
 
     /** The request for iteration next, iteration finalize or zero-copy execute, 24 bytes: handle u64 @16. */
-    public record HandleRequest(int id, long handle) implements Message {
+    public record HandleRequest(int id, long handle) implements IpcMessage {
         private static final int BYTES = 24;
         private static final int HANDLE = 16;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(id, BYTES);
+            byte[] message = IpcMessageHeader.request(id, BYTES);
             Endian.LITTLE.putLong(message, HANDLE, handle);
             return message;
         }
@@ -155,12 +156,12 @@ public final class CpgMessages {
             return length < BYTES
                     ? null
                     : new HandleRequest(
-                            MessageHeader.id(buffer, offset), Endian.LITTLE.getLong(buffer, offset + HANDLE));
+                            IpcMessageHeader.id(buffer, offset), Endian.LITTLE.getLong(buffer, offset + HANDLE));
         }
     }
 
     /** The request to allocate a zero-copy buffer, 152 bytes: size of the file u64 @16, its path char[128] @24. */
-    public record ZeroCopyAllocate(long mapBytes, String path) implements Message {
+    public record ZeroCopyAllocate(long mapBytes, String path) implements IpcMessage {
         private static final int BYTES = 152;
         private static final int MAP_BYTES = 16;
         private static final int PATH = 24;
@@ -168,9 +169,9 @@ public final class CpgMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(ZERO_COPY_ALLOCATE, BYTES);
+            byte[] message = IpcMessageHeader.request(ZERO_COPY_ALLOCATE, BYTES);
             Endian.LITTLE.putLong(message, MAP_BYTES, mapBytes);
-            Field.putText(message, PATH, PATH_BYTES, path);
+            IpcFieldCodec.putText(message, PATH, PATH_BYTES, path);
             return message;
         }
 
@@ -179,19 +180,19 @@ public final class CpgMessages {
                     ? null
                     : new ZeroCopyAllocate(
                             Endian.LITTLE.getLong(buffer, offset + MAP_BYTES),
-                            Field.text(buffer, offset + PATH, PATH_BYTES));
+                            IpcFieldCodec.text(buffer, offset + PATH, PATH_BYTES));
         }
     }
 
     /** The request to free a zero-copy buffer, 32 bytes: size u64 @16, the server's address u64 @24. */
-    public record ZeroCopyFree(long mapBytes, long serverAddress) implements Message {
+    public record ZeroCopyFree(long mapBytes, long serverAddress) implements IpcMessage {
         private static final int BYTES = 32;
         private static final int MAP_BYTES = 16;
         private static final int ADDRESS = 24;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(ZERO_COPY_FREE, BYTES);
+            byte[] message = IpcMessageHeader.request(ZERO_COPY_FREE, BYTES);
             Endian.LITTLE.putLong(message, MAP_BYTES, mapBytes);
             Endian.LITTLE.putLong(message, ADDRESS, serverAddress);
             return message;
@@ -237,7 +238,7 @@ public final class CpgMessages {
     }
 
     /** The response with a group's members, always 9248 bytes: count u32 @24, 384 addresses @32. */
-    public record MembershipResponse(int error, List<Member> members) implements Message {
+    public record MembershipResponse(int error, List<Member> members) implements IpcMessage {
         private static final int BYTES = 9248;
         private static final int COUNT = 24;
         private static final int MEMBERS = 32;
@@ -249,7 +250,7 @@ public final class CpgMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.response(MEMBERSHIP_RESPONSE, BYTES, error);
+            byte[] message = IpcMessageHeader.response(MEMBERSHIP_RESPONSE, BYTES, error);
             Endian.LITTLE.putInt(message, COUNT, members.size());
             Member.putList(message, MEMBERS, members);
             return message;
@@ -264,18 +265,18 @@ public final class CpgMessages {
                 return null;
             }
             return new MembershipResponse(
-                    MessageHeader.error(buffer, offset), Member.list(buffer, offset + MEMBERS, count));
+                    IpcMessageHeader.error(buffer, offset), Member.list(buffer, offset + MEMBERS, count));
         }
     }
 
     /** The response with the local node ID, 32 bytes: node u32 @24. */
-    public record LocalGetResponse(int error, int nodeId) implements Message {
+    public record LocalGetResponse(int error, int nodeId) implements IpcMessage {
         private static final int BYTES = 32;
         private static final int NODE = 24;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.response(LOCAL_GET_RESPONSE, BYTES, error);
+            byte[] message = IpcMessageHeader.response(LOCAL_GET_RESPONSE, BYTES, error);
             Endian.LITTLE.putInt(message, NODE, nodeId);
             return message;
         }
@@ -284,18 +285,18 @@ public final class CpgMessages {
             return length < BYTES
                     ? null
                     : new LocalGetResponse(
-                            MessageHeader.error(buffer, offset), Endian.LITTLE.getInt(buffer, offset + NODE));
+                            IpcMessageHeader.error(buffer, offset), Endian.LITTLE.getInt(buffer, offset + NODE));
         }
     }
 
     /** The response to the start of an iteration, 32 bytes: handle u64 @24. */
-    public record IterationInitializeResponse(int error, long handle) implements Message {
+    public record IterationInitializeResponse(int error, long handle) implements IpcMessage {
         private static final int BYTES = 32;
         private static final int HANDLE = 24;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.response(ITERATION_INITIALIZE_RESPONSE, BYTES, error);
+            byte[] message = IpcMessageHeader.response(ITERATION_INITIALIZE_RESPONSE, BYTES, error);
             Endian.LITTLE.putLong(message, HANDLE, handle);
             return message;
         }
@@ -304,12 +305,12 @@ public final class CpgMessages {
             return length < BYTES
                     ? null
                     : new IterationInitializeResponse(
-                            MessageHeader.error(buffer, offset), Endian.LITTLE.getLong(buffer, offset + HANDLE));
+                            IpcMessageHeader.error(buffer, offset), Endian.LITTLE.getLong(buffer, offset + HANDLE));
         }
     }
 
     /** The response with the next entry of an iteration, 168 bytes: group @24, node u32 @160, pid u32 @164. */
-    public record IterationNextResponse(int error, byte @Nullable [] group, int nodeId, int pid) implements Message {
+    public record IterationNextResponse(int error, byte @Nullable [] group, int nodeId, int pid) implements IpcMessage {
         private static final int BYTES = 168;
         private static final int GROUP = 24;
         private static final int NODE = 160;
@@ -317,8 +318,8 @@ public final class CpgMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.response(ITERATION_NEXT_RESPONSE, BYTES, error);
-            Field.putGroup(message, GROUP, group);
+            byte[] message = IpcMessageHeader.response(ITERATION_NEXT_RESPONSE, BYTES, error);
+            IpcFieldCodec.putGroup(message, GROUP, group);
             Endian.LITTLE.putInt(message, NODE, nodeId);
             Endian.LITTLE.putInt(message, PID, pid);
             return message;
@@ -328,8 +329,8 @@ public final class CpgMessages {
             return length < BYTES
                     ? null
                     : new IterationNextResponse(
-                            MessageHeader.error(buffer, offset),
-                            Field.group(buffer, offset + GROUP),
+                            IpcMessageHeader.error(buffer, offset),
+                            IpcFieldCodec.group(buffer, offset + GROUP),
                             Endian.LITTLE.getInt(buffer, offset + NODE),
                             Endian.LITTLE.getInt(buffer, offset + PID));
         }
@@ -348,7 +349,8 @@ public final class CpgMessages {
      * </pre>
      */
     public record ConfigurationChange(
-            byte @Nullable [] group, List<Member> members, List<Member> left, List<Member> joined) implements Message {
+            byte @Nullable [] group, List<Member> members, List<Member> left, List<Member> joined)
+            implements IpcMessage {
         private static final int GROUP = 24;
         private static final int MEMBERS = 160;
         private static final int JOINED = 168;
@@ -364,8 +366,8 @@ public final class CpgMessages {
         @Override
         public byte[] encode() {
             int entries = members.size() + left.size() + joined.size();
-            byte[] message = MessageHeader.event(CONFIGURATION_CHANGE, LISTS + ADDRESS_BYTES * entries);
-            Field.putGroup(message, GROUP, group);
+            byte[] message = IpcMessageHeader.event(CONFIGURATION_CHANGE, LISTS + ADDRESS_BYTES * entries);
+            IpcFieldCodec.putGroup(message, GROUP, group);
             Endian.LITTLE.putInt(message, MEMBERS, members.size());
             Endian.LITTLE.putInt(message, JOINED, joined.size());
             Endian.LITTLE.putInt(message, LEFT, left.size());
@@ -385,15 +387,15 @@ public final class CpgMessages {
             int m = Endian.LITTLE.getInt(buffer, offset + MEMBERS);
             int j = Endian.LITTLE.getInt(buffer, offset + JOINED);
             int l = Endian.LITTLE.getInt(buffer, offset + LEFT);
-            if (!Field.fits(m, ADDRESS_BYTES, LISTS, length)
-                    || !Field.fits(j, ADDRESS_BYTES, LISTS, length)
-                    || !Field.fits(l, ADDRESS_BYTES, LISTS, length)
-                    || !Field.fits(m + j + l, ADDRESS_BYTES, LISTS, length)) {
+            if (!IpcFieldCodec.fits(m, ADDRESS_BYTES, LISTS, length)
+                    || !IpcFieldCodec.fits(j, ADDRESS_BYTES, LISTS, length)
+                    || !IpcFieldCodec.fits(l, ADDRESS_BYTES, LISTS, length)
+                    || !IpcFieldCodec.fits(m + j + l, ADDRESS_BYTES, LISTS, length)) {
                 return null;
             }
             int at = offset + LISTS;
             return new ConfigurationChange(
-                    Field.group(buffer, offset + GROUP),
+                    IpcFieldCodec.group(buffer, offset + GROUP),
                     Member.list(buffer, at, m),
                     Member.list(buffer, at + ADDRESS_BYTES * m, l),
                     Member.list(buffer, at + ADDRESS_BYTES * (m + l), j));
@@ -404,7 +406,7 @@ public final class CpgMessages {
      * The event for a new ring, 48+4n bytes: ring id @24, n u32 @40, node ids @44. The list starts before the end of
      * the C structure.
      */
-    public record TotemConfiguration(RingId ringId, int[] nodes) implements Message {
+    public record TotemConfiguration(RingId ringId, int[] nodes) implements IpcMessage {
         private static final int BASE = 48;
         private static final int RING = 24;
         private static final int COUNT = 40;
@@ -412,10 +414,10 @@ public final class CpgMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.event(TOTEM_CONFIGURATION, BASE + Integer.BYTES * nodes.length);
-            Field.putRing(message, RING, ringId);
+            byte[] message = IpcMessageHeader.event(TOTEM_CONFIGURATION, BASE + Integer.BYTES * nodes.length);
+            IpcFieldCodec.putRing(message, RING, ringId);
             Endian.LITTLE.putInt(message, COUNT, nodes.length);
-            Field.putInts(message, NODES, nodes);
+            IpcFieldCodec.putInts(message, NODES, nodes);
             return message;
         }
 
@@ -424,10 +426,11 @@ public final class CpgMessages {
                 return null;
             }
             int count = Endian.LITTLE.getInt(buffer, offset + COUNT);
-            if (!Field.fits(count, Integer.BYTES, NODES, length)) {
+            if (!IpcFieldCodec.fits(count, Integer.BYTES, NODES, length)) {
                 return null;
             }
-            return new TotemConfiguration(Field.ring(buffer, offset + RING), Field.ints(buffer, offset + NODES, count));
+            return new TotemConfiguration(
+                    IpcFieldCodec.ring(buffer, offset + RING), IpcFieldCodec.ints(buffer, offset + NODES, count));
         }
     }
 }

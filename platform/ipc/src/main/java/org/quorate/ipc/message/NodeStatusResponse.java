@@ -31,7 +31,7 @@ public record NodeStatusResponse(
         int maxVersion,
         int version,
         List<LinkState> links)
-        implements Message {
+        implements IpcMessage {
     /** The version of the response that clients can request. */
     public static final int VERSION_1 = 1;
 
@@ -72,8 +72,8 @@ public record NodeStatusResponse(
             message[at + CONNECTED] = bit(connected);
             message[at + DYNAMIC] = bit(dynamicallyConnected);
             Endian.LITTLE.putInt(message, at + MTU, mtu);
-            Field.putText(message, at + SOURCE, TEXT_BYTES, source);
-            Field.putText(message, at + DESTINATION, TEXT_BYTES, destination);
+            IpcFieldCodec.putText(message, at + SOURCE, TEXT_BYTES, source);
+            IpcFieldCodec.putText(message, at + DESTINATION, TEXT_BYTES, destination);
         }
 
         private static LinkState get(byte[] buffer, int at) {
@@ -82,8 +82,8 @@ public record NodeStatusResponse(
                     buffer[at + CONNECTED] != 0,
                     buffer[at + DYNAMIC] != 0,
                     Endian.LITTLE.getInt(buffer, at + MTU),
-                    Field.text(buffer, at + SOURCE, TEXT_BYTES),
-                    Field.text(buffer, at + DESTINATION, TEXT_BYTES));
+                    IpcFieldCodec.text(buffer, at + SOURCE, TEXT_BYTES),
+                    IpcFieldCodec.text(buffer, at + DESTINATION, TEXT_BYTES));
         }
     }
 
@@ -102,9 +102,9 @@ public record NodeStatusResponse(
     @Override
     public byte[] encode() {
         if (error != OK) {
-            return MessageHeader.response(CfgMessages.NODE_STATUS_RESPONSE, ERROR_BYTES, error);
+            return IpcMessageHeader.response(CfgMessages.NODE_STATUS_RESPONSE, ERROR_BYTES, error);
         }
-        byte[] message = MessageHeader.response(CfgMessages.NODE_STATUS_RESPONSE, BYTES, error);
+        byte[] message = IpcMessageHeader.response(CfgMessages.NODE_STATUS_RESPONSE, BYTES, error);
         Endian.LITTLE.putInt(message, VERSION, VERSION_1);
         Endian.LITTLE.putInt(message, NODE, nodeId);
         message[REACHABLE] = bit(reachable);
@@ -127,7 +127,7 @@ public record NodeStatusResponse(
         if (length < ERROR_BYTES) {
             return null;
         }
-        int error = MessageHeader.error(buffer, offset);
+        int error = IpcMessageHeader.error(buffer, offset);
         if (error != OK) {
             return failure(error);
         }

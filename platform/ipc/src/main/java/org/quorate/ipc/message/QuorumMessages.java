@@ -27,13 +27,13 @@ public final class QuorumMessages {
      *
      * @param number the flags of {@code TrackFlags}, or the model, 0 or 1
      */
-    public record NumberRequest(int id, int number) implements Message {
+    public record NumberRequest(int id, int number) implements IpcMessage {
         private static final int BYTES = 24;
         private static final int NUMBER = 16;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(id, BYTES);
+            byte[] message = IpcMessageHeader.request(id, BYTES);
             Endian.LITTLE.putInt(message, NUMBER, number);
             return message;
         }
@@ -42,18 +42,18 @@ public final class QuorumMessages {
             return length < BYTES
                     ? null
                     : new NumberRequest(
-                            MessageHeader.id(buffer, offset), Endian.LITTLE.getInt(buffer, offset + NUMBER));
+                            IpcMessageHeader.id(buffer, offset), Endian.LITTLE.getInt(buffer, offset + NUMBER));
         }
     }
 
     /** The response with the quorate flag (id 0) or the quorum type (ids 4 and 5), 32 bytes: u32 @24. */
-    public record NumberResponse(int id, int error, int number) implements Message {
+    public record NumberResponse(int id, int error, int number) implements IpcMessage {
         private static final int BYTES = 32;
         private static final int NUMBER = 24;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.response(id, BYTES, error);
+            byte[] message = IpcMessageHeader.response(id, BYTES, error);
             Endian.LITTLE.putInt(message, NUMBER, number);
             return message;
         }
@@ -62,8 +62,8 @@ public final class QuorumMessages {
             return length < BYTES
                     ? null
                     : new NumberResponse(
-                            MessageHeader.id(buffer, offset),
-                            MessageHeader.error(buffer, offset),
+                            IpcMessageHeader.id(buffer, offset),
+                            IpcMessageHeader.error(buffer, offset),
                             Endian.LITTLE.getInt(buffer, offset + NUMBER));
         }
     }
@@ -78,7 +78,7 @@ public final class QuorumMessages {
      * 44  u32[n]  members, early
      * </pre>
      */
-    public record NotificationV0(boolean quorate, long ringSequence, int[] view) implements Message {
+    public record NotificationV0(boolean quorate, long ringSequence, int[] view) implements IpcMessage {
         private static final int BASE = 48;
         private static final int QUORATE = 24;
         private static final int RING_SEQUENCE = 32;
@@ -87,11 +87,11 @@ public final class QuorumMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.event(NOTIFICATION_V0, BASE + Integer.BYTES * view.length);
+            byte[] message = IpcMessageHeader.event(NOTIFICATION_V0, BASE + Integer.BYTES * view.length);
             Endian.LITTLE.putInt(message, QUORATE, quorate ? 1 : 0);
             Endian.LITTLE.putLong(message, RING_SEQUENCE, ringSequence);
             Endian.LITTLE.putInt(message, COUNT, view.length);
-            Field.putInts(message, VIEW, view);
+            IpcFieldCodec.putInts(message, VIEW, view);
             return message;
         }
 
@@ -100,13 +100,13 @@ public final class QuorumMessages {
                 return null;
             }
             int count = Endian.LITTLE.getInt(buffer, offset + COUNT);
-            if (!Field.fits(count, Integer.BYTES, VIEW, length)) {
+            if (!IpcFieldCodec.fits(count, Integer.BYTES, VIEW, length)) {
                 return null;
             }
             return new NotificationV0(
                     Endian.LITTLE.getInt(buffer, offset + QUORATE) != 0,
                     Endian.LITTLE.getLong(buffer, offset + RING_SEQUENCE),
-                    Field.ints(buffer, offset + VIEW, count));
+                    IpcFieldCodec.ints(buffer, offset + VIEW, count));
         }
     }
 
@@ -120,7 +120,7 @@ public final class QuorumMessages {
      * 52  u32[n]  members, early
      * </pre>
      */
-    public record QuorumV1(boolean quorate, RingId ringId, int[] view) implements Message {
+    public record QuorumV1(boolean quorate, RingId ringId, int[] view) implements IpcMessage {
         private static final int BASE = 56;
         private static final int QUORATE = 24;
         private static final int RING = 32;
@@ -129,11 +129,11 @@ public final class QuorumMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.event(QUORUM_V1, BASE + Integer.BYTES * view.length);
+            byte[] message = IpcMessageHeader.event(QUORUM_V1, BASE + Integer.BYTES * view.length);
             Endian.LITTLE.putInt(message, QUORATE, quorate ? 1 : 0);
-            Field.putRing(message, RING, ringId);
+            IpcFieldCodec.putRing(message, RING, ringId);
             Endian.LITTLE.putInt(message, COUNT, view.length);
-            Field.putInts(message, VIEW, view);
+            IpcFieldCodec.putInts(message, VIEW, view);
             return message;
         }
 
@@ -142,13 +142,13 @@ public final class QuorumMessages {
                 return null;
             }
             int count = Endian.LITTLE.getInt(buffer, offset + COUNT);
-            if (!Field.fits(count, Integer.BYTES, VIEW, length)) {
+            if (!IpcFieldCodec.fits(count, Integer.BYTES, VIEW, length)) {
                 return null;
             }
             return new QuorumV1(
                     Endian.LITTLE.getInt(buffer, offset + QUORATE) != 0,
-                    Field.ring(buffer, offset + RING),
-                    Field.ints(buffer, offset + VIEW, count));
+                    IpcFieldCodec.ring(buffer, offset + RING),
+                    IpcFieldCodec.ints(buffer, offset + VIEW, count));
         }
     }
 
@@ -163,7 +163,7 @@ public final class QuorumMessages {
      * 60  u32[...]  members, joined, left; early
      * </pre>
      */
-    public record NodeListV1(RingId ringId, int[] members, int[] joined, int[] left) implements Message {
+    public record NodeListV1(RingId ringId, int[] members, int[] joined, int[] left) implements IpcMessage {
         private static final int BASE = 64;
         private static final int RING = 24;
         private static final int MEMBERS = 40;
@@ -174,15 +174,15 @@ public final class QuorumMessages {
         @Override
         public byte[] encode() {
             int entries = members.length + joined.length + left.length;
-            byte[] message = MessageHeader.event(NODE_LIST_V1, BASE + Integer.BYTES * entries);
-            Field.putRing(message, RING, ringId);
+            byte[] message = IpcMessageHeader.event(NODE_LIST_V1, BASE + Integer.BYTES * entries);
+            IpcFieldCodec.putRing(message, RING, ringId);
             Endian.LITTLE.putInt(message, MEMBERS, members.length);
             Endian.LITTLE.putInt(message, JOINED, joined.length);
             Endian.LITTLE.putInt(message, LEFT, left.length);
             int[] all = Arrays.copyOf(members, entries);
             System.arraycopy(joined, 0, all, members.length, joined.length);
             System.arraycopy(left, 0, all, members.length + joined.length, left.length);
-            Field.putInts(message, LISTS, all);
+            IpcFieldCodec.putInts(message, LISTS, all);
             return message;
         }
 
@@ -193,18 +193,18 @@ public final class QuorumMessages {
             int m = Endian.LITTLE.getInt(buffer, offset + MEMBERS);
             int j = Endian.LITTLE.getInt(buffer, offset + JOINED);
             int l = Endian.LITTLE.getInt(buffer, offset + LEFT);
-            if (!Field.fits(m, Integer.BYTES, LISTS, length)
-                    || !Field.fits(j, Integer.BYTES, LISTS, length)
-                    || !Field.fits(l, Integer.BYTES, LISTS, length)
-                    || !Field.fits(m + j + l, Integer.BYTES, LISTS, length)) {
+            if (!IpcFieldCodec.fits(m, Integer.BYTES, LISTS, length)
+                    || !IpcFieldCodec.fits(j, Integer.BYTES, LISTS, length)
+                    || !IpcFieldCodec.fits(l, Integer.BYTES, LISTS, length)
+                    || !IpcFieldCodec.fits(m + j + l, Integer.BYTES, LISTS, length)) {
                 return null;
             }
             int at = offset + LISTS;
             return new NodeListV1(
-                    Field.ring(buffer, offset + RING),
-                    Field.ints(buffer, at, m),
-                    Field.ints(buffer, at + Integer.BYTES * m, j),
-                    Field.ints(buffer, at + Integer.BYTES * (m + j), l));
+                    IpcFieldCodec.ring(buffer, offset + RING),
+                    IpcFieldCodec.ints(buffer, at, m),
+                    IpcFieldCodec.ints(buffer, at + Integer.BYTES * m, j),
+                    IpcFieldCodec.ints(buffer, at + Integer.BYTES * (m + j), l));
         }
     }
 }

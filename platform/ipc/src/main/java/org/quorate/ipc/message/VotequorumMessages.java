@@ -33,13 +33,13 @@ public final class VotequorumMessages {
     private VotequorumMessages() {}
 
     /** The request for get info (with a node ID) or set expected votes (with the votes), 24 bytes: u32 @16. */
-    public record NumberRequest(int id, int number) implements Message {
+    public record NumberRequest(int id, int number) implements IpcMessage {
         private static final int BYTES = 24;
         private static final int NUMBER = 16;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(id, BYTES);
+            byte[] message = IpcMessageHeader.request(id, BYTES);
             Endian.LITTLE.putInt(message, NUMBER, number);
             return message;
         }
@@ -48,19 +48,19 @@ public final class VotequorumMessages {
             return length < BYTES
                     ? null
                     : new NumberRequest(
-                            MessageHeader.id(buffer, offset), Endian.LITTLE.getInt(buffer, offset + NUMBER));
+                            IpcMessageHeader.id(buffer, offset), Endian.LITTLE.getInt(buffer, offset + NUMBER));
         }
     }
 
     /** The request to set a node's votes, 24 bytes: votes u32 @16, node id u32 @20. */
-    public record SetVotes(int votes, int nodeId) implements Message {
+    public record SetVotes(int votes, int nodeId) implements IpcMessage {
         private static final int BYTES = 24;
         private static final int VOTES = 16;
         private static final int NODE = 20;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(SET_VOTES, BYTES);
+            byte[] message = IpcMessageHeader.request(SET_VOTES, BYTES);
             Endian.LITTLE.putInt(message, VOTES, votes);
             Endian.LITTLE.putInt(message, NODE, nodeId);
             return message;
@@ -75,14 +75,14 @@ public final class VotequorumMessages {
     }
 
     /** The request to start tracking, 32 bytes: context u64 @16, flags u32 @24. */
-    public record TrackStart(long context, int flags) implements Message {
+    public record TrackStart(long context, int flags) implements IpcMessage {
         private static final int BYTES = 32;
         private static final int CONTEXT = 16;
         private static final int FLAGS = 24;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(TRACK_START, BYTES);
+            byte[] message = IpcMessageHeader.request(TRACK_START, BYTES);
             Endian.LITTLE.putLong(message, CONTEXT, context);
             Endian.LITTLE.putInt(message, FLAGS, flags);
             return message;
@@ -98,14 +98,14 @@ public final class VotequorumMessages {
     }
 
     /** The request to register or unregister the quorum device, 272 bytes: name char[255] @16. */
-    public record DeviceRequest(int id, String name) implements Message {
+    public record DeviceRequest(int id, String name) implements IpcMessage {
         private static final int BYTES = 272;
         private static final int NAME = 16;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(id, BYTES);
-            Field.putText(message, NAME, DEVICE_NAME_BYTES, name);
+            byte[] message = IpcMessageHeader.request(id, BYTES);
+            IpcFieldCodec.putText(message, NAME, DEVICE_NAME_BYTES, name);
             return message;
         }
 
@@ -113,21 +113,22 @@ public final class VotequorumMessages {
             return length < BYTES
                     ? null
                     : new DeviceRequest(
-                            MessageHeader.id(buffer, offset), Field.text(buffer, offset + NAME, DEVICE_NAME_BYTES));
+                            IpcMessageHeader.id(buffer, offset),
+                            IpcFieldCodec.text(buffer, offset + NAME, DEVICE_NAME_BYTES));
         }
     }
 
     /** The request to rename the quorum device, 528 bytes: old name char[255] @16, new name char[255] @271. */
-    public record DeviceUpdate(String oldName, String newName) implements Message {
+    public record DeviceUpdate(String oldName, String newName) implements IpcMessage {
         private static final int BYTES = 528;
         private static final int OLD = 16;
         private static final int NEW = 271;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(DEVICE_UPDATE, BYTES);
-            Field.putText(message, OLD, DEVICE_NAME_BYTES, oldName);
-            Field.putText(message, NEW, DEVICE_NAME_BYTES, newName);
+            byte[] message = IpcMessageHeader.request(DEVICE_UPDATE, BYTES);
+            IpcFieldCodec.putText(message, OLD, DEVICE_NAME_BYTES, oldName);
+            IpcFieldCodec.putText(message, NEW, DEVICE_NAME_BYTES, newName);
             return message;
         }
 
@@ -135,13 +136,13 @@ public final class VotequorumMessages {
             return length < BYTES
                     ? null
                     : new DeviceUpdate(
-                            Field.text(buffer, offset + OLD, DEVICE_NAME_BYTES),
-                            Field.text(buffer, offset + NEW, DEVICE_NAME_BYTES));
+                            IpcFieldCodec.text(buffer, offset + OLD, DEVICE_NAME_BYTES),
+                            IpcFieldCodec.text(buffer, offset + NEW, DEVICE_NAME_BYTES));
         }
     }
 
     /** The quorum device's poll request, 296 bytes: name char[255] @16, cast vote i32 @272, ring id @280. */
-    public record DevicePoll(String name, boolean castVote, RingId ringId) implements Message {
+    public record DevicePoll(String name, boolean castVote, RingId ringId) implements IpcMessage {
         private static final int BYTES = 296;
         private static final int NAME = 16;
         private static final int CAST_VOTE = 272;
@@ -149,10 +150,10 @@ public final class VotequorumMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(DEVICE_POLL, BYTES);
-            Field.putText(message, NAME, DEVICE_NAME_BYTES, name);
+            byte[] message = IpcMessageHeader.request(DEVICE_POLL, BYTES);
+            IpcFieldCodec.putText(message, NAME, DEVICE_NAME_BYTES, name);
             Endian.LITTLE.putInt(message, CAST_VOTE, castVote ? 1 : 0);
-            Field.putRing(message, RING, ringId);
+            IpcFieldCodec.putRing(message, RING, ringId);
             return message;
         }
 
@@ -160,22 +161,22 @@ public final class VotequorumMessages {
             return length < BYTES
                     ? null
                     : new DevicePoll(
-                            Field.text(buffer, offset + NAME, DEVICE_NAME_BYTES),
+                            IpcFieldCodec.text(buffer, offset + NAME, DEVICE_NAME_BYTES),
                             Endian.LITTLE.getInt(buffer, offset + CAST_VOTE) != 0,
-                            Field.ring(buffer, offset + RING));
+                            IpcFieldCodec.ring(buffer, offset + RING));
         }
     }
 
     /** The request to set the quorum device's master-wins flag, 280 bytes: name char[255] @16, allow u32 @272. */
-    public record DeviceMasterWins(String name, boolean allow) implements Message {
+    public record DeviceMasterWins(String name, boolean allow) implements IpcMessage {
         private static final int BYTES = 280;
         private static final int NAME = 16;
         private static final int ALLOW = 272;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.request(DEVICE_MASTER_WINS, BYTES);
-            Field.putText(message, NAME, DEVICE_NAME_BYTES, name);
+            byte[] message = IpcMessageHeader.request(DEVICE_MASTER_WINS, BYTES);
+            IpcFieldCodec.putText(message, NAME, DEVICE_NAME_BYTES, name);
             Endian.LITTLE.putInt(message, ALLOW, allow ? 1 : 0);
             return message;
         }
@@ -184,7 +185,7 @@ public final class VotequorumMessages {
             return length < BYTES
                     ? null
                     : new DeviceMasterWins(
-                            Field.text(buffer, offset + NAME, DEVICE_NAME_BYTES),
+                            IpcFieldCodec.text(buffer, offset + NAME, DEVICE_NAME_BYTES),
                             Endian.LITTLE.getInt(buffer, offset + ALLOW) != 0);
         }
     }
@@ -217,7 +218,7 @@ public final class VotequorumMessages {
             int flags,
             int deviceVotes,
             String deviceName)
-            implements Message {
+            implements IpcMessage {
         private static final int BYTES = 320;
         private static final int NUMBERS = 24;
         private static final int COUNT = 9;
@@ -230,12 +231,12 @@ public final class VotequorumMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.response(INFO_RESPONSE, BYTES, error);
+            byte[] message = IpcMessageHeader.response(INFO_RESPONSE, BYTES, error);
             int[] numbers = {
                 nodeId, state, votes, expectedVotes, highestExpected, totalVotes, quorum, flags, deviceVotes
             };
-            Field.putInts(message, NUMBERS, numbers);
-            Field.putText(message, DEVICE_NAME, DEVICE_NAME_BYTES, deviceName);
+            IpcFieldCodec.putInts(message, NUMBERS, numbers);
+            IpcFieldCodec.putText(message, DEVICE_NAME, DEVICE_NAME_BYTES, deviceName);
             return message;
         }
 
@@ -243,9 +244,9 @@ public final class VotequorumMessages {
             if (length < BYTES) {
                 return null;
             }
-            int[] n = Field.ints(buffer, offset + NUMBERS, COUNT);
+            int[] n = IpcFieldCodec.ints(buffer, offset + NUMBERS, COUNT);
             return new InfoResponse(
-                    MessageHeader.error(buffer, offset),
+                    IpcMessageHeader.error(buffer, offset),
                     n[0],
                     n[1],
                     n[2],
@@ -255,7 +256,7 @@ public final class VotequorumMessages {
                     n[6],
                     n[7],
                     n[8],
-                    Field.text(buffer, offset + DEVICE_NAME, DEVICE_NAME_BYTES));
+                    IpcFieldCodec.text(buffer, offset + DEVICE_NAME, DEVICE_NAME_BYTES));
         }
     }
 
@@ -266,7 +267,7 @@ public final class VotequorumMessages {
      * The event for a quorum change, 48+8n bytes: quorate u32 @24, context u64 @32, n u32 @40, n times node u32 and
      * state u32 @48.
      */
-    public record QuorumEvent(boolean quorate, long context, List<NodeState> nodes) implements Message {
+    public record QuorumEvent(boolean quorate, long context, List<NodeState> nodes) implements IpcMessage {
         private static final int QUORATE = 24;
         private static final int CONTEXT = 32;
         private static final int COUNT = 40;
@@ -279,7 +280,7 @@ public final class VotequorumMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.event(QUORUM_EVENT, NODES + ENTRY * nodes.size());
+            byte[] message = IpcMessageHeader.event(QUORUM_EVENT, NODES + ENTRY * nodes.size());
             Endian.LITTLE.putInt(message, QUORATE, quorate ? 1 : 0);
             Endian.LITTLE.putLong(message, CONTEXT, context);
             Endian.LITTLE.putInt(message, COUNT, nodes.size());
@@ -297,12 +298,12 @@ public final class VotequorumMessages {
                 return null;
             }
             int count = Endian.LITTLE.getInt(buffer, offset + COUNT);
-            if (!Field.fits(count, ENTRY, NODES, length)) {
+            if (!IpcFieldCodec.fits(count, ENTRY, NODES, length)) {
                 return null;
             }
             List<NodeState> nodes = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
-                int[] entry = Field.ints(buffer, offset + NODES + ENTRY * i, 2);
+                int[] entry = IpcFieldCodec.ints(buffer, offset + NODES + ENTRY * i, 2);
                 nodes.add(new NodeState(entry[0], entry[1]));
             }
             return new QuorumEvent(
@@ -313,14 +314,14 @@ public final class VotequorumMessages {
     }
 
     /** The event for a change of the expected votes, 40 bytes: context u64 @24, expected votes u32 @32. */
-    public record ExpectedVotesEvent(long context, int expectedVotes) implements Message {
+    public record ExpectedVotesEvent(long context, int expectedVotes) implements IpcMessage {
         private static final int BYTES = 40;
         private static final int CONTEXT = 24;
         private static final int EXPECTED = 32;
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.event(EXPECTED_VOTES_EVENT, BYTES);
+            byte[] message = IpcMessageHeader.event(EXPECTED_VOTES_EVENT, BYTES);
             Endian.LITTLE.putLong(message, CONTEXT, context);
             Endian.LITTLE.putInt(message, EXPECTED, expectedVotes);
             return message;
@@ -336,7 +337,7 @@ public final class VotequorumMessages {
     }
 
     /** The event for a new node list, 56+4n bytes: context u64 @24, ring id @32, n u32 @48, node ids @56. */
-    public record NodeListEvent(long context, RingId ringId, int[] nodes) implements Message {
+    public record NodeListEvent(long context, RingId ringId, int[] nodes) implements IpcMessage {
         private static final int CONTEXT = 24;
         private static final int RING = 32;
         private static final int COUNT = 48;
@@ -344,11 +345,11 @@ public final class VotequorumMessages {
 
         @Override
         public byte[] encode() {
-            byte[] message = MessageHeader.event(NODE_LIST_EVENT, NODES + Integer.BYTES * nodes.length);
+            byte[] message = IpcMessageHeader.event(NODE_LIST_EVENT, NODES + Integer.BYTES * nodes.length);
             Endian.LITTLE.putLong(message, CONTEXT, context);
-            Field.putRing(message, RING, ringId);
+            IpcFieldCodec.putRing(message, RING, ringId);
             Endian.LITTLE.putInt(message, COUNT, nodes.length);
-            Field.putInts(message, NODES, nodes);
+            IpcFieldCodec.putInts(message, NODES, nodes);
             return message;
         }
 
@@ -357,13 +358,13 @@ public final class VotequorumMessages {
                 return null;
             }
             int count = Endian.LITTLE.getInt(buffer, offset + COUNT);
-            if (!Field.fits(count, Integer.BYTES, NODES, length)) {
+            if (!IpcFieldCodec.fits(count, Integer.BYTES, NODES, length)) {
                 return null;
             }
             return new NodeListEvent(
                     Endian.LITTLE.getLong(buffer, offset + CONTEXT),
-                    Field.ring(buffer, offset + RING),
-                    Field.ints(buffer, offset + NODES, count));
+                    IpcFieldCodec.ring(buffer, offset + RING),
+                    IpcFieldCodec.ints(buffer, offset + NODES, count));
         }
     }
 }

@@ -33,16 +33,16 @@ class HostileClientTest {
     Path directory;
 
     private final EchoService service = new EchoService();
-    private @Nullable ServerThread server;
+    private @Nullable TestIpcServer server;
     private @Nullable IpcClient good;
 
     private IpcSettings settings() {
-        return ServerThread.settings("quorate-hostile-", TransportKind.SHM, directory);
+        return TestIpcServer.settings("quorate-hostile-", IpcTransportKind.SHM, directory);
     }
 
     @BeforeEach
     void start() throws PosixException {
-        server = new ServerThread(settings(), service);
+        server = new TestIpcServer(settings(), service);
         good = IpcClient.connect(settings().service(), BUFFER, null);
         goodStillWorks();
     }
@@ -58,8 +58,8 @@ class HostileClientTest {
         return Objects.requireNonNull(server).lines();
     }
 
-    private RawClient bad() throws PosixException {
-        return new RawClient(settings().service(), BUFFER);
+    private RawShmClient bad() throws PosixException {
+        return new RawShmClient(settings().service(), BUFFER);
     }
 
     private void goodStillWorks() {
@@ -72,13 +72,13 @@ class HostileClientTest {
     }
 
     private void expectTheEnd(int disconnects) {
-        ConnectionTest.await(() -> service.disconnects.get() == disconnects);
+        IpcClientServerTest.await(() -> service.disconnects.get() == disconnects);
         goodStillWorks();
     }
 
     @Test
     void lyingChunkLength() throws PosixException {
-        try (RawClient bad = bad()) {
+        try (RawShmClient bad = bad()) {
             bad.put(EchoService.message(1, 200, 1));
             bad.spoil("request", "data", memory -> memory.set(JAVA_INT, 0, 0x7FFFFFF0));
             bad.wake();
@@ -89,7 +89,7 @@ class HostileClientTest {
 
     @Test
     void semaphoreWithoutChunks() throws PosixException {
-        try (RawClient bad = bad()) {
+        try (RawShmClient bad = bad()) {
             bad.spoil("request", "header", memory -> memory.set(JAVA_INT, SEMAPHORE, 70000));
             bad.wake();
             expectTheEnd(1);
@@ -99,7 +99,7 @@ class HostileClientTest {
     @ParameterizedTest
     @CsvSource({"201", "15", "0", "-1", "2147483647"})
     void headerSizeThatIsNotTheChunks(int size) throws PosixException {
-        try (RawClient bad = bad()) {
+        try (RawShmClient bad = bad()) {
             byte[] lying = EchoService.message(1, 200, 1);
             Endian.LITTLE.putInt(lying, 8, size);
             bad.put(lying);
@@ -111,7 +111,7 @@ class HostileClientTest {
 
     @Test
     void chunkShorterThanAHeader() throws PosixException {
-        try (RawClient bad = bad()) {
+        try (RawShmClient bad = bad()) {
             bad.put(new byte[15]);
             bad.wake();
             expectTheEnd(1);
@@ -121,7 +121,7 @@ class HostileClientTest {
     @ParameterizedTest
     @CsvSource({"event, 9", "response, 1"})
     void spoiltReadPositionOfARingTheServerWrites(String ring, int id) throws PosixException {
-        try (RawClient bad = bad()) {
+        try (RawShmClient bad = bad()) {
             bad.spoil(ring, "header", memory -> memory.set(JAVA_INT, READ, 0x7FFFFFFF));
             bad.put(EchoService.message(id, 200, 1));
             bad.wake();
@@ -131,7 +131,7 @@ class HostileClientTest {
 
     @Test
     void positionsTheServerMovesAreNotReadBack() throws PosixException {
-        try (RawClient bad = bad()) {
+        try (RawShmClient bad = bad()) {
             bad.spoil("response", "header", memory -> memory.set(JAVA_INT, WRITE, 0x7FFFFFFF));
             bad.echo(EchoService.message(1, 200, 1));
             assertThat(service.disconnects).hasValue(0);
@@ -141,7 +141,7 @@ class HostileClientTest {
     @ParameterizedTest
     @CsvSource({"request, data", "request, header", "response, data", "response, header"})
     void truncatedFile(String ring, String part) throws PosixException {
-        try (RawClient bad = bad()) {
+        try (RawShmClient bad = bad()) {
             bad.put(EchoService.message(1, 200, 1));
             bad.truncate(ring, part);
             bad.wake();
@@ -161,7 +161,7 @@ class HostileClientTest {
         List<String> rings = List.of("request", "response", "event");
         int rounds = 60;
         for (int i = 0; i < rounds; i++) {
-            try (RawClient bad = bad()) {
+            try (RawShmClient bad = bad()) {
                 for (int j = 0; j < 20; j++) {
                     bad.echo(request);
                 }

@@ -11,8 +11,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.descriptor.Descriptor;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.descriptor.DescriptorSyscalls;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /**
@@ -62,7 +62,7 @@ public final class Epoll implements AutoCloseable {
     private static final int DATA_OFFSET = PACKED ? 4 : 8;
 
     private final Arena arena = Arena.ofShared();
-    private final CallState state = new CallState(arena);
+    private final ErrnoCapture state = new ErrnoCapture(arena);
     private final MemorySegment timespec = arena.allocate(16, 8);
     private final MemorySegment change = arena.allocate(EVENT_BYTES, 8);
     private final MemorySegment events;
@@ -192,7 +192,7 @@ public final class Epoll implements AutoCloseable {
 
     @Override
     public void close() {
-        Descriptor.close(fd);
+        DescriptorSyscalls.close(fd);
         arena.close();
     }
 }

@@ -8,8 +8,8 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.descriptor.Descriptor;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.descriptor.DescriptorSyscalls;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /** A counter that wakes an {@link Epoll} from any thread. */
@@ -25,7 +25,7 @@ public final class EventFd implements AutoCloseable {
     private final int fd;
 
     public EventFd() throws PosixException {
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         try {
             this.fd = (int) EVENTFD.invokeExact(state.segment(), 0, CLOEXEC_NONBLOCK);
         } catch (Throwable thrown) {
@@ -45,7 +45,8 @@ public final class EventFd implements AutoCloseable {
     public void signal() {
         // The only possible error is a full counter, which wakes the waiter too.
         try {
-            int ignored = (int) EVENTFD_WRITE.invokeExact(CallState.ofThread().segment(), fd, 1L);
+            int ignored =
+                    (int) EVENTFD_WRITE.invokeExact(ErrnoCapture.ofThread().segment(), fd, 1L);
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }
@@ -56,7 +57,7 @@ public final class EventFd implements AutoCloseable {
      */
     public long drain() {
         try {
-            int result = (int) EVENTFD_READ.invokeExact(CallState.ofThread().segment(), fd, counter);
+            int result = (int) EVENTFD_READ.invokeExact(ErrnoCapture.ofThread().segment(), fd, counter);
             return result == 0 ? counter.get(JAVA_LONG, 0) : 0;
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
@@ -66,7 +67,7 @@ public final class EventFd implements AutoCloseable {
     /** Closes the descriptor. No thread may call {@link #signal} afterwards. */
     @Override
     public void close() {
-        Descriptor.close(fd);
+        DescriptorSyscalls.close(fd);
         arena.close();
     }
 }

@@ -10,7 +10,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /**
@@ -44,7 +44,7 @@ public final class Poll {
      */
     public static long await(int first, int firstInterest, int second, int secondInterest, int millis)
             throws PosixException {
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment entries = arena.allocate(2L * ENTRY, 8);
             set(entries, 0, first, firstInterest);

@@ -18,9 +18,9 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.descriptor.Descriptor;
+import org.quorate.posix.descriptor.DescriptorSyscalls;
 import org.quorate.posix.function.FunctionPointers;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /**
@@ -38,7 +38,7 @@ public final class FuseDevice implements AutoCloseable {
 
     private final int fd;
     private final MemorySegment incoming;
-    private final CallState reading = new CallState(Arena.ofAuto());
+    private final ErrnoCapture reading = new ErrnoCapture(Arena.ofAuto());
     private final ThreadLocal<MemorySegment> outgoing;
 
     /** The lock that writers hold, so that none writes to a descriptor number that has been closed and reused. */
@@ -69,7 +69,7 @@ public final class FuseDevice implements AutoCloseable {
         }
         MethodHandle open =
                 FunctionPointers.caller(MethodType.methodType(int.class, MemorySegment.class, MemorySegment.class));
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         int fd;
         int result;
         try (Arena arena = Arena.ofConfined()) {
@@ -84,7 +84,7 @@ public final class FuseDevice implements AutoCloseable {
         }
         if (result < 0) {
             int errno = state.errno();
-            Descriptor.close(fd);
+            DescriptorSyscalls.close(fd);
             throw new PosixException("fcntl", errno);
         }
         return new FuseDevice(fd, mostBytes);
@@ -93,7 +93,7 @@ public final class FuseDevice implements AutoCloseable {
     /** Returns the page size, which is the unit in which the kernel limits requests. */
     public static int pageBytes() {
         try {
-            return (int) GETPAGESIZE.invokeExact(CallState.ofThread().segment());
+            return (int) GETPAGESIZE.invokeExact(ErrnoCapture.ofThread().segment());
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }
@@ -136,7 +136,7 @@ public final class FuseDevice implements AutoCloseable {
     public int write(byte[] message) {
         MemorySegment buffer = outgoing.get();
         MemorySegment.copy(message, 0, buffer, JAVA_BYTE, 0, message.length);
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         use.readLock().lock();
         try {
             if (closed) {
@@ -161,7 +161,7 @@ public final class FuseDevice implements AutoCloseable {
         try {
             if (wasOpen && use.writeLock().tryLock(CLOSE_SECONDS, TimeUnit.SECONDS)) {
                 try {
-                    Descriptor.close(fd);
+                    DescriptorSyscalls.close(fd);
                 } finally {
                     use.writeLock().unlock();
                 }

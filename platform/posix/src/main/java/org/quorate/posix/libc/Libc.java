@@ -24,7 +24,7 @@ public final class Libc {
     private Libc() {}
 
     /**
-     * Links a function. Its handle takes the {@link CallState} segment as the first argument and stores errno there.
+     * Links a function. Its handle takes the {@link ErrnoCapture} segment as the first argument and stores errno there.
      */
     public static MethodHandle function(String name, MemoryLayout result, MemoryLayout... arguments) {
         return LINKER.downcallHandle(symbol(name), FunctionDescriptor.of(result, arguments), CAPTURE_ERRNO);
@@ -64,7 +64,7 @@ public final class Libc {
     }
 
     /**
-     * Links a function that has no result. Its handle does not capture errno and takes no {@link CallState} argument.
+     * Links a function that has no result. Its handle does not capture errno and takes no {@link ErrnoCapture} argument.
      */
     public static MethodHandle procedure(String name, MemoryLayout... arguments) {
         return LINKER.downcallHandle(symbol(name), FunctionDescriptor.ofVoid(arguments));

@@ -19,7 +19,7 @@ public final class Syslog implements AutoCloseable {
         "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"
     };
 
-    private final LocalDatagrams datagrams;
+    private final UnixDatagramSender datagrams;
     private final String identAndPid;
     private long lostLines;
 
@@ -33,7 +33,7 @@ public final class Syslog implements AutoCloseable {
     }
 
     public Syslog(String ident, String socketPath) throws PosixException {
-        this.datagrams = new LocalDatagrams(UnixAddress.ofPath(socketPath));
+        this.datagrams = new UnixDatagramSender(UnixAddress.ofPath(socketPath));
         this.identAndPid = ident + "[" + ProcessHandle.current().pid() + "]: ";
     }
 

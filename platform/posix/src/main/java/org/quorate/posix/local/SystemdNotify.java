@@ -87,7 +87,7 @@ public final class SystemdNotify {
         if (socket == null) {
             return;
         }
-        try (LocalDatagrams datagrams = new LocalDatagrams(socket)) {
+        try (UnixDatagramSender datagrams = new UnixDatagramSender(socket)) {
             int errno = datagrams.send(assignments.getBytes(StandardCharsets.UTF_8));
             if (errno != 0) {
                 throw new PosixException("notify " + socket, errno);

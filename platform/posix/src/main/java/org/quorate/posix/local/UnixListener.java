@@ -9,8 +9,8 @@ import java.lang.invoke.MethodHandle;
 import org.jspecify.annotations.Nullable;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.descriptor.Descriptor;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.descriptor.DescriptorSyscalls;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 import org.quorate.posix.libc.SocketStructures;
 
@@ -36,10 +36,10 @@ public final class UnixListener implements AutoCloseable {
      */
     public static UnixListener listen(UnixAddress address, UnixSocket.Type type, int backlog, boolean passCredentials)
             throws PosixException {
-        int fd = Descriptor.socket(UnixSocket.AF_UNIX, type.number | SocketStructures.SOCK_NONBLOCK, 0);
+        int fd = DescriptorSyscalls.socket(UnixSocket.AF_UNIX, type.number | SocketStructures.SOCK_NONBLOCK, 0);
         boolean done = false;
         try (Arena arena = Arena.ofConfined()) {
-            int errno = Descriptor.bind(fd, address.sockaddr(arena), address.sockaddrLength());
+            int errno = DescriptorSyscalls.bind(fd, address.sockaddr(arena), address.sockaddrLength());
             if (errno != 0) {
                 throw new PosixException("bind " + address, errno);
             }
@@ -51,13 +51,13 @@ public final class UnixListener implements AutoCloseable {
             return new UnixListener(fd);
         } finally {
             if (!done) {
-                Descriptor.close(fd);
+                DescriptorSyscalls.close(fd);
             }
         }
     }
 
     private static void listen(int fd, int backlog, UnixAddress address) throws PosixException {
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         int result;
         try {
             result = (int) LISTEN.invokeExact(state.segment(), fd, backlog);
@@ -79,7 +79,7 @@ public final class UnixListener implements AutoCloseable {
      * backlog.
      */
     public @Nullable UnixSocket accept() throws PosixException {
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         int accepted;
         try {
             accepted = (int) ACCEPT4.invokeExact(state.segment(), fd, MemorySegment.NULL, MemorySegment.NULL, FLAGS);
@@ -98,6 +98,6 @@ public final class UnixListener implements AutoCloseable {
 
     @Override
     public void close() {
-        Descriptor.close(fd);
+        DescriptorSyscalls.close(fd);
     }
 }

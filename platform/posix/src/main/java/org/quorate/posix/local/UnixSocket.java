@@ -12,8 +12,8 @@ import java.lang.invoke.MethodHandle;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.descriptor.Descriptor;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.descriptor.DescriptorSyscalls;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 import org.quorate.posix.libc.SocketStructures;
 
@@ -62,11 +62,11 @@ public final class UnixSocket implements AutoCloseable {
 
     /** Creates a non-blocking datagram socket that is bound to the address. {@link #connectTo} sets its peer. */
     public static UnixSocket bindDatagram(UnixAddress address) throws PosixException {
-        int fd = Descriptor.socket(AF_UNIX, SocketStructures.SOCK_DGRAM | SocketStructures.SOCK_NONBLOCK, 0);
+        int fd = DescriptorSyscalls.socket(AF_UNIX, SocketStructures.SOCK_DGRAM | SocketStructures.SOCK_NONBLOCK, 0);
         try (Arena arena = Arena.ofConfined()) {
-            int errno = Descriptor.bind(fd, address.sockaddr(arena), address.sockaddrLength());
+            int errno = DescriptorSyscalls.bind(fd, address.sockaddr(arena), address.sockaddrLength());
             if (errno != 0) {
-                Descriptor.close(fd);
+                DescriptorSyscalls.close(fd);
                 throw new PosixException("bind " + address, errno);
             }
         }
@@ -78,7 +78,7 @@ public final class UnixSocket implements AutoCloseable {
      * exist.
      */
     public int connectTo(UnixAddress address) {
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         try (Arena arena = Arena.ofConfined()) {
             int result =
                     (int) CONNECT.invokeExact(state.segment(), fd, address.sockaddr(arena), address.sockaddrLength());
@@ -92,16 +92,16 @@ public final class UnixSocket implements AutoCloseable {
     public void growBuffers(int bytes) throws PosixException {
         for (int option : new int[] {SO_SNDBUF, SO_RCVBUF}) {
             String name = option == SO_SNDBUF ? "SO_SNDBUF" : "SO_RCVBUF";
-            if (Descriptor.getIntOption(fd, SOL_SOCKET, option, name) <= bytes) {
-                Descriptor.setOption(fd, SOL_SOCKET, option, bytes, name);
+            if (DescriptorSyscalls.getIntOption(fd, SOL_SOCKET, option, name) <= bytes) {
+                DescriptorSyscalls.setOption(fd, SOL_SOCKET, option, bytes, name);
             }
         }
     }
 
     /** Connects to a listener. It fails with EAGAIN if the listener's backlog is full. */
     public static UnixSocket connect(UnixAddress address, Type type) throws PosixException {
-        int fd = Descriptor.socket(AF_UNIX, type.number | SocketStructures.SOCK_NONBLOCK, 0);
-        CallState state = CallState.ofThread();
+        int fd = DescriptorSyscalls.socket(AF_UNIX, type.number | SocketStructures.SOCK_NONBLOCK, 0);
+        ErrnoCapture state = ErrnoCapture.ofThread();
         int result;
         try (Arena arena = Arena.ofConfined()) {
             result = (int) CONNECT.invokeExact(state.segment(), fd, address.sockaddr(arena), address.sockaddrLength());
@@ -110,7 +110,7 @@ public final class UnixSocket implements AutoCloseable {
         }
         if (result != 0) {
             int errno = state.errno();
-            Descriptor.close(fd);
+            DescriptorSyscalls.close(fd);
             throw new PosixException("connect " + address, errno);
         }
         return new UnixSocket(fd);
@@ -155,7 +155,7 @@ public final class UnixSocket implements AutoCloseable {
      */
     public int readWithCredentials(byte[] buffer, int offset, int length, Consumer<PeerCredentials> credentials) {
         Objects.checkFromIndexSize(offset, length, buffer.length);
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment data = arena.allocate(Math.max(1, length));
             MemorySegment vector = arena.allocate(SocketStructures.IOVEC_BYTES, 8);
@@ -191,7 +191,7 @@ public final class UnixSocket implements AutoCloseable {
 
     private int transfer(MethodHandle function, byte[] buffer, int offset, int length, int flags) {
         Objects.checkFromIndexSize(offset, length, buffer.length);
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         MemorySegment bytes = MemorySegment.ofArray(buffer).asSlice(offset, length);
         try {
             long result = (long) function.invokeExact(state.segment(), fd, bytes, (long) length, flags);
@@ -204,7 +204,7 @@ public final class UnixSocket implements AutoCloseable {
     public PeerCredentials peerCredentials() throws PosixException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment ucred = arena.allocate(12, 4);
-            Descriptor.getOption(fd, SOL_SOCKET, SO_PEERCRED, ucred, "SO_PEERCRED");
+            DescriptorSyscalls.getOption(fd, SOL_SOCKET, SO_PEERCRED, ucred, "SO_PEERCRED");
             return new PeerCredentials(ucred.get(JAVA_INT, 0), ucred.get(JAVA_INT, 4), ucred.get(JAVA_INT, 8));
         }
     }
@@ -215,13 +215,13 @@ public final class UnixSocket implements AutoCloseable {
     }
 
     static void passCredentials(int fd, boolean on) throws PosixException {
-        Descriptor.setOption(fd, SOL_SOCKET, SO_PASSCRED, on ? 1 : 0, "SO_PASSCRED");
+        DescriptorSyscalls.setOption(fd, SOL_SOCKET, SO_PASSCRED, on ? 1 : 0, "SO_PASSCRED");
     }
 
     /** Shuts down both directions immediately, for every process that shares the socket. */
     public void shutdown() {
         try {
-            int ignored = (int) SHUTDOWN.invokeExact(CallState.ofThread().segment(), fd, 2);
+            int ignored = (int) SHUTDOWN.invokeExact(ErrnoCapture.ofThread().segment(), fd, 2);
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }
@@ -229,6 +229,6 @@ public final class UnixSocket implements AutoCloseable {
 
     @Override
     public void close() {
-        Descriptor.close(fd);
+        DescriptorSyscalls.close(fd);
     }
 }

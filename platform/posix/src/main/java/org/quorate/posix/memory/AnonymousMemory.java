@@ -2,7 +2,7 @@ package org.quorate.posix.memory;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import org.quorate.posix.libc.Pages;
+import org.quorate.posix.libc.PageAllocator;
 
 /** Allocates zeroed off-heap memory that comes directly from the kernel and is returned to it. */
 public final class AnonymousMemory {
@@ -14,6 +14,6 @@ public final class AnonymousMemory {
      * @throws OutOfMemoryError if the kernel refuses
      */
     public static MemorySegment allocate(Arena arena, long bytes) {
-        return Pages.allocate(arena, bytes);
+        return PageAllocator.allocate(arena, bytes);
     }
 }

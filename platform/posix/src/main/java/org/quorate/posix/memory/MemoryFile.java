@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.descriptor.Descriptor;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.descriptor.DescriptorSyscalls;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /**
@@ -58,7 +58,7 @@ public final class MemoryFile implements AutoCloseable {
     }
 
     private static int create(String name, int flags) {
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         try (Arena arena = Arena.ofConfined()) {
             int fd = (int) CREATE.invokeExact(state.segment(), arena.allocateFrom(name), flags);
             return fd >= 0 ? fd : -state.errno();
@@ -75,6 +75,6 @@ public final class MemoryFile implements AutoCloseable {
     /** Closes the file. Existing mappings and loaded libraries stay valid. */
     @Override
     public void close() {
-        Descriptor.close(fd);
+        DescriptorSyscalls.close(fd);
     }
 }

@@ -8,8 +8,8 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.descriptor.Descriptor;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.descriptor.DescriptorSyscalls;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /**
@@ -44,7 +44,7 @@ public final class SharedMemory {
     /** Returns the page size in bytes: 4 KiB on x86-64, and 4, 16 or 64 KiB on aarch64. */
     public static int pageBytes() {
         try {
-            return (int) (long) SYSCONF.invokeExact(CallState.ofThread().segment(), SC_PAGESIZE);
+            return (int) (long) SYSCONF.invokeExact(ErrnoCapture.ofThread().segment(), SC_PAGESIZE);
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }
@@ -59,7 +59,7 @@ public final class SharedMemory {
     public static MemorySegment create(String path, long bytes, int uid, int gid, Arena arena) throws PosixException {
         int fd = open(path, O_RDWR_CLOEXEC | O_CREAT_EXCL);
         try {
-            CallState state = CallState.ofThread();
+            ErrnoCapture state = ErrnoCapture.ofThread();
             if ((int) FTRUNCATE.invokeExact(state.segment(), fd, bytes) != 0) {
                 throw new PosixException("ftruncate " + path, state.errno());
             }
@@ -75,7 +75,7 @@ public final class SharedMemory {
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         } finally {
-            Descriptor.close(fd);
+            DescriptorSyscalls.close(fd);
         }
     }
 
@@ -83,7 +83,7 @@ public final class SharedMemory {
     public static MemorySegment open(String path, long bytes, Arena arena) throws PosixException {
         int fd = open(path, O_RDWR_CLOEXEC);
         try {
-            CallState state = CallState.ofThread();
+            ErrnoCapture state = ErrnoCapture.ofThread();
             if ((int) FTRUNCATE.invokeExact(state.segment(), fd, bytes) != 0) {
                 throw new PosixException("ftruncate " + path, state.errno());
             }
@@ -93,12 +93,12 @@ public final class SharedMemory {
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         } finally {
-            Descriptor.close(fd);
+            DescriptorSyscalls.close(fd);
         }
     }
 
     private static int open(String path, int flags) throws PosixException {
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         int fd;
         try (Arena arena = Arena.ofConfined()) {
             fd = (int) OPEN.invokeExact(state.segment(), arena.allocateFrom(path), flags, MODE);
@@ -112,7 +112,7 @@ public final class SharedMemory {
     }
 
     private static MemorySegment map(String path, int fd, long bytes, Arena arena) throws Throwable {
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         MemorySegment address = (MemorySegment)
                 MMAP.invokeExact(state.segment(), MemorySegment.NULL, bytes, PROT_READ_WRITE, MAP_SHARED, fd, 0L);
         if (address.address() == -1L) {
@@ -123,7 +123,7 @@ public final class SharedMemory {
 
     private static void unmap(MemorySegment mapping) {
         try {
-            int ignored = (int) MUNMAP.invokeExact(CallState.ofThread().segment(), mapping, mapping.byteSize());
+            int ignored = (int) MUNMAP.invokeExact(ErrnoCapture.ofThread().segment(), mapping, mapping.byteSize());
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }

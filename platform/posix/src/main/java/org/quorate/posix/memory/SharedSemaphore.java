@@ -10,7 +10,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /**
@@ -127,7 +127,7 @@ public final class SharedSemaphore {
     private void call(int operation, int value, MemorySegment timeout) {
         try {
             long ignored = (long)
-                    SYSCALL.invokeExact(CallState.ofThread().segment(), SYS_FUTEX, futex, operation, value, timeout);
+                    SYSCALL.invokeExact(ErrnoCapture.ofThread().segment(), SYS_FUTEX, futex, operation, value, timeout);
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }

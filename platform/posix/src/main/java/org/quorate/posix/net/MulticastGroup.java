@@ -7,7 +7,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import org.quorate.base.IpAddress;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.descriptor.Descriptor;
+import org.quorate.posix.descriptor.DescriptorSyscalls;
 
 /**
  * A multicast group or a broadcast address, as seen from one interface of this machine.
@@ -34,7 +34,7 @@ public record MulticastGroup(UdpAddress address, IpAddress local, int interfaceI
     /** Opens a socket that receives only what is sent to the group. Several such sockets may be open on one machine. */
     public UdpSocket openReceiver() throws PosixException {
         return UdpSocket.openForGroup(address, fd -> {
-            Descriptor.setOption(fd, SOL_SOCKET, SO_REUSEADDR, 1, "SO_REUSEADDR");
+            DescriptorSyscalls.setOption(fd, SOL_SOCKET, SO_REUSEADDR, 1, "SO_REUSEADDR");
             if (isMulticast()) {
                 join(fd);
             }
@@ -50,16 +50,16 @@ public record MulticastGroup(UdpAddress address, IpAddress local, int interfaceI
      */
     public UdpSocket openSender(UdpAddress from, int ttl) throws PosixException {
         return UdpSocket.openForGroup(from, fd -> {
-            Descriptor.setOption(fd, SOL_SOCKET, SO_REUSEADDR, 1, "SO_REUSEADDR");
+            DescriptorSyscalls.setOption(fd, SOL_SOCKET, SO_REUSEADDR, 1, "SO_REUSEADDR");
             if (local.isV6()) {
-                Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_MULTICAST_LOOP, 0, "IPV6_MULTICAST_LOOP");
-                Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_MULTICAST_HOPS, ttl, "IPV6_MULTICAST_HOPS");
-                Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_MULTICAST_IF, interfaceIndex, "IPV6_MULTICAST_IF");
+                DescriptorSyscalls.setOption(fd, IPPROTO_IPV6, IPV6_MULTICAST_LOOP, 0, "IPV6_MULTICAST_LOOP");
+                DescriptorSyscalls.setOption(fd, IPPROTO_IPV6, IPV6_MULTICAST_HOPS, ttl, "IPV6_MULTICAST_HOPS");
+                DescriptorSyscalls.setOption(fd, IPPROTO_IPV6, IPV6_MULTICAST_IF, interfaceIndex, "IPV6_MULTICAST_IF");
                 return;
             }
-            Descriptor.setOption(fd, SOL_SOCKET, SO_BROADCAST, 1, "SO_BROADCAST");
-            Descriptor.setOption(fd, IPPROTO_IP, IP_MULTICAST_LOOP, 0, "IP_MULTICAST_LOOP");
-            Descriptor.setOption(fd, IPPROTO_IP, IP_MULTICAST_TTL, ttl, "IP_MULTICAST_TTL");
+            DescriptorSyscalls.setOption(fd, SOL_SOCKET, SO_BROADCAST, 1, "SO_BROADCAST");
+            DescriptorSyscalls.setOption(fd, IPPROTO_IP, IP_MULTICAST_LOOP, 0, "IP_MULTICAST_LOOP");
+            DescriptorSyscalls.setOption(fd, IPPROTO_IP, IP_MULTICAST_TTL, ttl, "IP_MULTICAST_TTL");
             set(fd, IPPROTO_IP, IP_MULTICAST_IF, "IP_MULTICAST_IF", IpAddress.of("0.0.0.0"), local);
         });
     }
@@ -95,7 +95,7 @@ public record MulticastGroup(UdpAddress address, IpAddress local, int interfaceI
                 at += part.length;
             }
             value.set(JAVA_INT, at, interfaceIndex);
-            int errno = Descriptor.trySetOption(fd, level, option, value);
+            int errno = DescriptorSyscalls.trySetOption(fd, level, option, value);
             if (errno != 0) {
                 throw new PosixException("setsockopt " + name + " " + address, errno);
             }

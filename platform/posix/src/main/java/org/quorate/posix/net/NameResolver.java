@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /**
@@ -71,7 +71,7 @@ public final class NameResolver {
             hints.set(JAVA_INT, SOCKTYPE, SOCK_DGRAM);
             MemorySegment result = arena.allocate(ADDRESS);
             int error = (int) GETADDRINFO.invokeExact(
-                    CallState.ofThread().segment(), arena.allocateFrom(name), MemorySegment.NULL, hints, result);
+                    ErrnoCapture.ofThread().segment(), arena.allocateFrom(name), MemorySegment.NULL, hints, result);
             if (error != 0) {
                 return List.of();
             }
@@ -177,7 +177,7 @@ public final class NameResolver {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment name = arena.allocate(MAX_NAME_BYTES);
             int error = (int) GETNAMEINFO.invokeExact(
-                    CallState.ofThread().segment(),
+                    ErrnoCapture.ofThread().segment(),
                     socketAddress.sockaddr(arena),
                     socketAddress.sockaddrLength(),
                     name,

@@ -33,7 +33,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 import org.quorate.posix.libc.SocketStructures;
 
@@ -61,8 +61,8 @@ public final class SocketErrorQueue implements AutoCloseable {
     private static final int PAYLOAD_BYTES = 64;
 
     private final Arena arena = Arena.ofShared();
-    private final CallState state = new CallState(arena);
-    private final SourceAddresses addresses = new SourceAddresses();
+    private final ErrnoCapture state = new ErrnoCapture(arena);
+    private final SourceAddressCache addresses = new SourceAddressCache();
     private final MemorySegment header = arena.allocate(MSGHDR_BYTES, 8);
     private final MemorySegment name = arena.allocate(SIN6_BYTES, 8);
     private final MemorySegment control = arena.allocate(CONTROL_BYTES, 8);

@@ -26,9 +26,9 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import org.quorate.base.IpAddress;
 import org.quorate.posix.Errno;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
-import org.quorate.posix.libc.Pages;
+import org.quorate.posix.libc.PageAllocator;
 import org.quorate.posix.libc.SocketStructures;
 
 /**
@@ -47,8 +47,8 @@ public final class UdpReceiveBatch implements AutoCloseable {
     private static final int CONTROL_BYTES = 64;
 
     private final Arena arena = Arena.ofShared();
-    private final CallState state = new CallState(arena);
-    private final SourceAddresses sources = new SourceAddresses();
+    private final ErrnoCapture state = new ErrnoCapture(arena);
+    private final SourceAddressCache sources = new SourceAddressCache();
     private final byte[] buffer = new byte[SLOT_BYTES];
     private final int slots;
     private final MemorySegment data;
@@ -67,7 +67,7 @@ public final class UdpReceiveBatch implements AutoCloseable {
             throw new IllegalArgumentException("the number of slots must be in 1..1024, not " + slots);
         }
         this.slots = slots;
-        this.data = Pages.allocate(arena, (long) slots * SLOT_BYTES);
+        this.data = PageAllocator.allocate(arena, (long) slots * SLOT_BYTES);
         this.headers = arena.allocate((long) slots * MMSGHDR_BYTES, 8);
         this.names = arena.allocate((long) slots * NAME_BYTES, 8);
         this.controls = arena.allocate((long) slots * CONTROL_BYTES, 8);

@@ -29,9 +29,9 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import org.jspecify.annotations.Nullable;
 import org.quorate.posix.Errno;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
-import org.quorate.posix.libc.Pages;
+import org.quorate.posix.libc.PageAllocator;
 
 /**
  * Collects datagrams for one socket and sends them with as few system calls as possible. A run of equally sized
@@ -68,7 +68,7 @@ public final class UdpSendBatch implements AutoCloseable {
     private static final int ATTEMPTS = 3;
 
     private final Arena arena = Arena.ofShared();
-    private final CallState state = new CallState(arena);
+    private final ErrnoCapture state = new ErrnoCapture(arena);
     private final UdpSocket socket;
 
     private final MemorySegment data;
@@ -111,11 +111,11 @@ public final class UdpSendBatch implements AutoCloseable {
         this.capacityBytes = capacityBytes;
         this.maxMessages = maxMessages;
         this.maxEntries = maxMessages;
-        this.data = Pages.allocate(arena, capacityBytes);
-        this.headers = Pages.allocate(arena, (long) maxMessages * MMSGHDR_BYTES);
-        this.vectors = Pages.allocate(arena, (long) maxMessages * IOVEC_BYTES);
-        this.names = Pages.allocate(arena, (long) maxMessages * NAME_BYTES);
-        this.controls = Pages.allocate(arena, (long) maxMessages * CONTROL_BYTES);
+        this.data = PageAllocator.allocate(arena, capacityBytes);
+        this.headers = PageAllocator.allocate(arena, (long) maxMessages * MMSGHDR_BYTES);
+        this.vectors = PageAllocator.allocate(arena, (long) maxMessages * IOVEC_BYTES);
+        this.names = PageAllocator.allocate(arena, (long) maxMessages * NAME_BYTES);
+        this.controls = PageAllocator.allocate(arena, (long) maxMessages * CONTROL_BYTES);
         this.entryDestination = new UdpAddress[maxEntries];
         this.entryEnd = new int[maxEntries];
         this.messageDestination = new UdpAddress[maxMessages];

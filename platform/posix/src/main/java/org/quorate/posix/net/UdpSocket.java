@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.base.IpAddress;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.descriptor.Descriptor;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.descriptor.DescriptorSyscalls;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /**
@@ -68,7 +68,7 @@ public final class UdpSocket implements AutoCloseable {
 
     private final int fd;
     private final UdpAddress local;
-    private final List<CappedBuffer> cappedBuffers;
+    private final List<CappedSocketBuffer> cappedBuffers;
     private final boolean receiveOffload;
     private final Fragmentation fragmentation;
     private boolean segmentationOffload;
@@ -77,7 +77,7 @@ public final class UdpSocket implements AutoCloseable {
             int fd,
             UdpAddress local,
             Fragmentation fragmentation,
-            List<CappedBuffer> cappedBuffers,
+            List<CappedSocketBuffer> cappedBuffers,
             boolean segmentationOffload,
             boolean receiveOffload) {
         this.fd = fd;
@@ -106,48 +106,48 @@ public final class UdpSocket implements AutoCloseable {
     }
 
     /** Opens a socket for a {@link MulticastGroup}. The kernel fragments its datagrams where necessary. */
-    static UdpSocket openForGroup(UdpAddress local, Preparation preparation) throws PosixException {
-        return open(local, Fragmentation.BY_KERNEL, true, preparation);
+    static UdpSocket openForGroup(UdpAddress local, SocketConfigurer socketConfigurer) throws PosixException {
+        return open(local, Fragmentation.BY_KERNEL, true, socketConfigurer);
     }
 
     /** Sets options before the socket is bound. */
     @FunctionalInterface
-    interface Preparation {
+    interface SocketConfigurer {
         void prepare(int fd) throws PosixException;
     }
 
     private static UdpSocket open(
-            UdpAddress local, Fragmentation fragmentation, boolean offload, Preparation preparation)
+            UdpAddress local, Fragmentation fragmentation, boolean offload, SocketConfigurer socketConfigurer)
             throws PosixException {
         boolean v6 = local.ip().isV6();
-        int fd = Descriptor.socket(v6 ? AF_INET6 : AF_INET, SOCK_DGRAM | SOCK_NONBLOCK, 0);
+        int fd = DescriptorSyscalls.socket(v6 ? AF_INET6 : AF_INET, SOCK_DGRAM | SOCK_NONBLOCK, 0);
         boolean done = false;
         try {
-            List<CappedBuffer> capped = new ArrayList<>();
-            sizeBuffer(fd, CappedBuffer.SO_RCVBUF, SO_RCVBUFFORCE, capped);
-            sizeBuffer(fd, CappedBuffer.SO_SNDBUF, SO_SNDBUFFORCE, capped);
-            Descriptor.setOption(fd, SOL_SOCKET, SO_PRIORITY, PRIORITY_INTERACTIVE, "SO_PRIORITY");
-            Descriptor.setOption(fd, IPPROTO_IP, IP_TOS, TOS_LOW_DELAY, "IP_TOS");
-            Descriptor.setOption(fd, IPPROTO_IP, IP_FREEBIND, 1, "IP_FREEBIND");
+            List<CappedSocketBuffer> capped = new ArrayList<>();
+            sizeBuffer(fd, CappedSocketBuffer.SO_RCVBUF, SO_RCVBUFFORCE, capped);
+            sizeBuffer(fd, CappedSocketBuffer.SO_SNDBUF, SO_SNDBUFFORCE, capped);
+            DescriptorSyscalls.setOption(fd, SOL_SOCKET, SO_PRIORITY, PRIORITY_INTERACTIVE, "SO_PRIORITY");
+            DescriptorSyscalls.setOption(fd, IPPROTO_IP, IP_TOS, TOS_LOW_DELAY, "IP_TOS");
+            DescriptorSyscalls.setOption(fd, IPPROTO_IP, IP_FREEBIND, 1, "IP_FREEBIND");
             setFragmentation(fd, v6, fragmentation);
             if (v6) {
-                Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_V6ONLY, 1, "IPV6_V6ONLY");
-                Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_RECVERR, 1, "IPV6_RECVERR");
+                DescriptorSyscalls.setOption(fd, IPPROTO_IPV6, IPV6_V6ONLY, 1, "IPV6_V6ONLY");
+                DescriptorSyscalls.setOption(fd, IPPROTO_IPV6, IPV6_RECVERR, 1, "IPV6_RECVERR");
             } else {
-                Descriptor.setOption(fd, IPPROTO_IP, IP_RECVERR, 1, "IP_RECVERR");
+                DescriptorSyscalls.setOption(fd, IPPROTO_IP, IP_RECVERR, 1, "IP_RECVERR");
             }
-            preparation.prepare(fd);
+            socketConfigurer.prepare(fd);
             bind(fd, local);
             // Setting the default segment size to 0 changes nothing and shows whether the kernel supports the option.
-            boolean segments = offload && Descriptor.trySetOption(fd, SOL_UDP, UDP_SEGMENT, 0) == 0;
-            boolean coalesces = offload && Descriptor.trySetOption(fd, SOL_UDP, UDP_GRO, 1) == 0;
+            boolean segments = offload && DescriptorSyscalls.trySetOption(fd, SOL_UDP, UDP_SEGMENT, 0) == 0;
+            boolean coalesces = offload && DescriptorSyscalls.trySetOption(fd, SOL_UDP, UDP_GRO, 1) == 0;
             UdpAddress bound = new UdpAddress(local.ip(), boundPort(fd));
             UdpSocket socket = new UdpSocket(fd, bound, fragmentation, capped, segments, coalesces);
             done = true;
             return socket;
         } finally {
             if (!done) {
-                Descriptor.close(fd);
+                DescriptorSyscalls.close(fd);
             }
         }
     }
@@ -156,35 +156,35 @@ public final class UdpSocket implements AutoCloseable {
         boolean forbidden = fragmentation == Fragmentation.FORBIDDEN;
         int discovery = forbidden ? PMTUDISC_PROBE : PMTUDISC_DONT;
         if (v6) {
-            Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_MTU_DISCOVER, discovery, "IPV6_MTU_DISCOVER");
-            Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_DONTFRAG, forbidden ? 1 : 0, "IPV6_DONTFRAG");
+            DescriptorSyscalls.setOption(fd, IPPROTO_IPV6, IPV6_MTU_DISCOVER, discovery, "IPV6_MTU_DISCOVER");
+            DescriptorSyscalls.setOption(fd, IPPROTO_IPV6, IPV6_DONTFRAG, forbidden ? 1 : 0, "IPV6_DONTFRAG");
         } else {
-            Descriptor.setOption(fd, IPPROTO_IP, IP_MTU_DISCOVER, discovery, "IP_MTU_DISCOVER");
+            DescriptorSyscalls.setOption(fd, IPPROTO_IP, IP_MTU_DISCOVER, discovery, "IP_MTU_DISCOVER");
         }
     }
 
     /** Enlarges the receive buffer as far as this process is allowed to. */
     static void enlargeReceiveBuffer(int fd) throws PosixException {
-        sizeBuffer(fd, CappedBuffer.SO_RCVBUF, SO_RCVBUFFORCE, new ArrayList<>());
+        sizeBuffer(fd, CappedSocketBuffer.SO_RCVBUF, SO_RCVBUFFORCE, new ArrayList<>());
     }
 
-    private static void sizeBuffer(int fd, int option, int forceOption, List<CappedBuffer> capped)
+    private static void sizeBuffer(int fd, int option, int forceOption, List<CappedSocketBuffer> capped)
             throws PosixException {
-        String name = option == CappedBuffer.SO_RCVBUF ? "SO_RCVBUF" : "SO_SNDBUF";
-        Descriptor.setOption(fd, SOL_SOCKET, option, BUFFER_BYTES, name);
-        if (Descriptor.getIntOption(fd, SOL_SOCKET, option, name) / 2 < BUFFER_BYTES) {
+        String name = option == CappedSocketBuffer.SO_RCVBUF ? "SO_RCVBUF" : "SO_SNDBUF";
+        DescriptorSyscalls.setOption(fd, SOL_SOCKET, option, BUFFER_BYTES, name);
+        if (DescriptorSyscalls.getIntOption(fd, SOL_SOCKET, option, name) / 2 < BUFFER_BYTES) {
             // This needs CAP_NET_ADMIN. The result is checked below.
-            int ignored = Descriptor.trySetOption(fd, SOL_SOCKET, forceOption, BUFFER_BYTES);
+            int ignored = DescriptorSyscalls.trySetOption(fd, SOL_SOCKET, forceOption, BUFFER_BYTES);
         }
-        int actual = Descriptor.getIntOption(fd, SOL_SOCKET, option, name);
+        int actual = DescriptorSyscalls.getIntOption(fd, SOL_SOCKET, option, name);
         if (actual < BUFFER_BYTES) {
-            capped.add(new CappedBuffer(option, BUFFER_BYTES, actual));
+            capped.add(new CappedSocketBuffer(option, BUFFER_BYTES, actual));
         }
     }
 
     private static void bind(int fd, UdpAddress local) throws PosixException {
         try (Arena arena = Arena.ofConfined()) {
-            int errno = Descriptor.bind(fd, local.sockaddr(arena), local.sockaddrLength());
+            int errno = DescriptorSyscalls.bind(fd, local.sockaddr(arena), local.sockaddrLength());
             if (errno != 0) {
                 throw new PosixException("bind " + local, errno);
             }
@@ -192,7 +192,7 @@ public final class UdpSocket implements AutoCloseable {
     }
 
     private static int boundPort(int fd) throws PosixException {
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment name = arena.allocate(SIN6_BYTES, 8);
             MemorySegment length = arena.allocateFrom(JAVA_INT, SIN6_BYTES);
@@ -231,9 +231,9 @@ public final class UdpSocket implements AutoCloseable {
      */
     public void setDscp(int dscp) throws PosixException {
         if (local.ip().isV6()) {
-            Descriptor.setOption(fd, IPPROTO_IPV6, IPV6_TCLASS, dscp << 2, "IPV6_TCLASS");
+            DescriptorSyscalls.setOption(fd, IPPROTO_IPV6, IPV6_TCLASS, dscp << 2, "IPV6_TCLASS");
         } else {
-            Descriptor.setOption(fd, IPPROTO_IP, IP_TOS, dscp << 2, "IP_TOS");
+            DescriptorSyscalls.setOption(fd, IPPROTO_IP, IP_TOS, dscp << 2, "IP_TOS");
         }
     }
 
@@ -241,7 +241,7 @@ public final class UdpSocket implements AutoCloseable {
      * Returns the buffers that stayed smaller than requested, even with the privileged option. The list is normally
      * empty.
      */
-    public List<CappedBuffer> cappedBuffers() {
+    public List<CappedSocketBuffer> cappedBuffers() {
         return cappedBuffers;
     }
 
@@ -271,6 +271,6 @@ public final class UdpSocket implements AutoCloseable {
 
     @Override
     public void close() {
-        Descriptor.close(fd);
+        DescriptorSyscalls.close(fd);
     }
 }

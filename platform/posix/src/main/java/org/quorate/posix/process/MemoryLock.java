@@ -8,7 +8,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /** Locks the process in memory, so that swapping does not cause a token loss (spec 50 §2.4). */
@@ -27,7 +27,7 @@ public final class MemoryLock {
 
     /** Removes the RLIMIT_MEMLOCK limit. Without this, either the locking or later allocations fail. */
     public static void unlimit() throws PosixException {
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         int result;
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment limit = arena.allocateFrom(JAVA_LONG, RLIM_INFINITY, RLIM_INFINITY);
@@ -45,7 +45,7 @@ public final class MemoryLock {
      * than it uses, and locking all of it would multiply the resident size.
      */
     public static void lockAll() throws PosixException {
-        CallState state = CallState.ofThread();
+        ErrnoCapture state = ErrnoCapture.ofThread();
         int result;
         try {
             result = (int) MLOCKALL.invokeExact(state.segment(), MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT);
@@ -59,7 +59,7 @@ public final class MemoryLock {
 
     public static void unlockAll() {
         try {
-            int ignored = (int) MUNLOCKALL.invokeExact(CallState.ofThread().segment());
+            int ignored = (int) MUNLOCKALL.invokeExact(ErrnoCapture.ofThread().segment());
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }

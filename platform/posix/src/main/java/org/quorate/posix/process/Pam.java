@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.posix.function.FunctionPointers;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /** Checks with Linux-PAM whether a user may log in with a password; see pam_start(3) and pam_conv(3). */
@@ -98,7 +98,7 @@ public final class Pam {
     @SuppressWarnings("UnusedMethod") // PAM calls this method.
     private static int converse(int count, MemorySegment messages, MemorySegment answers, MemorySegment password) {
         try {
-            MemorySegment state = CallState.ofThread().segment();
+            MemorySegment state = ErrnoCapture.ofThread().segment();
             MemorySegment responses = ((MemorySegment) CALLOC.invokeExact(state, (long) count, RESPONSE_BYTES))
                     .reinterpret(count * RESPONSE_BYTES);
             if (responses.address() == 0) {

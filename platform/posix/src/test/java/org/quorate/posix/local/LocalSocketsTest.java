@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.base.log.Level;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.descriptor.Descriptor;
+import org.quorate.posix.descriptor.DescriptorSyscalls;
 import org.quorate.posix.event.Epoll;
 import org.quorate.posix.libc.SocketStructures;
 
@@ -77,9 +77,9 @@ class LocalSocketsTest {
 
     /** Returns a bound datagram socket like those of systemd and the syslog daemon. */
     private static int receiver(UnixAddress address) throws PosixException {
-        int fd = Descriptor.socket(UnixSocket.AF_UNIX, SocketStructures.SOCK_DGRAM, 0);
+        int fd = DescriptorSyscalls.socket(UnixSocket.AF_UNIX, SocketStructures.SOCK_DGRAM, 0);
         try (java.lang.foreign.Arena arena = java.lang.foreign.Arena.ofConfined()) {
-            assertThat(Descriptor.bind(fd, address.sockaddr(arena), address.sockaddrLength()))
+            assertThat(DescriptorSyscalls.bind(fd, address.sockaddr(arena), address.sockaddrLength()))
                     .isZero();
         }
         return fd;

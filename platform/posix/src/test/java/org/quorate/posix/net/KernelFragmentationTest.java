@@ -16,7 +16,7 @@ class KernelFragmentationTest {
     private static final int MTU = 1280;
     private static final long PATIENCE_NANOS = 60_000_000_000L;
 
-    private final Received received = new Received();
+    private final RecordingDatagramHandler handler = new RecordingDatagramHandler();
 
     @ParameterizedTest
     @CsvSource({"127.0.0.1,true", "127.0.0.1,false", "::1,true", "::1,false"})
@@ -48,19 +48,19 @@ class KernelFragmentationTest {
             assertThat(errors).hasToString("2 EMSGSIZE");
             receive(to, 12);
         }
-        assertThat(received.sizes())
+        assertThat(handler.sizes())
                 .startsWith(1455, 1455)
                 .endsWith(1455, 9000, 20)
                 .hasSize(12);
-        assertThat(received.joined()).isEqualTo(Arrays.copyOf(bytes, 10 * 1455 + 9000 + 20));
+        assertThat(handler.joined()).isEqualTo(Arrays.copyOf(bytes, 10 * 1455 + 9000 + 20));
     }
 
     private void receive(UdpSocket socket, int count) throws Exception {
         try (Epoll epoll = new Epoll(1);
                 UdpReceiveBatch batch = new UdpReceiveBatch(16)) {
             epoll.add(socket.fd(), Epoll.IN, 0);
-            while (received.datagrams.size() < count && epoll.await(PATIENCE_NANOS) > 0) {
-                assertThat(batch.receive(socket, received)).isNotNegative();
+            while (handler.datagrams.size() < count && epoll.await(PATIENCE_NANOS) > 0) {
+                assertThat(batch.receive(socket, handler)).isNotNegative();
             }
         }
     }

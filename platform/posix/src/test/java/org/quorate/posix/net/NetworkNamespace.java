@@ -6,7 +6,7 @@ import java.lang.invoke.MethodHandle;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Assumptions;
-import org.quorate.posix.libc.CallState;
+import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
 
 /** A private network namespace for a test. It belongs to one thread and disappears with its last socket. */
@@ -23,7 +23,7 @@ final class NetworkNamespace {
         FutureTask<T> task = new FutureTask<>(() -> {
             int result;
             try {
-                result = (int) UNSHARE.invokeExact(CallState.ofThread().segment(), CLONE_NEWNET);
+                result = (int) UNSHARE.invokeExact(ErrnoCapture.ofThread().segment(), CLONE_NEWNET);
             } catch (Throwable thrown) {
                 throw Libc.unexpected(thrown);
             }

@@ -34,7 +34,7 @@ class SmallMtuTest {
     }
 
     private static void findTheInterface(IpAddress address) throws Exception {
-        assertThat(Interfaces.addresses())
+        assertThat(NetworkInterfaces.addresses())
                 .filteredOn(entry -> entry.address().equals(address))
                 .singleElement()
                 .satisfies(entry -> {

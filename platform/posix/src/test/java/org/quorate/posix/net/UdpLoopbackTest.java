@@ -23,7 +23,7 @@ class UdpLoopbackTest {
 
     private final List<AutoCloseable> open = new ArrayList<>();
     private final List<String> errors = new ArrayList<>();
-    private final Received received = new Received();
+    private final RecordingDatagramHandler handler = new RecordingDatagramHandler();
     private final UdpReceiveBatch batch = closing(new UdpReceiveBatch(16));
 
     private <T extends AutoCloseable> T closing(T resource) {
@@ -54,8 +54,8 @@ class UdpLoopbackTest {
     private void receive(UdpSocket socket, int count) throws PosixException {
         try (Epoll epoll = new Epoll(1)) {
             epoll.add(socket.fd(), Epoll.IN, 0);
-            while (received.datagrams.size() < count && epoll.await(PATIENCE_NANOS) > 0) {
-                assertThat(batch.receive(socket, received)).isNotNegative();
+            while (handler.datagrams.size() < count && epoll.await(PATIENCE_NANOS) > 0) {
+                assertThat(batch.receive(socket, handler)).isNotNegative();
             }
         }
     }
@@ -87,9 +87,9 @@ class UdpLoopbackTest {
         assertThat(errors).isEmpty();
         List<Integer> sizes = new ArrayList<>(Collections.nCopies(142, 1400));
         sizes.add(1200);
-        assertThat(received.sizes()).isEqualTo(sizes);
-        assertThat(received.joined()).isEqualTo(message);
-        assertThat(received.datagrams).allSatisfy(datagram -> {
+        assertThat(handler.sizes()).isEqualTo(sizes);
+        assertThat(handler.joined()).isEqualTo(message);
+        assertThat(handler.datagrams).allSatisfy(datagram -> {
             assertThat(datagram.source()).isEqualTo(IpAddress.of(ip));
             assertThat(datagram.port()).isEqualTo(from.local().port());
         });
@@ -111,7 +111,7 @@ class UdpLoopbackTest {
         receive(to, sizes.size());
 
         assertThat(errors).isEmpty();
-        assertThat(received.sizes()).isEqualTo(sizes);
+        assertThat(handler.sizes()).isEqualTo(sizes);
     }
 
     @Test
@@ -124,10 +124,10 @@ class UdpLoopbackTest {
             flush(sender);
             receive(to, i + 1);
         }
-        assertThat(received.datagrams).hasSize(3);
-        assertThat(received.datagrams)
+        assertThat(handler.datagrams).hasSize(3);
+        assertThat(handler.datagrams)
                 .allSatisfy(datagram -> assertThat(datagram.source())
-                        .isSameAs(received.datagrams.getFirst().source()));
+                        .isSameAs(handler.datagrams.getFirst().source()));
     }
 
     @Test
@@ -144,10 +144,10 @@ class UdpLoopbackTest {
         flush(sender);
         assertThat(sender.isEmpty()).isTrue();
         receive(first, 10);
-        assertThat(received.joined()).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9);
-        received.datagrams.clear();
+        assertThat(handler.joined()).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9);
+        handler.datagrams.clear();
         receive(second, 10);
-        assertThat(received.joined()).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9);
+        assertThat(handler.joined()).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9);
     }
 
     @Test
@@ -164,7 +164,7 @@ class UdpLoopbackTest {
         assertThat(flush(sender)).isZero();
         receive(to, 6);
 
-        assertThat(received.sizes()).containsExactly(1000, 1000, 1000, 1000, 1000, 100);
+        assertThat(handler.sizes()).containsExactly(1000, 1000, 1000, 1000, 1000, 100);
         assertThat(errors).containsExactly("1 255.255.255.255 EACCES", "2 127.0.0.1 EMSGSIZE");
         assertThat(from.segmentationOffload()).isTrue();
     }
@@ -197,7 +197,7 @@ class UdpLoopbackTest {
         flush(sender);
         receive(to, 1);
 
-        assertThat(received.sizes()).containsExactly(100);
+        assertThat(handler.sizes()).containsExactly(100);
         assertThat(errors).isEmpty();
         try (SocketErrorQueue queue = new SocketErrorQueue()) {
             SocketError error = queue.poll(from);

@@ -3,7 +3,7 @@ package org.quorate.runtime.ipc;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 import org.quorate.ipc.libqb.ClientConnection;
-import org.quorate.ipc.libqb.EventLimits;
+import org.quorate.ipc.libqb.IpcEventQueueLimits;
 import org.quorate.ipc.libqb.IpcSession;
 import org.quorate.ipc.libqb.IpcSettings;
 import org.quorate.posix.Errno;
@@ -148,7 +148,7 @@ public abstract class InProcessClient implements ClientConnection {
     protected abstract long unreadBytes();
 
     /** Returns the limits on the client's backlog. */
-    protected abstract EventLimits limits();
+    protected abstract IpcEventQueueLimits limits();
 
     /** Returns whether the client has fallen behind. It may be called from any thread. */
     @Override

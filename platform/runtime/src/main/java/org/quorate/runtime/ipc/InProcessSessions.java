@@ -14,7 +14,7 @@ import org.quorate.services.framework.ServiceId;
  * without a socket.
  */
 public final class InProcessSessions {
-    private final NodeAccess access;
+    private final IpcSessionContext access;
 
     /**
      * Creates the factory.
@@ -22,7 +22,7 @@ public final class InProcessSessions {
      * @param clock the node's clock, in ns
      */
     public InProcessSessions(Node node, LongSupplier clock, Log log) {
-        this.access = new NodeAccess(node, clock, log, new ClientStatistics(Map.of()));
+        this.access = new IpcSessionContext(node, clock, log, new IpcClientStatistics(Map.of()));
     }
 
     /**
@@ -46,7 +46,7 @@ public final class InProcessSessions {
 
     /** Opens a session, as an input of the node. {@link IpcSession#onDisconnect} ends it. */
     public IpcSession open(ServiceId service, ClientConnection connection) {
-        return ClientSessions.open(access, service, connection);
+        return ServiceIpcSessionFactory.open(access, service, connection);
     }
 
     /** Returns the rate at which requests to a service may currently be accepted. */
@@ -66,11 +66,11 @@ public final class InProcessSessions {
      *
      * @param connectionChanges a counter that increases whenever a client connects or disconnects
      */
-    public void tellStatistics(long nowNanos, LongSupplier connectionChanges) {
+    public void notifyStatisticsTrackers(long nowNanos, LongSupplier connectionChanges) {
         access.watch().poll(nowNanos, connectionChanges);
     }
 
-    /** Returns when {@link #tellStatistics} must be called next, in ns, or {@link Long#MAX_VALUE} if it need not be. */
+    /** Returns when {@link #notifyStatisticsTrackers} must be called next, in ns, or {@link Long#MAX_VALUE} if it need not be. */
     public long nextStatisticsNanos() {
         return access.watch().nextDeadlineNanos();
     }

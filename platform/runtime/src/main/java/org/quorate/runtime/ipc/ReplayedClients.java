@@ -17,8 +17,8 @@ import org.quorate.posix.local.PeerCredentials;
  * at the other end.
  */
 public final class ReplayedClients implements ClientReplay {
-    private final NodeAccess access;
-    private final Map<LocalClient, ClientSession> sessions = new HashMap<>();
+    private final IpcSessionContext access;
+    private final Map<LocalClient, ServiceIpcSession> sessions = new HashMap<>();
 
     /**
      * Creates the stand-in.
@@ -26,7 +26,7 @@ public final class ReplayedClients implements ClientReplay {
      * @param clock the node's clock, in ns
      */
     public ReplayedClients(Node node, LongSupplier clock) {
-        access = new NodeAccess(node, clock, Log.NONE, new ClientStatistics(Map.of()));
+        access = new IpcSessionContext(node, clock, Log.NONE, new IpcClientStatistics(Map.of()));
     }
 
     @Override
@@ -34,13 +34,14 @@ public final class ReplayedClients implements ClientReplay {
         LocalClient client = input.client();
         sessions.put(
                 client,
-                ClientSessions.open(access, client.service(), new Nobody(client.number(), input.bufferBytes())));
+                ServiceIpcSessionFactory.open(
+                        access, client.service(), new DiscardingConnection(client.number(), input.bufferBytes())));
     }
 
     @Override
     public void request(NodeInput.ClientRequest input) {
         byte[] message = input.message();
-        ClientSession session = sessions.get(input.client());
+        ServiceIpcSession session = sessions.get(input.client());
         if (session != null) {
             session.onRequest(input.id(), message, 0, message.length);
         }
@@ -53,17 +54,17 @@ public final class ReplayedClients implements ClientReplay {
 
     @Override
     public void end(LocalClient client) {
-        ClientSession session = sessions.remove(client);
+        ServiceIpcSession session = sessions.remove(client);
         access.insideInput(() -> disconnect(session));
     }
 
-    private static void disconnect(@Nullable ClientSession session) {
+    private static void disconnect(@Nullable ServiceIpcSession session) {
         if (session != null) {
             session.onDisconnect();
         }
     }
 
-    private record Nobody(long number, int bufferBytes) implements ClientConnection {
+    private record DiscardingConnection(long number, int bufferBytes) implements ClientConnection {
         @Override
         public PeerCredentials peer() {
             return PeerCredentials.NOBODY;

@@ -5,9 +5,9 @@ import java.util.function.LongSupplier;
 import org.quorate.engine.Node;
 import org.quorate.engine.NodeInput;
 import org.quorate.engine.recording.ClientReplay;
-import org.quorate.ipc.message.CpgData;
+import org.quorate.ipc.message.CpgDataMessages;
 import org.quorate.ipc.message.CpgMessages;
-import org.quorate.ipc.message.MessageHeader;
+import org.quorate.ipc.message.IpcMessageHeader;
 import org.quorate.services.framework.ServiceId;
 
 /** Creates {@link ReplayedClients}, and locates the application payload in their requests. */
@@ -24,8 +24,8 @@ public final class ReplayedClientsFactory implements ClientReplay.Factory {
         }
         int length = request.message().length;
         int begin = switch (request.id()) {
-            case CpgMessages.MULTICAST -> behind(CpgData.Multicast.PAYLOAD, length);
-            case CpgMessages.PARTIAL_MULTICAST -> behind(CpgData.PartialMulticast.PAYLOAD, length);
+            case CpgMessages.MULTICAST -> behind(CpgDataMessages.Multicast.PAYLOAD, length);
+            case CpgMessages.PARTIAL_MULTICAST -> behind(CpgDataMessages.PartialMulticast.PAYLOAD, length);
             case CpgMessages.JOIN,
                     CpgMessages.LEAVE,
                     CpgMessages.MEMBERSHIP_GET,
@@ -36,7 +36,7 @@ public final class ReplayedClientsFactory implements ClientReplay.Factory {
                     CpgMessages.FINALIZE -> length;
             // Unknown requests are zeroed after the header. A zero-copy request is recorded as the multicast that it
             // stands for.
-            default -> MessageHeader.REQUEST_BYTES;
+            default -> IpcMessageHeader.REQUEST_BYTES;
         };
         if (begin >= length) {
             return request;
@@ -51,6 +51,6 @@ public final class ReplayedClientsFactory implements ClientReplay.Factory {
      * payload.
      */
     private static int behind(int fields, int length) {
-        return length < fields ? MessageHeader.REQUEST_BYTES : fields;
+        return length < fields ? IpcMessageHeader.REQUEST_BYTES : fields;
     }
 }

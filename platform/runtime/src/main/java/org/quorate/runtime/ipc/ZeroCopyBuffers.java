@@ -3,10 +3,10 @@ package org.quorate.runtime.ipc;
 import java.util.regex.Pattern;
 import org.quorate.base.StatusCode;
 import org.quorate.base.wire.Endian;
-import org.quorate.ipc.message.CpgData;
+import org.quorate.ipc.message.CpgDataMessages;
 import org.quorate.posix.PosixException;
-import org.quorate.posix.file.FileCalls;
-import org.quorate.posix.file.ForeignFile;
+import org.quorate.posix.file.FileSyscalls;
+import org.quorate.posix.file.UntrustedFile;
 
 /**
  * Manages the files in which a libcpg client prepares zero-copy multicasts (spec 40 §15.6). The client creates a file,
@@ -39,13 +39,13 @@ final class ZeroCopyBuffers implements AutoCloseable {
     private static final int NUMBER = 8;
 
     private static final int REQUEST = 16;
-    private static final int HEAD_BYTES = REQUEST + CpgData.Multicast.PAYLOAD;
+    private static final int HEAD_BYTES = REQUEST + CpgDataMessages.Multicast.PAYLOAD;
 
     /** Matches the names that mkstemp generates in the directories that the library tries. */
     private static final Pattern PATH = Pattern.compile("(/dev/shm|/var/run|/run)/corosync_zerocopy-[A-Za-z0-9]{6}");
 
     private final int uid;
-    private final Handles<Buffer> buffers = new Handles<>(MAX_BUFFERS);
+    private final ClientHandleTable<Buffer> buffers = new ClientHandleTable<>(MAX_BUFFERS);
 
     /**
      * Creates the buffer table of one client.
@@ -56,16 +56,16 @@ final class ZeroCopyBuffers implements AutoCloseable {
         this.uid = uid;
     }
 
-    private record Buffer(ForeignFile file, long bytes) {}
+    private record Buffer(UntrustedFile file, long bytes) {}
 
     /** Thrown if a request is rejected. */
-    static final class Refusal extends Exception {
+    static final class RejectedException extends Exception {
         private static final long serialVersionUID = 1L;
 
         private final transient StatusCode status;
         private final String reason;
 
-        Refusal(StatusCode status, String reason) {
+        RejectedException(StatusCode status, String reason) {
             super(reason);
             this.status = status;
             this.reason = reason;
@@ -81,12 +81,12 @@ final class ZeroCopyBuffers implements AutoCloseable {
     }
 
     /** Opens a client's file, unlinks it and writes the buffer's number into it. */
-    void allocate(String path, long bytes) throws Refusal {
+    void allocate(String path, long bytes) throws RejectedException {
         if (!PATH.matcher(path).matches()) {
-            throw new Refusal(StatusCode.ACCESS, "'" + path + "' is not the name of a libcpg zero-copy file");
+            throw new RejectedException(StatusCode.ACCESS, "'" + path + "' is not the name of a libcpg zero-copy file");
         }
         try {
-            ForeignFile file = ForeignFile.open(path);
+            UntrustedFile file = UntrustedFile.open(path);
             boolean isTaken = false;
             try {
                 take(file, path, bytes);
@@ -97,31 +97,31 @@ final class ZeroCopyBuffers implements AutoCloseable {
                 }
             }
         } catch (PosixException e) {
-            throw new Refusal(StatusCode.ACCESS, path + " cannot be used: " + e.errnoText());
+            throw new RejectedException(StatusCode.ACCESS, path + " cannot be used: " + e.errnoText());
         }
     }
 
-    private void take(ForeignFile file, String path, long bytes) throws Refusal, PosixException {
-        ForeignFile.Status status = file.status();
+    private void take(UntrustedFile file, String path, long bytes) throws RejectedException, PosixException {
+        UntrustedFile.Status status = file.status();
         if (!status.isRegular() || status.links() != 1) {
-            throw new Refusal(StatusCode.ACCESS, path + " is not a regular file with a single link");
+            throw new RejectedException(StatusCode.ACCESS, path + " is not a regular file with a single link");
         }
         if (status.uid() != uid) {
-            throw new Refusal(
+            throw new RejectedException(
                     StatusCode.ACCESS,
                     path + " belongs to user " + Integer.toUnsignedString(status.uid()) + ", the client is user "
                             + Integer.toUnsignedString(uid));
         }
         // The file belongs to the client, which no longer uses its name whatever the response is.
-        int ignored = FileCalls.unlink(path);
+        int ignored = FileSyscalls.unlink(path);
         if (bytes < HEAD_BYTES || bytes > status.bytes()) {
-            throw new Refusal(
+            throw new RejectedException(
                     StatusCode.INVALID_PARAM,
                     path + " has " + status.bytes() + " bytes, " + bytes + " were requested; at least " + HEAD_BYTES
                             + " are needed");
         }
         if (buffers.isFull() || bytes > MAX_BYTES - occupied()) {
-            throw new Refusal(
+            throw new RejectedException(
                     StatusCode.NO_RESOURCES,
                     "a client may have at most " + MAX_BUFFERS + " zero-copy buffers, with " + MAX_BYTES
                             + " bytes in total");
@@ -146,32 +146,32 @@ final class ZeroCopyBuffers implements AutoCloseable {
     }
 
     /** Returns the multicast request in a buffer, including its message. */
-    byte[] multicast(long number) throws Refusal {
+    byte[] multicast(long number) throws RejectedException {
         Buffer buffer = buffer(number);
         try {
-            byte[] head = new byte[CpgData.Multicast.PAYLOAD];
+            byte[] head = new byte[CpgDataMessages.Multicast.PAYLOAD];
             boolean isThere = buffer.file.read(REQUEST, head, 0, head.length);
             // The header is read only once, so later writes by the client have no effect.
-            int payload =
-                    CpgData.Multicast.payloadLength(head, 0, (int) Math.min(Integer.MAX_VALUE, buffer.bytes - REQUEST));
+            int payload = CpgDataMessages.Multicast.payloadLength(
+                    head, 0, (int) Math.min(Integer.MAX_VALUE, buffer.bytes - REQUEST));
             if (!isThere || payload < 0) {
-                throw new Refusal(StatusCode.INVALID_PARAM, "there is no multicast in its buffer");
+                throw new RejectedException(StatusCode.INVALID_PARAM, "there is no multicast in its buffer");
             }
             if (payload > MAX_MESSAGE_BYTES) {
-                throw new Refusal(
+                throw new RejectedException(
                         StatusCode.TOO_BIG, "a message has " + MAX_MESSAGE_BYTES + " bytes at most, not " + payload);
             }
-            byte[] request = CpgData.Multicast.encode(CpgData.Multicast.guarantee(head, 0), payload);
-            if (!buffer.file.read(HEAD_BYTES, request, CpgData.Multicast.PAYLOAD, payload)) {
-                throw new Refusal(StatusCode.INVALID_PARAM, "its buffer was truncated");
+            byte[] request = CpgDataMessages.Multicast.encode(CpgDataMessages.Multicast.guarantee(head, 0), payload);
+            if (!buffer.file.read(HEAD_BYTES, request, CpgDataMessages.Multicast.PAYLOAD, payload)) {
+                throw new RejectedException(StatusCode.INVALID_PARAM, "its buffer was truncated");
             }
             return request;
         } catch (PosixException e) {
-            throw new Refusal(StatusCode.INVALID_PARAM, "its buffer cannot be read: " + e.errnoText());
+            throw new RejectedException(StatusCode.INVALID_PARAM, "its buffer cannot be read: " + e.errnoText());
         }
     }
 
-    private Buffer buffer(long number) throws Refusal {
+    private Buffer buffer(long number) throws RejectedException {
         Buffer buffer = buffers.get(number);
         if (buffer == null) {
             throw unknown(number);
@@ -179,12 +179,12 @@ final class ZeroCopyBuffers implements AutoCloseable {
         return buffer;
     }
 
-    private static Refusal unknown(long number) {
-        return new Refusal(
+    private static RejectedException unknown(long number) {
+        return new RejectedException(
                 StatusCode.BAD_HANDLE, "it has no zero-copy buffer with number " + Long.toUnsignedString(number));
     }
 
-    void free(long number) throws Refusal {
+    void free(long number) throws RejectedException {
         Buffer buffer = buffers.remove(number);
         if (buffer == null) {
             throw unknown(number);

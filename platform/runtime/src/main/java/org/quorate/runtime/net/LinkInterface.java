@@ -3,7 +3,7 @@ package org.quorate.runtime.net;
 import org.quorate.base.IpAddress;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.net.InterfaceAddress;
-import org.quorate.posix.net.Interfaces;
+import org.quorate.posix.net.NetworkInterfaces;
 
 /**
  * The network interface of a link, which is the one that has this node's address. Link-local addresses are only
@@ -14,7 +14,7 @@ import org.quorate.posix.net.Interfaces;
  */
 record LinkInterface(int index) {
     static LinkInterface of(IpAddress local) throws PosixException {
-        for (InterfaceAddress each : Interfaces.addresses()) {
+        for (InterfaceAddress each : NetworkInterfaces.addresses()) {
             if (each.address().isSameAddress(local)) {
                 return new LinkInterface(each.interfaceIndex());
             }

@@ -45,11 +45,11 @@ final class LinkSocket implements AutoCloseable {
 
     private final int link;
     private final int slot;
-    private final SocketsOfLink sockets;
+    private final LinkSocketSet sockets;
     private final UdpSocket sender;
     private final UdpSendBatch batch;
     private final Epoll epoll;
-    private final LinkErrors errors;
+    private final LinkErrorQueue errors;
     private final SocketErrorQueue errorQueue;
     private PeerAddresses peers;
     private int collectedBytes;
@@ -64,11 +64,11 @@ final class LinkSocket implements AutoCloseable {
     LinkSocket(
             int link,
             int slot,
-            SocketsOfLink sockets,
+            LinkSocketSet sockets,
             PeerAddresses peers,
             Epoll epoll,
             SocketErrorQueue errorQueue,
-            LinkErrors errors)
+            LinkErrorQueue errors)
             throws PosixException {
         this.link = link;
         this.slot = slot;

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.StatusCode;
 import org.quorate.base.wire.Endian;
-import org.quorate.ipc.message.CpgData;
+import org.quorate.ipc.message.CpgDataMessages;
 
 /** Tests valid client files, and files with which a client tries to access what does not belong to it. */
 class ZeroCopyBuffersTest {
@@ -56,7 +56,7 @@ class ZeroCopyBuffersTest {
 
     private static void put(RandomAccessFile file, byte[] message) throws IOException {
         file.seek(16);
-        file.write(CpgData.Multicast.encode(2, message));
+        file.write(CpgDataMessages.Multicast.encode(2, message));
     }
 
     private static long number(RandomAccessFile file) throws IOException {
@@ -69,9 +69,9 @@ class ZeroCopyBuffersTest {
     private static void refuses(StatusCode status, ThrowingCallable call) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
-                        ZeroCopyBuffers.Refusal.class,
-                        refusal -> assertThat(refusal.status())
-                                .as(refusal.reason())
+                        ZeroCopyBuffers.RejectedException.class,
+                        exception -> assertThat(exception.status())
+                                .as(exception.reason())
                                 .isEqualTo(status));
     }
 
@@ -98,9 +98,9 @@ class ZeroCopyBuffersTest {
             put(file, message);
             long number = number(file);
             assertThat(number).isNotZero();
-            assertThat(buffers.multicast(number)).isEqualTo(CpgData.Multicast.encode(2, message));
+            assertThat(buffers.multicast(number)).isEqualTo(CpgDataMessages.Multicast.encode(2, message));
             put(file, new byte[0]);
-            assertThat(buffers.multicast(number)).isEqualTo(CpgData.Multicast.encode(2, new byte[0]));
+            assertThat(buffers.multicast(number)).isEqualTo(CpgDataMessages.Multicast.encode(2, new byte[0]));
             buffers.free(number);
             refuses(StatusCode.BAD_HANDLE, () -> buffers.multicast(number));
             refuses(StatusCode.BAD_HANDLE, () -> buffers.free(number));
@@ -233,7 +233,7 @@ class ZeroCopyBuffersTest {
             byte[] grown = new byte[100];
             Arrays.fill(grown, (byte) 7);
             put(file, grown);
-            assertThat(buffers.multicast(number)).isEqualTo(CpgData.Multicast.encode(2, grown));
+            assertThat(buffers.multicast(number)).isEqualTo(CpgDataMessages.Multicast.encode(2, grown));
         }
     }
 }

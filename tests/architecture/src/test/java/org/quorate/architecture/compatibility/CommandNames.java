@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.quorate.cli.Main;
 import org.quorate.cli.pvecm.Verb;
 import org.quorate.daemon.DaemonOptions;
-import org.quorate.qdevice.AdvancedSettings;
+import org.quorate.qdevice.QdeviceAdvancedSettings;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -99,12 +99,12 @@ final class CommandNames {
                     output(Stream.concat(words.stream(), arguments.stream()).toList());
             probe(tool, parser.refusal(List.of("--help")), parser);
         }
-        addSettings("qdevice", AdvancedSettings.ofDevice());
-        addSettings("qnetd", AdvancedSettings.ofServer());
+        addSettings("qdevice", QdeviceAdvancedSettings.ofDevice());
+        addSettings("qnetd", QdeviceAdvancedSettings.ofServer());
     }
 
-    private void addSettings(String daemon, AdvancedSettings settings) {
-        Map<?, ?> known = (Map<?, ?>) Internals.field(AdvancedSettings.class, settings, "known");
+    private void addSettings(String daemon, QdeviceAdvancedSettings settings) {
+        Map<?, ?> known = (Map<?, ?>) Internals.field(QdeviceAdvancedSettings.class, settings, "known");
         known.keySet().forEach(name -> names.add("command quorate " + daemon + " -S " + name));
     }
 

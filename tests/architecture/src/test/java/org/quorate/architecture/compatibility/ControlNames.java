@@ -26,13 +26,13 @@ final class ControlNames {
 
     static Set<String> names() throws IOException {
         Set<String> names = new TreeSet<>();
-        compared(DAEMON + "ControlRequest", "execute").forEach(name -> names.add("control daemon op " + name));
+        compared(DAEMON + "ControlRequestHandler", "execute").forEach(name -> names.add("control daemon op " + name));
         compared(DAEMON + "ControlSession", "handle").forEach(name -> names.add("control daemon op " + name));
-        for (String reader : List.of("ControlRequest", "ControlSession", "CpgSession")) {
+        for (String reader : List.of("ControlRequestHandler", "ControlSession", "CpgSession")) {
             literals(DAEMON + reader, (_, call) -> call.owner().asInternalName().endsWith("/StatusJson"))
                     .forEach(name -> names.add("control daemon member " + name));
         }
-        compared(PMXCFS + "ControlRequests", "answer").forEach(name -> names.add("control pmxcfs " + name));
+        compared(PMXCFS + "FsControlRequestHandler", "answer").forEach(name -> names.add("control pmxcfs " + name));
         compared(PMXCFS + "ControlServer", "answers").forEach(name -> names.add("control pmxcfs " + name));
         return names;
     }

@@ -16,7 +16,7 @@ final class MetricNames {
 
     static Set<String> names() throws ReflectiveOperationException {
         Set<String> names = new TreeSet<>();
-        Class<?> table = Class.forName("org.quorate.agent.metrics.Metric");
+        Class<?> table = Class.forName("org.quorate.agent.metrics.PrometheusMetric");
         for (Object metric : table.getEnumConstants()) {
             String name = "metric " + Internals.call(table, metric, "sampleName");
             names.add(name);

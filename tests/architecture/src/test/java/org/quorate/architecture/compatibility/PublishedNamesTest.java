@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.quorate.config.key.Keys;
+import org.quorate.config.key.ConfigKeyRegistry;
 import org.quorate.diagnosis.Doctor;
 
 /** Compares the names that scripts and other programs rely on with the stored list. It replaces {@code System.out} while it runs. */
@@ -29,7 +29,7 @@ class PublishedNamesTest {
         current.addAll(ControlNames.names());
         current.addAll(JsonNames.names(ROOT.resolve("docs/reference/schema")));
         current.addAll(MetricNames.names());
-        Keys.all().forEach(key -> current.add("key " + key.path()));
+        ConfigKeyRegistry.all().forEach(key -> current.add("key " + key.path()));
         Doctor.checks().forEach(check -> current.add("finding " + check.code()));
         if ("add".equals(System.getProperty("quorate.names"))) {
             stored.addAll(current);

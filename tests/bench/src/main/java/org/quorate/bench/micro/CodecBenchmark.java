@@ -5,9 +5,9 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.quorate.base.wire.Endian;
 import org.quorate.knet.packet.DataPacket;
+import org.quorate.totem.wire.DecodeResult;
 import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.OrfToken;
-import org.quorate.totem.wire.Verdict;
 
 /** The headers that every packet of a sound ring has, each encoded and decoded again. */
 @State(Scope.Thread)
@@ -20,7 +20,7 @@ public class CodecBenchmark {
     @Benchmark
     public int token() {
         token.tokenSeq++;
-        demand(token.decode(buffer, 0, token.encode(buffer, 0), Endian.LITTLE) == Verdict.VALID);
+        demand(token.decode(buffer, 0, token.encode(buffer, 0), Endian.LITTLE) == DecodeResult.VALID);
         return token.tokenSeq;
     }
 
@@ -28,7 +28,7 @@ public class CodecBenchmark {
     public int mcastHeader() {
         mcast.seq++;
         mcast.encode(buffer, 0);
-        demand(mcast.decode(buffer, 0, buffer.length, Endian.LITTLE) == Verdict.VALID);
+        demand(mcast.decode(buffer, 0, buffer.length, Endian.LITTLE) == DecodeResult.VALID);
         return mcast.seq;
     }
 

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import org.quorate.base.StatusCode;
 import org.quorate.ipc.libqb.IpcClient;
 import org.quorate.ipc.message.CpgMessages;
-import org.quorate.ipc.message.Message;
-import org.quorate.ipc.message.MessageHeader;
+import org.quorate.ipc.message.IpcMessage;
+import org.quorate.ipc.message.IpcMessageHeader;
 
 /** A local client that abuses zero copy, with the file of somebody else: prints what the node answers to each request. */
 public final class ZeroCopyAttempts {
@@ -40,8 +40,9 @@ public final class ZeroCopyAttempts {
             ask("a multicast from nowhere", new CpgMessages.HandleRequest(CpgMessages.ZERO_COPY_EXECUTE, NO_BUFFER));
             ask("freeing nothing", new CpgMessages.ZeroCopyFree(FILE_BYTES, NO_BUFFER));
             for (int id = CpgMessages.ZERO_COPY_ALLOCATE; id <= CpgMessages.ZERO_COPY_EXECUTE; id++) {
-                byte[] cut = Arrays.copyOf(new CpgMessages.HandleRequest(id, 0).encode(), MessageHeader.REQUEST_BYTES);
-                cut[8] = MessageHeader.REQUEST_BYTES;
+                byte[] cut =
+                        Arrays.copyOf(new CpgMessages.HandleRequest(id, 0).encode(), IpcMessageHeader.REQUEST_BYTES);
+                cut[8] = IpcMessageHeader.REQUEST_BYTES;
                 ask("a request cut short", cut);
             }
         } finally {
@@ -50,7 +51,7 @@ public final class ZeroCopyAttempts {
         }
     }
 
-    private void ask(String what, Message request) {
+    private void ask(String what, IpcMessage request) {
         ask(what, request.encode());
     }
 
@@ -58,8 +59,8 @@ public final class ZeroCopyAttempts {
         byte[] response = new byte[BUFFER_BYTES];
         int length = client.call(request, request.length, response);
         System.out.println(what + ": "
-                + (length < MessageHeader.RESPONSE_BYTES
+                + (length < IpcMessageHeader.RESPONSE_BYTES
                         ? "no answer, " + length
-                        : StatusCode.ofNumber(MessageHeader.error(response, 0))));
+                        : StatusCode.ofNumber(IpcMessageHeader.error(response, 0))));
     }
 }

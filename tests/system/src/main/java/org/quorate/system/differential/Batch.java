@@ -1,7 +1,7 @@
 package org.quorate.system.differential;
 
 import java.util.List;
-import org.quorate.simulation.scenario.Traffic;
+import org.quorate.simulation.scenario.TrafficProfile;
 import org.quorate.system.differential.checker.ClientName;
 
 /**
@@ -15,7 +15,7 @@ record Batch(String prefix, int count, long gapMicros, List<Integer> sizes) {
     private static final List<Integer> SIZES = List.of(64, 300, 1400, 9000, 70_000);
 
     /** Sent when a phase has settled: which messages reach whom is then the same in every run. */
-    static Batch calm(Traffic traffic, ClientName client, int phase) {
+    static Batch calm(TrafficProfile traffic, ClientName client, int phase) {
         int count = switch (traffic) {
             case NONE -> 0;
             case LIGHT -> 5;
@@ -35,7 +35,7 @@ record Batch(String prefix, int count, long gapMicros, List<Integer> sizes) {
     }
 
     /** Sent while the ring changes: who gets them depends on the moment. */
-    static Batch turbulent(Traffic traffic, ClientName client, int phase) {
+    static Batch turbulent(TrafficProfile traffic, ClientName client, int phase) {
         int count = switch (traffic) {
             case NONE, LIGHT -> 0;
             case MIXED -> 100;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.quorate.simulation.scenario.Action;
+import org.quorate.simulation.scenario.ScenarioAction;
 import org.quorate.system.differential.checker.ClientName;
 import org.quorate.system.differential.checker.RunHistory;
 
@@ -100,8 +100,8 @@ final class Performance {
                 .toList();
     }
 
-    private void take(Action action, int phase) {
-        if (action instanceof Action.OfClient(int nodeId, int number, Action.ClientVerb verb)) {
+    private void take(ScenarioAction action, int phase) {
+        if (action instanceof ScenarioAction.ClientAction(int nodeId, int number, ScenarioAction.ClientVerb verb)) {
             switch (verb) {
                 case JOINS -> {
                     StageClient client = living().stream()

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.quorate.simulation.PathFaults;
-import org.quorate.simulation.scenario.Action;
-import org.quorate.simulation.scenario.Setup;
+import org.quorate.simulation.scenario.ScenarioAction;
+import org.quorate.simulation.scenario.ScenarioSetup;
 import org.quorate.system.Cluster;
 import org.quorate.system.ClusterNode;
 import org.quorate.system.Faults;
@@ -39,7 +39,7 @@ final class RealStage implements Stage {
         cluster = Cluster.of("differential-" + script.name() + "-" + name, settings(script.setup()), kinds);
     }
 
-    private static RingSettings settings(Setup setup) {
+    private static RingSettings settings(ScenarioSetup setup) {
         RingSettings settings = RingSettings.defaults().withLinks(setup.links()).withVotes(setup.votes());
         String[] crypto = setup.crypto().split(" ");
         if (!crypto[0].equals("none")) {
@@ -80,9 +80,9 @@ final class RealStage implements Stage {
     }
 
     @Override
-    public void apply(Action action) {
+    public void apply(ScenarioAction action) {
         switch (action) {
-            case Action.Partition(List<List<Integer>> groups) -> {
+            case ScenarioAction.Partition(List<List<Integer>> groups) -> {
                 planPaths((from, to, link) -> true, faults -> faults.withCut(true));
                 for (List<Integer> group : groups) {
                     planPaths(
@@ -92,39 +92,41 @@ final class RealStage implements Stage {
                 // all in one: paths within a group are never cut
                 applyPaths();
             }
-            case Action.Heal heal -> setPaths((from, to, link) -> true, faults -> faults.withCut(false));
-            case Action.OnPaths change -> setPaths(change.paths().selection()::includes, change::change);
-            case Action.Mtu(int bytes, int link) -> cluster.faults().setMtu(link, bytes);
-            case Action.OfNode(Action.NodeVerb verb, int id) -> apply(verb, id);
-            case Action.DiskChange(int id, Action.DiskVerb verb) -> {
-                if (verb != Action.DiskVerb.LOST) {
+            case ScenarioAction.Heal heal -> setPaths((from, to, link) -> true, faults -> faults.withCut(false));
+            case ScenarioAction.PathAction change -> setPaths(change.paths().selection()::includes, change::change);
+            case ScenarioAction.Mtu(int bytes, int link) -> cluster.faults().setMtu(link, bytes);
+            case ScenarioAction.NodeAction(ScenarioAction.NodeVerb verb, int id) -> apply(verb, id);
+            case ScenarioAction.DiskChange(int id, ScenarioAction.DiskVerb verb) -> {
+                if (verb != ScenarioAction.DiskVerb.LOST) {
                     throw refused(action);
                 }
                 cluster.node(id).loseState();
             }
-            case Action.ExpectedVotes(int votes, int id) -> cluster.node(id).setExpectedVotes(votes);
-            case Action.Reject ignored -> throw refused(action);
-            case Action.SlowCpu ignored -> throw refused(action);
-            case Action.ClockDrift ignored -> throw refused(action);
-            case Action.DiskFault ignored -> throw refused(action);
-            case Action.OfFiles ignored -> throw refused(action);
-            case Action.OfDevices ignored -> throw refused(action);
-            case Action.Repair ignored -> throw refused(action);
-            case Action.Capture ignored -> throw refused(action);
-            case Action.Replay ignored -> throw refused(action);
-            case Action.Rekey ignored -> throw refused(action);
-            case Action.Impersonate ignored -> throw refused(action);
-            case Action.ChangeTraffic ignored -> throw refused(action);
-            case Action.Check ignored -> throw refused(action);
-            case Action.OfClient ignored -> throw new IllegalArgumentException("clients are not of the stage");
+            case ScenarioAction.ExpectedVotes(int votes, int id) ->
+                cluster.node(id).setExpectedVotes(votes);
+            case ScenarioAction.Reject ignored -> throw refused(action);
+            case ScenarioAction.SlowCpu ignored -> throw refused(action);
+            case ScenarioAction.ClockDrift ignored -> throw refused(action);
+            case ScenarioAction.DiskFault ignored -> throw refused(action);
+            case ScenarioAction.FileSystemAction ignored -> throw refused(action);
+            case ScenarioAction.QdeviceAction ignored -> throw refused(action);
+            case ScenarioAction.Repair ignored -> throw refused(action);
+            case ScenarioAction.Capture ignored -> throw refused(action);
+            case ScenarioAction.Replay ignored -> throw refused(action);
+            case ScenarioAction.Rekey ignored -> throw refused(action);
+            case ScenarioAction.Impersonate ignored -> throw refused(action);
+            case ScenarioAction.ChangeTraffic ignored -> throw refused(action);
+            case ScenarioAction.Check ignored -> throw refused(action);
+            case ScenarioAction.ClientAction ignored ->
+                throw new IllegalArgumentException("clients are not of the stage");
         }
     }
 
-    private static IllegalArgumentException refused(Action action) {
+    private static IllegalArgumentException refused(ScenarioAction action) {
         return new IllegalArgumentException("'" + action.text() + "' cannot be done to real nodes");
     }
 
-    private void apply(Action.NodeVerb verb, int id) {
+    private void apply(ScenarioAction.NodeVerb verb, int id) {
         ClusterNode node = cluster.node(id);
         switch (verb) {
             case CRASH -> {
@@ -146,7 +148,7 @@ final class RealStage implements Stage {
                 node.resume();
                 paused.remove(id);
             }
-            case IFDOWN, IFUP, ANNOUNCE -> throw refused(new Action.OfNode(verb, id));
+            case IFDOWN, IFUP, ANNOUNCE -> throw refused(new ScenarioAction.NodeAction(verb, id));
         }
     }
 

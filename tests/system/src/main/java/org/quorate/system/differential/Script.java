@@ -3,12 +3,12 @@ package org.quorate.system.differential;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.quorate.simulation.scenario.Action;
 import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.ScenarioAction;
 import org.quorate.simulation.scenario.ScenarioParser;
+import org.quorate.simulation.scenario.ScenarioSetup;
+import org.quorate.simulation.scenario.ScenarioStep;
 import org.quorate.simulation.scenario.ScenarioSyntaxException;
-import org.quorate.simulation.scenario.Setup;
-import org.quorate.simulation.scenario.Step;
 import org.quorate.system.differential.checker.VotingRules;
 
 /**
@@ -16,7 +16,7 @@ import org.quorate.system.differential.checker.VotingRules;
  *
  * @param phases the first has no actions: it is the start
  */
-public record Script(String name, Setup setup, List<Phase> phases) {
+public record Script(String name, ScenarioSetup setup, List<Phase> phases) {
     private static final long NANOS_PER_MS = 1_000_000;
 
     /**
@@ -24,11 +24,11 @@ public record Script(String name, Setup setup, List<Phase> phases) {
      *
      * @param leastMillis how long it lasts at least
      */
-    public record Phase(List<Action> actions, long leastMillis) {
+    public record Phase(List<ScenarioAction> actions, long leastMillis) {
         String text() {
             return actions.isEmpty()
                     ? "start"
-                    : actions.stream().map(Action::text).collect(Collectors.joining(", "));
+                    : actions.stream().map(ScenarioAction::text).collect(Collectors.joining(", "));
         }
     }
 
@@ -40,9 +40,9 @@ public record Script(String name, Setup setup, List<Phase> phases) {
     public static Script parse(String name, String text) throws ScenarioSyntaxException {
         Scenario scenario = ScenarioParser.parse(text);
         List<Phase> phases = new ArrayList<>();
-        List<Action> actions = new ArrayList<>();
+        List<ScenarioAction> actions = new ArrayList<>();
         long began = 0;
-        for (Step step : scenario.steps()) {
+        for (ScenarioStep step : scenario.steps()) {
             if (step.atNanos() > began) {
                 phases.add(new Phase(List.copyOf(actions), (step.atNanos() - began) / NANOS_PER_MS));
                 actions.clear();

@@ -8,7 +8,7 @@ import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
 import org.quorate.engine.LocalClient;
 import org.quorate.engine.Node;
-import org.quorate.services.Services;
+import org.quorate.services.ServiceManager;
 import org.quorate.services.cpg.CpgConnection;
 import org.quorate.services.cpg.CpgListener;
 import org.quorate.services.cpg.CpgMember;
@@ -61,7 +61,7 @@ final class SessionClient extends StageClient {
         this.pid = pid;
         this.cpgClient = new LocalClient(ServiceId.CPG, pid);
         this.quorumClient = new LocalClient(ServiceId.QUORUM, pid);
-        Services services = machine.node().services();
+        ServiceManager services = machine.node().services();
         CpgConnection[] cpgOpened = new CpgConnection[1];
         QuorumConnection[] quorumOpened = new QuorumConnection[1];
         machine.node()
@@ -94,7 +94,7 @@ final class SessionClient extends StageClient {
 
     /** What a request does inside an input of the node. */
     private interface Request {
-        StatusCode run(Services services);
+        StatusCode run(ServiceManager services);
     }
 
     /** Runs a request of cpg now, or later when it may run. */

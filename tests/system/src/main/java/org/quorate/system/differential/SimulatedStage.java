@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
-import org.quorate.simulation.scenario.Action;
 import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.ScenarioAction;
 import org.quorate.simulation.scenario.ScenarioRun;
-import org.quorate.simulation.scenario.Traffic;
+import org.quorate.simulation.scenario.TrafficProfile;
 import org.quorate.system.differential.checker.ClientName;
 
 /** Nodes in virtual time; clients are sessions of the services, as the daemon has them for processes on the client libraries. */
@@ -30,7 +30,7 @@ final class SimulatedStage implements Stage {
 
     SimulatedStage(Script script) {
         // its own traffic would be other messages than the ones of real clients
-        run = new ScenarioRun(new Scenario(script.setup().withTraffic(Traffic.NONE), List.of(), Long.MAX_VALUE));
+        run = new ScenarioRun(new Scenario(script.setup().withTraffic(TrafficProfile.NONE), List.of(), Long.MAX_VALUE));
         cluster = run.cluster();
     }
 
@@ -60,10 +60,10 @@ final class SimulatedStage implements Stage {
     }
 
     @Override
-    public void apply(Action action) {
+    public void apply(ScenarioAction action) {
         action.apply(run);
-        if (action instanceof Action.OfNode(Action.NodeVerb verb, int id)
-                && verb == Action.NodeVerb.LEAVE
+        if (action instanceof ScenarioAction.NodeAction(ScenarioAction.NodeVerb verb, int id)
+                && verb == ScenarioAction.NodeVerb.LEAVE
                 && !await(STOP_MILLIS, () -> !isRunning(id))) {
             throw new AssertionError("simulation: node " + id + " did not stop within " + STOP_MILLIS + " ms");
         }

@@ -2,7 +2,7 @@ package org.quorate.system.differential;
 
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.quorate.simulation.scenario.Action;
+import org.quorate.simulation.scenario.ScenarioAction;
 import org.quorate.system.differential.checker.ClientName;
 
 /** A ring that a script can be performed on, real or not. Belongs to one thread. */
@@ -25,7 +25,7 @@ interface Stage extends AutoCloseable {
      *
      * @throws IllegalArgumentException if it cannot be done here
      */
-    void apply(Action action);
+    void apply(ScenarioAction action);
 
     /** Opens a client on a running node, once that takes clients. */
     StageClient open(ClientName name);

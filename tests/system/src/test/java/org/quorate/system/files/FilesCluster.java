@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Stamp;
-import org.quorate.pmxcfs.store.TreeDatabase;
+import org.quorate.pmxcfs.store.SqliteTreeDatabase;
 import org.quorate.system.Cluster;
 import org.quorate.system.Deadline;
 import org.quorate.system.Kind;
@@ -174,7 +174,7 @@ final class FilesCluster implements AutoCloseable {
             if (node.stop() != 0) {
                 throw new AssertionError(node + " did not exit cleanly:\n" + node.log());
             }
-            try (TreeDatabase database = TreeDatabase.open(node.database())) {
+            try (SqliteTreeDatabase database = SqliteTreeDatabase.open(node.database())) {
                 all.add(List.copyOf(
                         database.loadTree(LogSink.NONE, new Stamp(0, 0, 0)).entries()));
             }

@@ -3,14 +3,14 @@ package org.quorate.qdevice.daemons.certificates;
 import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.quorate.qdevice.device.ServerAddress;
+import org.quorate.qdevice.device.QnetdAddress;
 
 /**
  * A single-use token with which one cluster obtains its certificate from a qnetd.
  *
  * @param authority the SHA-256 of the CA's public key, by which the cluster authenticates the server
  */
-public record QnetdInvitation(String cluster, ServerAddress server, String authority, String secret) {
+public record QnetdInvitation(String cluster, QnetdAddress server, String authority, String secret) {
     /**
      * The pattern for the name of a cluster that can be invited. It allows no spaces, so it cannot match the server's
      * name.
@@ -29,7 +29,7 @@ public record QnetdInvitation(String cluster, ServerAddress server, String autho
         }
         return new QnetdInvitation(
                 parts.group(1),
-                new ServerAddress(parts.group(2), Integer.parseInt(parts.group(3))),
+                new QnetdAddress(parts.group(2), Integer.parseInt(parts.group(3))),
                 parts.group(4),
                 parts.group(5));
     }

@@ -1,0 +1,33 @@
+package org.quorate.clusterfs.commit;
+
+import org.quorate.clusterfs.message.Decoded;
+
+/**
+ * A member's acknowledgement of what it has stored in the current term. One acknowledgement covers all changes up to
+ * its position.
+ *
+ * @param received the position of the last change in the sender's log
+ * @param hash the hash of that log
+ * @param confirmed the position up to which the sender knows that a majority has the same changes; at most
+ *     {@code received}
+ */
+public record CommitAck(long received, long hash, long confirmed) {
+
+    public byte[] encode() {
+        return new CommitLogCodec.Writer()
+                .u64(received)
+                .u64(hash)
+                .u64(confirmed)
+                .toBytes();
+    }
+
+    public static Decoded<CommitAck> decode(byte[] bytes) {
+        return CommitLogCodec.decode("an acknowledgement", bytes, in -> {
+            CommitAck ack = new CommitAck(in.getLong(), in.getLong(), in.getLong());
+            if (ack.confirmed < 0 || ack.confirmed > ack.received) {
+                throw new IllegalArgumentException("it confirms more than it has received");
+            }
+            return ack;
+        });
+    }
+}

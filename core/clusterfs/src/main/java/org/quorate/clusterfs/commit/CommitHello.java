@@ -1,0 +1,54 @@
+package org.quorate.clusterfs.commit;
+
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.Decoded;
+
+/**
+ * The message that a member sends before its state in each state exchange. It also announces that the sender
+ * acknowledges changes.
+ *
+ * @param authority the grounds on which the group may write, in the sender's view
+ * @param promised the highest term number in which the sender has agreed to take part
+ * @param logged for each member, the sequence number of its last message that the sender has put into its log
+ */
+public record CommitHello(WriteAuthority authority, long promised, CommitLogState log, Map<CpgProcessId, Long> logged) {
+
+    /** Copies the map. */
+    public CommitHello {
+        logged = Map.copyOf(logged);
+    }
+
+    public byte[] encode() {
+        CommitLogCodec.Writer writer = new CommitLogCodec.Writer()
+                .constant(authority)
+                .u64(promised)
+                .state(log)
+                .u32(logged.size());
+        new TreeMap<>(logged)
+                .forEach((member, count) ->
+                        writer.u32(member.nodeId()).u32(member.pid()).u64(count));
+        return writer.toBytes();
+    }
+
+    public static Decoded<CommitHello> decode(byte[] bytes) {
+        return CommitLogCodec.decode(
+                "a hello",
+                bytes,
+                in -> new CommitHello(
+                        CommitLogCodec.constant(in, WriteAuthority.values()),
+                        in.getLong(),
+                        CommitLogCodec.state(in),
+                        logged(in)));
+    }
+
+    private static Map<CpgProcessId, Long> logged(ByteBuffer in) {
+        return CommitLogCodec.list(
+                        in, each -> Map.entry(new CpgProcessId(each.getInt(), each.getInt()), each.getLong()))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
+    }
+}

@@ -1,0 +1,168 @@
+package org.quorate.clusterfs.commit;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.quorate.base.wire.Endian;
+import org.quorate.clusterfs.journal.TreeVersion;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.Decoded;
+import org.quorate.clusterfs.message.PmxcfsMessage;
+import org.quorate.clusterfs.message.TreeOperationCodec;
+
+/**
+ * Encodes and decodes the parts of the commit log, on the wire and on disk (spec 60 §4.9). All numbers are
+ * little-endian.
+ */
+final class CommitLogCodec {
+
+    private CommitLogCodec() {}
+
+    /** Collects the bytes of one message or record. */
+    static final class Writer {
+        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        private final byte[] number = new byte[Long.BYTES];
+
+        Writer u8(int value) {
+            bytes.write(value);
+            return this;
+        }
+
+        @SuppressWarnings("EnumOrdinal") // These enums document that their ordinals are part of the wire format.
+        Writer constant(Enum<?> value) {
+            return u8(value.ordinal());
+        }
+
+        Writer u32(int value) {
+            Endian.LITTLE.putInt(number, 0, value);
+            bytes.write(number, 0, Integer.BYTES);
+            return this;
+        }
+
+        Writer u64(long value) {
+            Endian.LITTLE.putLong(number, 0, value);
+            bytes.write(number, 0, Long.BYTES);
+            return this;
+        }
+
+        Writer tree(TreeVersion tree) {
+            return u64(tree.version()).u32(tree.writer()).u32(tree.mtime());
+        }
+
+        Writer proposal(ProposedChange proposedChange) {
+            byte[] message = proposedChange.message().encode();
+            u32(proposedChange.sender().nodeId())
+                    .u32(proposedChange.sender().pid())
+                    .u32(message.length);
+            bytes.writeBytes(message);
+            return this;
+        }
+
+        Writer state(CommitLogState state) {
+            u64(state.term().number()).u8(state.term().isOfMajority() ? 1 : 0);
+            u64(state.applied()).u64(state.hash()).u64(state.confirmed()).tree(state.tree());
+            u32(state.pending().size());
+            state.pending().forEach(this::proposal);
+            TreeFork fork = state.fork();
+            u8(fork == null ? 0 : 1);
+            if (fork != null) {
+                u64(fork.id())
+                        .constant(fork.kind())
+                        .u64(fork.base())
+                        .u64(fork.term())
+                        .u32(fork.inherited().size());
+                fork.inherited().forEach(this::u64);
+                u32(fork.confirmed());
+            }
+            return this;
+        }
+
+        byte[] toBytes() {
+            return bytes.toByteArray();
+        }
+    }
+
+    /** Reads bytes that may be malformed. Bytes after the last field are ignored, so that a later release can add fields. */
+    static <T> Decoded<T> decode(String what, byte[] bytes, Function<ByteBuffer, T> reader) {
+        try {
+            return Decoded.of(reader.apply(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN)));
+        } catch (BufferUnderflowException tooShort) {
+            return Decoded.malformed("%s of %d bytes is too short".formatted(what, bytes.length));
+        } catch (IllegalArgumentException malformed) {
+            return Decoded.malformed("%s is malformed: %s".formatted(what, malformed.getMessage()));
+        }
+    }
+
+    static TreeVersion tree(ByteBuffer in) {
+        return new TreeVersion(in.getLong(), in.getInt(), in.getInt());
+    }
+
+    static ProposedChange proposal(ByteBuffer in) {
+        CpgProcessId sender = new CpgProcessId(in.getInt(), in.getInt());
+        byte[] bytes = new byte[count(in)];
+        in.get(bytes);
+        if (!(PmxcfsMessage.decode(bytes).orThrow() instanceof PmxcfsMessage.Normal message)
+                || !TreeOperationCodec.isSubtype(message.subtype())) {
+            throw new IllegalArgumentException("a pending message is not a file system operation");
+        }
+        // A change that cannot be applied must not get into a log, because it would be carried from term to term.
+        var _ = TreeOperationCodec.decode(message.subtype(), message.body()).orThrow();
+        return new ProposedChange(sender, message);
+    }
+
+    static CommitLogState state(ByteBuffer in) {
+        CommitLogState.Term term = new CommitLogState.Term(in.getLong(), in.get() != 0);
+        long applied = in.getLong();
+        long hash = in.getLong();
+        long confirmed = in.getLong();
+        TreeVersion tree = tree(in);
+        List<ProposedChange> pending = list(in, CommitLogCodec::proposal);
+        if (applied < 0 || confirmed < applied || confirmed - applied > pending.size()) {
+            throw new IllegalArgumentException("the confirmed position is outside of the log");
+        }
+        TreeFork fork = in.get() == 0
+                ? null
+                : new TreeFork(
+                        in.getLong(),
+                        constant(in, TreeFork.Kind.values()),
+                        in.getLong(),
+                        in.getLong(),
+                        list(in, ByteBuffer::getLong),
+                        in.getInt());
+        if (fork != null
+                && (fork.confirmed() < 0 || fork.confirmed() > fork.inherited().size())) {
+            throw new IllegalArgumentException("the fork has confirmed more changes than it includes");
+        }
+        return new CommitLogState(term, applied, hash, confirmed, pending, tree, fork);
+    }
+
+    static <T extends Enum<T>> T constant(ByteBuffer in, T[] constants) {
+        int ordinal = Byte.toUnsignedInt(in.get());
+        if (ordinal >= constants.length) {
+            throw new IllegalArgumentException("unknown %s value %d"
+                    .formatted(constants[0].getDeclaringClass().getSimpleName(), ordinal));
+        }
+        return constants[ordinal];
+    }
+
+    static <T> List<T> list(ByteBuffer in, Function<ByteBuffer, T> reader) {
+        List<T> list = new ArrayList<>();
+        for (int left = count(in); left > 0; left--) {
+            list.add(reader.apply(in));
+        }
+        return list;
+    }
+
+    /** Reads an item count. Each item takes at least one byte, which bounds what is allocated. */
+    private static int count(ByteBuffer in) {
+        int count = in.getInt();
+        if (count < 0 || count > in.remaining()) {
+            throw new BufferUnderflowException();
+        }
+        return count;
+    }
+}

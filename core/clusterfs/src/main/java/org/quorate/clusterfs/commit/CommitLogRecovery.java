@@ -1,0 +1,151 @@
+package org.quorate.clusterfs.commit;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.quorate.clusterfs.journal.TreeVersion;
+
+/**
+ * Decides from the commit logs of a new group's members whose tree must not lead, and which pending changes are carried
+ * over. Every member computes the same result.
+ */
+public final class CommitLogRecovery {
+    /** The order in which pmxcfs chooses a leader (spec 60 §4.6). */
+    private static final Comparator<TreeVersion> NEWER = Comparator.comparing(
+                    TreeVersion::version, Long::compareUnsigned)
+            .thenComparing(TreeVersion::mtime, Integer::compareUnsigned);
+
+    /**
+     * Orders logs by completeness. A log with nothing pending has nothing to protect, whatever its term. Within one
+     * term, every log has all changes that every member acknowledged, and the log that is confirmed furthest has all
+     * changes that a majority confirmed.
+     */
+    private static final Comparator<CommitLogState> MORE_COMPLETE = Comparator.comparing(
+                    (CommitLogState log) -> !log.pending().isEmpty())
+            .thenComparingLong(log -> log.term().number())
+            .thenComparingLong(CommitLogState::confirmed)
+            .thenComparingLong(log -> log.applied() + log.pending().size());
+
+    private final List<CommitLogState> logs;
+    private final List<CommitLogState> withoutLog;
+
+    /**
+     * Creates the recovery for one state exchange.
+     *
+     * @param logs the logs of the members that have one, in ascending order of member; at least one
+     * @param others the trees of the members that have no commit log
+     */
+    public CommitLogRecovery(List<CommitLogState> logs, Collection<TreeVersion> others) {
+        this.logs = List.copyOf(logs);
+        this.withoutLog =
+                others.stream().map(tree -> CommitLogState.unknown(tree, null)).toList();
+    }
+
+    /**
+     * Returns whether a member's tree must not lead, because it was changed without a quorum and lacks something that a quorum wrote. At
+     * least one member does not yield.
+     */
+    public boolean yields(CommitLogState log) {
+        TreeFork fork = log.fork();
+        return fork != null
+                && fork.isForced()
+                && Stream.concat(logs.stream(), withoutLog.stream())
+                        .anyMatch(other -> !other.tree().equals(log.tree()) && isMissingIn(fork, other));
+    }
+
+    private static boolean isMissingIn(TreeFork fork, CommitLogState other) {
+        TreeFork theirs = other.fork();
+        if (theirs != null && theirs.isForced()) {
+            return outranks(theirs, fork);
+        }
+        // An absent node may have committed a pending change. If the fork's node was in that term and lacks the change,
+        // the change can have been committed only if it was confirmed.
+        int pending = other.term().number() > fork.term()
+                ? other.pending().size()
+                : (int) (other.confirmed() - other.applied());
+        long common = theirs != null && theirs.id() == fork.id() ? theirs.base() : fork.base();
+        return Long.compareUnsigned(other.tree().version() + pending, common) > 0
+                && !fork.inherits(other.hashes().get(pending));
+    }
+
+    /** Returns whether one forced tree outranks another. The tree with the later write by a real quorum wins. */
+    private static boolean outranks(TreeFork one, TreeFork other) {
+        int byBase = Long.compareUnsigned(one.lastOfQuorum(), other.lastOfQuorum());
+        if (byBase != 0) {
+            return byBase > 0;
+        }
+        int byKind = one.kind().compareTo(other.kind());
+        // An absent node may have committed a pending change, in a term that the other side missed.
+        boolean hadPending = one.inherited().size() > 1;
+        return byKind > 0 || (byKind == 0 && hadPending && one.term() > other.term());
+    }
+
+    /**
+     * Returns the version up to which a member has to apply its pending changes, because the best tree includes some of
+     * them and its log does not say which. This happens after a power failure of the node with that tree. The result is
+     * empty in all other cases.
+     */
+    public OptionalLong catchUp(CommitLogState log) {
+        CommitLogState best = best().orElse(log);
+        TreeVersion tree = best.tree();
+        long behind = tree.version() - log.tree().version();
+        boolean hasSome = best.hash() == CommitLogState.UNKNOWN_HASH
+                && behind > 0
+                && log.pending().stream()
+                        .skip(behind - 1)
+                        .anyMatch(change ->
+                                change.sender().nodeId() == tree.writer() && change.rootMtime() == tree.mtime());
+        return hasSome ? OptionalLong.of(tree.version()) : OptionalLong.empty();
+    }
+
+    /** Returns how many of a member's pending changes lead to the best tree; 0 if it has that tree, yields, or cannot reach it. */
+    public int behindBest(CommitLogState log) {
+        return best().filter(best -> !yields(log))
+                .flatMap(best -> rebased(log, best))
+                .map(rest -> log.pending().size() - rest.pending().size())
+                .orElse(0);
+    }
+
+    /** Returns the log of the member that has the best tree, unless a member without a log has a tree of a higher version. */
+    public Optional<CommitLogState> best() {
+        return logs.stream()
+                .filter(log -> !yields(log))
+                .max(Comparator.comparing(CommitLogState::tree, NEWER))
+                .filter(best -> withoutLog.stream()
+                        .allMatch(other -> Long.compareUnsigned(
+                                        other.tree().version(), best.tree().version())
+                                <= 0));
+    }
+
+    /** Returns the log that continues the leader's tree. It has every change that may have been committed and that this tree lacks. */
+    public CommitLogState continuing(CommitLogState leader) {
+        List<CommitLogState> candidates =
+                logs.stream().flatMap(log -> rebased(log, leader).stream()).toList();
+        // The members of a majority's term began with everything that earlier majorities had committed. Any other
+        // change still pending from those earlier terms is obsolete.
+        long latestMajority = candidates.stream()
+                .map(CommitLogState::term)
+                .filter(CommitLogState.Term::isOfMajority)
+                .mapToLong(CommitLogState.Term::number)
+                .max()
+                .orElse(0);
+        return candidates.stream()
+                .filter(log -> !log.term().isOfMajority() || log.term().number() == latestMajority)
+                .max(MORE_COMPLETE)
+                .orElse(leader)
+                .withFork(leader.fork());
+    }
+
+    /** Returns the part of a log that goes beyond the leader's tree, or empty if the log does not reach that tree. */
+    private static Optional<CommitLogState> rebased(CommitLogState log, CommitLogState leader) {
+        if (log.tree().equals(leader.tree())) {
+            return Optional.of(log);
+        }
+        int applied =
+                leader.hash() == CommitLogState.UNKNOWN_HASH ? -1 : log.hashes().indexOf(leader.hash());
+        return applied > 0 ? Optional.of(log.skip(applied, leader.tree())) : Optional.empty();
+    }
+}

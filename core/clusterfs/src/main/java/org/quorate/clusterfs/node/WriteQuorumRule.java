@@ -1,0 +1,170 @@
+package org.quorate.clusterfs.node;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.clusterfs.commit.WriteAuthority;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.status.ClusterInformation;
+
+/**
+ * Decides from the votes of a group's members whether they may write while the ring is quorate.
+ *
+ * @param needed the votes that the members need; 0 if any members will do
+ * @param votes the votes by node ID; unlisted nodes have 1
+ * @param count how corosync arrives at quorum
+ */
+public record WriteQuorumRule(int needed, Map<Integer, Integer> votes, Count count) {
+
+    /**
+     * corosync's vote count.
+     *
+     * @param expected the highest expected votes of a node in the ring
+     * @param present the votes of the ring, including those of a QDevice that votes for it
+     * @param device the votes of a QDevice, cast or not
+     * @param needsMajority whether only a majority of the configured votes can be quorate, unless an operator lowers
+     *     the votes
+     */
+    public record Count(int expected, int present, int device, boolean needsMajority) {
+        /** The count when nothing is known. A change is then considered safe only when all members have it. */
+        public static final Count UNKNOWN = new Count(0, 0, 0, false);
+    }
+
+    /** The rule when nothing is known about the nodes. */
+    public static final WriteQuorumRule ANY = new WriteQuorumRule(0, Map.of(), Count.UNKNOWN);
+
+    private static final int DEFAULT = 1;
+
+    // These are bits of the flags that votequorum reports to its clients (spec 40 §13).
+    private static final int TWO_NODE = 1;
+    private static final int LAST_MAN_STANDING = 8;
+    private static final int AUTO_TIE_BREAKER = 16;
+    private static final int ALLOW_DOWNSCALE = 32;
+    private static final int QDEVICE_REGISTERED = 64;
+    private static final int QDEVICE_MASTER_WINS = 512;
+
+    /** The flags with which quorum depends on more than the sum of the members' votes. */
+    private static final int MORE_THAN_ARITHMETIC =
+            TWO_NODE | LAST_MAN_STANDING | AUTO_TIE_BREAKER | QDEVICE_REGISTERED;
+
+    /** The flags with which a partition can be quorate without a majority of the configured votes. */
+    private static final int WITHOUT_MAJORITY =
+            TWO_NODE | LAST_MAN_STANDING | ALLOW_DOWNSCALE | AUTO_TIE_BREAKER | QDEVICE_MASTER_WINS;
+
+    /**
+     * What votequorum reports for the local node (spec 40 §13).
+     *
+     * @param flags the protocol's bits
+     * @param quorum the votes that a ring needs
+     * @param highestExpected the highest expected votes of a node in the ring
+     * @param totalVotes the votes of the ring, including those of a QDevice that votes for it
+     * @param deviceVotes the votes of a QDevice, cast or not
+     */
+    public record Report(int flags, int quorum, int highestExpected, int totalVotes, int deviceVotes) {}
+
+    /** Copies the map. */
+    public WriteQuorumRule {
+        votes = Map.copyOf(votes);
+    }
+
+    /**
+     * Returns the rule that follows from corosync's report. Both the daemon and the simulation get their rules here.
+     *
+     * @param needsMajority whether writes need running file systems with a majority of the votes, and not only a
+     *     quorate ring
+     */
+    public static WriteQuorumRule of(Report report, ClusterInformation cluster, boolean needsMajority) {
+        WriteQuorumRule rule = needsMajority && (report.flags() & MORE_THAN_ARITHMETIC) == 0
+                ? majority(report.quorum(), cluster)
+                : ofRing(cluster);
+        return rule.counted(new Count(
+                report.highestExpected(),
+                report.totalVotes(),
+                report.deviceVotes(),
+                (report.flags() & WITHOUT_MAJORITY) == 0));
+    }
+
+    /** Returns the rule under which the ring's quorum alone decides, as in pmxcfs. */
+    public static WriteQuorumRule ofRing(ClusterInformation cluster) {
+        return majority(0, cluster);
+    }
+
+    /**
+     * Returns the rule under which the running file systems need a majority of the configured votes by themselves.
+     *
+     * @param needed the votes for a majority
+     */
+    static WriteQuorumRule majority(int needed, ClusterInformation cluster) {
+        return new WriteQuorumRule(
+                needed,
+                cluster.nodes().stream()
+                        .collect(Collectors.toMap(
+                                ClusterInformation.Node::nodeId, ClusterInformation.Node::votes, (a, b) -> b)),
+                Count.UNKNOWN);
+    }
+
+    WriteQuorumRule counted(Count next) {
+        return new WriteQuorumRule(needed, votes, next);
+    }
+
+    /** Returns the authority with which these members write in a quorate ring. */
+    public WriteAuthority authority(List<CpgProcessId> members) {
+        if (!holdsWith(members)) {
+            return WriteAuthority.NONE;
+        }
+        long all = total() + count.device();
+        // last_man_standing and allow_downscale lower the votes as an operator does, and the count does not show which
+        // of them did it.
+        if (count.expected() > 0 && count.expected() < all && 2L * count.present() <= all) {
+            return WriteAuthority.FORCED;
+        }
+        return 2 * configuredVotes(members) > total() ? WriteAuthority.MAJORITY : WriteAuthority.QUORUM;
+    }
+
+    /** Returns whether no partition can be quorate without the node of one of these members, unless an operator lowers the votes. */
+    public boolean isInEveryQuorum(List<CpgProcessId> members) {
+        // The other nodes must lack a quorum even with the QDevice's votes, and before they have begun to expect those
+        // (spec 30 §4.4).
+        long own = configuredVotes(members);
+        return count.needsMajority() && 2 * own > total() && 2 * (total() - own + count.device()) <= total();
+    }
+
+    private long total() {
+        return votes.values().stream().mapToLong(Integer::longValue).sum();
+    }
+
+    private long configuredVotes(List<CpgProcessId> members) {
+        return members.stream()
+                .map(CpgProcessId::nodeId)
+                .distinct()
+                .mapToLong(node -> votes.getOrDefault(node, 0))
+                .sum();
+    }
+
+    /** Returns whether the nodes of these processes would be quorate by themselves. */
+    public boolean holdsWith(List<CpgProcessId> members) {
+        return members.stream()
+                        .map(CpgProcessId::nodeId)
+                        .distinct()
+                        .mapToInt(node -> votes.getOrDefault(node, DEFAULT))
+                        .sum()
+                >= needed;
+    }
+
+    /** Returns the voting nodes that run none of these processes, in ascending order. */
+    public List<Integer> missing(List<CpgProcessId> members) {
+        return absent(members).stream()
+                .filter(node -> votes.getOrDefault(node, DEFAULT) > 0)
+                .toList();
+    }
+
+    /** Returns all nodes that run none of these processes, in ascending order. */
+    public List<Integer> absent(List<CpgProcessId> members) {
+        Set<Integer> present = members.stream().map(CpgProcessId::nodeId).collect(Collectors.toSet());
+        return votes.keySet().stream()
+                .filter(node -> !present.contains(node))
+                .sorted(Integer::compareUnsigned)
+                .toList();
+    }
+}

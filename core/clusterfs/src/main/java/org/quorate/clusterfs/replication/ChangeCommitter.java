@@ -1,0 +1,275 @@
+package org.quorate.clusterfs.replication;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.base.log.Level;
+import org.quorate.clusterfs.commit.CommitAck;
+import org.quorate.clusterfs.commit.CommitAckTable;
+import org.quorate.clusterfs.commit.CommitLog;
+import org.quorate.clusterfs.commit.ProposedChange;
+import org.quorate.clusterfs.commit.TreeFork;
+import org.quorate.clusterfs.commit.WriteAuthority;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.DcdbExtensionMessage;
+import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.tree.Result;
+import org.quorate.clusterfs.tree.StoreException;
+
+/**
+ * Does a member's work within a term: it logs each delivered change, acknowledges it, and applies it when it is
+ * committed. Members count the same acknowledgements in the same order, so they apply a change at the same point in the
+ * group's order.
+ *
+ * <p>A member whose uncommitted changes are all its own does not wait for its own acknowledgement, since it knows what
+ * it has stored. That lets the acknowledgement travel with its next change. A member never applies another member's
+ * change early, because that change's caller would lose the result if an exchange then replaced its node's tree.
+ */
+final class ChangeCommitter {
+    private final ReplicationStateMachine machine;
+    private final TreeReplication files;
+    private final CommitLog log;
+
+    /**
+     * The message counts of this process's callers, by the hash that the log has after their change. The sender and count in a carried
+     * change would not do, because a process may have the same pid after a reboot.
+     */
+    private final Map<Long, Long> callers = new LinkedHashMap<>();
+
+    private CommitAckTable acks = new CommitAckTable(List.of(), members -> false);
+    private WriteAuthority authority = WriteAuthority.NONE;
+    private long committed;
+    private CommitAck sent = new CommitAck(0, 0, 0);
+
+    /** Whether all members have adopted the term. Before that, some would drop an acknowledgement. */
+    private boolean isOpen;
+
+    /**
+     * Whether an acknowledgement is in flight. Only one is at a time; the next covers all that arrived meanwhile, so
+     * concurrent writers share it.
+     */
+    private boolean isAckUnderWay;
+
+    /** Whether a member is late, so that the others confirm what they have, and commit without it. */
+    private boolean isConfirming;
+
+    private boolean hasDiverged;
+
+    /** Whether more messages are about to be delivered, whose changes the next acknowledgement should cover. */
+    private boolean areAcksHeld;
+
+    /**
+     * The position that the delivered acknowledgements commit. It is the same on all members at any one point in the
+     * group's order.
+     */
+    private long agreed;
+
+    /** The position of the last change that another member sent, or that was carried into the term. */
+    private long othersEnd;
+
+    ChangeCommitter(ReplicationStateMachine machine, TreeReplication files, CommitLog log) {
+        this.machine = machine;
+        this.files = files;
+        this.log = log;
+    }
+
+    /**
+     * Starts a term after the log has been replaced at the end of an exchange. Callers whose changes are no longer
+     * pending get EBUSY, because their result is unknown.
+     */
+    void begin(WriteAuthority ofTerm) {
+        authority = ofTerm;
+        acks = new CommitAckTable(machine.members().all(), files.quorum()::isInEveryQuorum);
+        committed = log.applied();
+        agreed = committed;
+        othersEnd = log.end();
+        sent = new CommitAck(log.applied(), log.hashAt(log.applied()), log.applied());
+        isOpen = false;
+        isAckUnderWay = false;
+        isConfirming = false;
+        hasDiverged = false;
+        Set<Long> pending = new HashSet<>();
+        for (long position = log.applied() + 1; position <= log.end(); position++) {
+            pending.add(log.hashAt(position));
+        }
+        List<Long> lost = new ArrayList<>();
+        callers.entrySet().removeIf(caller -> !pending.contains(caller.getKey()) && lost.add(caller.getValue()));
+        lost.forEach(count -> machine.answer(count, Result.refused(Errno.EBUSY)));
+    }
+
+    /** Starts acknowledging, now that all members have adopted the term. */
+    void open() throws StoreException {
+        isOpen = true;
+        TreeFork fork = log.fork();
+        if (fork != null && fork.isForced() && authority == WriteAuthority.MAJORITY) {
+            // The fork is accepted when all members have shown that they have its tree.
+            repeatAck();
+        }
+        advance();
+    }
+
+    void append(ProposedChange proposedChange) throws StoreException {
+        try {
+            log.append(proposedChange);
+        } finally {
+            // If the change could not be stored, its caller gets the error together with the other callers.
+            if (proposedChange.sender().equals(machine.self())) {
+                callers.put(log.hashAt(log.end()), proposedChange.message().count());
+            } else {
+                othersEnd = log.end();
+            }
+        }
+        advance();
+    }
+
+    void acknowledged(CpgProcessId sender, CommitAck ack) throws StoreException {
+        isAckUnderWay &= !sender.equals(machine.self());
+        if (ack.received() > log.end()
+                || (ack.received() >= log.applied() && ack.hash() != log.hashAt(ack.received()))) {
+            diverged(sender);
+            return;
+        }
+        acks.put(sender, ack);
+        isConfirming &= acks.receivedByAll() <= agreed;
+        agreed = acks.committed(agreed);
+        advance();
+    }
+
+    /**
+     * Starts a new exchange because the logs differ. When a ring changes, members that stay in the group may deliver
+     * different messages (spec 20 §7.6).
+     */
+    private void diverged(CpgProcessId sender) {
+        if (!hasDiverged) {
+            hasDiverged = true;
+            machine.log(
+                    Level.NOTICE, sender + " has received different changes from those of this node - trigger resync");
+            machine.restartExchange();
+        }
+    }
+
+    private void advance() throws StoreException {
+        if (!isOpen) {
+            return;
+        }
+        if (machine.members().isAlone()) {
+            committed = log.end();
+            agreed = committed;
+        } else {
+            if (isConfirming) {
+                log.confirm(acks.receivedByMajority());
+            }
+            acknowledge();
+            committed = Math.max(
+                    committed, othersEnd <= agreed ? acks.committedWith(machine.self(), log.ack(), agreed) : agreed);
+        }
+        if (files.quorum().isQuorate()) {
+            updateFork();
+            applyUpTo(committed);
+        }
+    }
+
+    private void updateFork() throws StoreException {
+        TreeFork fork = log.fork();
+        if (fork == null || !fork.isForced()) {
+            return;
+        }
+        boolean commits = log.applied() < committed;
+        if (authority == WriteAuthority.MAJORITY
+                && (commits || machine.members().isAlone() || acks.hasHeardFromAll())) {
+            log.setFork(fork.acceptedAt(files.tree().root().version()));
+        } else if (authority == WriteAuthority.QUORUM && commits) {
+            log.setFork(fork.continuedByQuorum());
+        }
+    }
+
+    void holdAcks() {
+        areAcksHeld = true;
+    }
+
+    void releaseAcks() {
+        areAcksHeld = false;
+    }
+
+    /** Sends an acknowledgement if the others may need one. */
+    void acknowledge() {
+        if (!isOpen || areAcksHeld || machine.members().isAlone()) {
+            return;
+        }
+        CommitAck ack = log.ack();
+        boolean isNews =
+                ack.received() > sent.received() || (ack.confirmed() > sent.confirmed() && ack.confirmed() > agreed);
+        if (isNews && !isAckUnderWay) {
+            send(ack);
+        }
+    }
+
+    private void send(CommitAck ack) {
+        sent = ack;
+        isAckUnderWay = true;
+        machine.sendExtension(DcdbExtensionMessage.ACK, ack.encode());
+    }
+
+    /** Resends the acknowledgement, because some members may have missed it, or a change, when the ring changed. */
+    void repeatAck() {
+        if (isOpen && !machine.members().isAlone()) {
+            send(log.ack());
+        }
+    }
+
+    /** Applies pending changes to the tree and answers their callers. */
+    void applyUpTo(long position) throws StoreException {
+        boolean wasFull = log.isFull();
+        while (log.applied() < position && !machine.mode().isOut()) {
+            ProposedChange proposedChange = log.first();
+            Long count = callers.remove(log.hashAt(log.applied() + 1));
+            DeliveryOutcome delivery = files.apply(
+                    proposedChange.sender(),
+                    proposedChange.operation(files.tree()),
+                    proposedChange.message().time(),
+                    machine.view());
+            try {
+                if (delivery.next() == DeliveryOutcome.Next.CONTINUE) {
+                    log.markApplied();
+                }
+            } finally {
+                if (count != null) {
+                    machine.answer(count, files.quorum().isQuorate() ? delivery.result() : Result.refused(Errno.EBUSY));
+                }
+            }
+            machine.end(delivery.next());
+        }
+        if (wasFull) {
+            machine.sendWaiting();
+        }
+    }
+
+    /**
+     * Starts confirming if a change is still waiting. Confirming costs a message from each member, so it does not start
+     * earlier.
+     */
+    void tick() throws StoreException {
+        if (agreed < log.end()) {
+            isConfirming = true;
+            advance();
+        }
+    }
+
+    boolean isOutOfStep() {
+        return log.applied() != agreed;
+    }
+
+    List<CpgProcessId> awaited() {
+        return committed < log.end() ? acks.lacking(committed + 1) : List.of();
+    }
+
+    /** Answers all callers whose changes are pending. The changes stay in the log. */
+    void answerAll(Errno reason) {
+        List<Long> counts = List.copyOf(callers.values());
+        callers.clear();
+        counts.forEach(count -> machine.answer(count, Result.refused(reason)));
+    }
+}

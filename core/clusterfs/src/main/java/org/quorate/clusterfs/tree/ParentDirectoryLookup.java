@@ -1,0 +1,38 @@
+package org.quorate.clusterfs.tree;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of looking up the parent directory of a path.
+ *
+ * @param refusal the reason why no entry can exist at the path; {@code null} if one can
+ * @param directory the parent directory; the root if there is a refusal
+ */
+record ParentDirectoryLookup(@Nullable Errno refusal, Entry directory) {
+    static ParentDirectoryLookup of(TreeState state, TreePath path) {
+        Entry parent = state.find(path.parent());
+        if (parent == null) {
+            return refused(state, Errno.ENOENT);
+        }
+        if (!parent.isDirectory()) {
+            return refused(state, Errno.ENOTDIR);
+        }
+        return path.base().isPermitted() ? new ParentDirectoryLookup(null, parent) : refused(state, Errno.EACCES);
+    }
+
+    /**
+     * Looks up the parent of a file, which must not be the configuration of a guest that exists elsewhere.
+     *
+     * @param guest the guest whose configuration the path is, if any
+     */
+    static ParentDirectoryLookup ofFile(TreeState state, TreePath path, @Nullable GuestConfigPath guest) {
+        ParentDirectoryLookup lookup = of(state, path);
+        return lookup.refusal == null && guest != null && state.guests.isTakenFor(guest)
+                ? refused(state, Errno.EEXIST)
+                : lookup;
+    }
+
+    private static ParentDirectoryLookup refused(TreeState state, Errno refusal) {
+        return new ParentDirectoryLookup(refusal, state.root());
+    }
+}

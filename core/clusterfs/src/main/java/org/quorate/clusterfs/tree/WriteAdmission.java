@@ -1,0 +1,132 @@
+package org.quorate.clusterfs.tree;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a caller's request before it is sent to the group, and either answers it at once or decides what to send (spec
+ * 60 §4.7).
+ *
+ * <p>It handles locally the requests that would harm a pmxcfs node: a rename onto itself, an impossible rename over an
+ * empty directory, and growing an empty file by truncate (docs/operating/differences.md 15). Its view may be out of
+ * date by the time the group delivers the message, but every node still arrives at the same tree.
+ */
+public final class WriteAdmission {
+    /** Either an immediate answer or operations to send. */
+    public sealed interface Decision {}
+
+    /** An immediate answer for the caller; nothing is sent. */
+    public record Answer(Result result) implements Decision {}
+
+    /**
+     * The operations to send, in this order.
+     *
+     * @param ahead the operations that are sent without waiting for their results
+     * @param awaited the operation whose result the caller gets; for a truncate, any byte count stands for 0
+     */
+    public record Send(List<Operation> ahead, Operation awaited) implements Decision {}
+
+    private final Tree tree;
+
+    public WriteAdmission(Tree tree) {
+        this.tree = tree;
+    }
+
+    /**
+     * Decides how to handle an operation.
+     *
+     * @param quorate whether the node's partition may write
+     */
+    public Decision decide(Operation operation, boolean quorate) {
+        if (tree.hasFailed()) {
+            return refused(Errno.EIO);
+        }
+        if (!quorate) {
+            return refused(Errno.EACCES);
+        }
+        Errno lack = lackOfRoom(operation);
+        if (lack != null) {
+            return refused(lack);
+        }
+        return switch (operation) {
+            case Operation.Rename rename -> decideRename(rename);
+            case Operation.Write write -> decideWrite(write);
+            case Operation.SetMtime change -> decideMtime(change);
+            default -> send(operation);
+        };
+    }
+
+    /**
+     * Returns the error if there is no space for what the operation adds, or null. A tree that exceeds a limit may
+     * change but not grow.
+     */
+    private @Nullable Errno lackOfRoom(Operation operation) {
+        return switch (operation) {
+            case Operation.Create create -> lackOfRoomForEntry(create.path());
+            case Operation.MakeDirectory mkdir -> lackOfRoomForEntry(mkdir.path());
+            case Operation.Rename rename -> isTooLong(rename.to()) ? Errno.ENAMETOOLONG : null;
+            case Operation.Write write -> {
+                Entry file = FileContentWriter.exceedsLimit(write) ? null : tree.find(write.path());
+                long growth = file == null || file.isDirectory()
+                        ? 0
+                        : FileContentWriter.sizeAfter(file, write) - (long) file.size();
+                yield growth > 0 && tree.usage().bytes() + growth > Usage.BYTES ? Errno.ENOSPC : null;
+            }
+            default -> null;
+        };
+    }
+
+    private @Nullable Errno lackOfRoomForEntry(TreePath path) {
+        if (isTooLong(path)) {
+            return Errno.ENAMETOOLONG;
+        }
+        return tree.usage().freeEntries() == 0 && tree.find(path) == null ? Errno.ENOSPC : null;
+    }
+
+    private static boolean isTooLong(TreePath path) {
+        return path.raw().length() > Usage.LONGEST_PATH || path.base().length() > Usage.MOST_NAME_BYTES;
+    }
+
+    private static Decision send(Operation operation) {
+        return new Send(List.of(), operation);
+    }
+
+    private static Decision refused(Errno errno) {
+        return new Answer(Result.refused(errno));
+    }
+
+    private Decision decideRename(Operation.Rename rename) {
+        Entry from = tree.find(rename.path());
+        Entry to = tree.find(rename.to());
+        if (from != null && to != null) {
+            if (from.inode() == to.inode()) {
+                return new Answer(Result.OK);
+            }
+            if (tree.table().hasChildren(from)) {
+                return refused(Errno.ENOTEMPTY);
+            }
+        }
+        return send(rename);
+    }
+
+    /** Decides on a write. An empty file is grown by writing its new last byte, which fills the rest with zeros. */
+    private Decision decideWrite(Operation.Write write) {
+        @Nullable Entry file = tree.find(write.path());
+        boolean growsWithoutBytes = write.data().length == 0
+                && write.offset() != 0
+                && !FileContentWriter.exceedsLimit(write)
+                && file != null
+                && !file.isDirectory()
+                && !file.hasData();
+        return growsWithoutBytes
+                ? send(new Operation.Write(write.path(), write.offset() - 1, new byte[1], write.truncate()))
+                : send(write);
+    }
+
+    private Decision decideMtime(Operation.SetMtime change) {
+        Entry lock = tree.unlockable(change);
+        return lock == null
+                ? send(change)
+                : new Send(List.of(new Operation.UnlockRequest(change.path(), lock.lockChecksum())), change);
+    }
+}

@@ -1,0 +1,268 @@
+package org.quorate.config.audit;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.quorate.base.IpAddress;
+import org.quorate.config.ClusterConfiguration;
+import org.quorate.config.Member;
+import org.quorate.config.Transport;
+import org.quorate.config.key.ConfigKey;
+import org.quorate.config.key.ConfigKeyValues;
+import org.quorate.config.key.QuorumKeys;
+import org.quorate.config.key.TotemKeys;
+
+/** Warns about configurations with which nodes start, but which make the cluster unsafe or fragile. */
+final class ClusterConfigWarnings {
+    private static final String DEVICE = "a quorum device with 'pvecm qdevice setup'";
+
+    private final ConfigurationDraft draft;
+    private final ClusterConfiguration cluster;
+    private final ConfigKeyValues values;
+
+    private ClusterConfigWarnings(ConfigurationDraft draft, ClusterConfiguration cluster) {
+        this.draft = draft;
+        this.cluster = cluster;
+        values = draft.values();
+    }
+
+    static void addTo(ConfigurationDraft draft, ClusterConfiguration cluster) {
+        ClusterConfigWarnings warnings = new ClusterConfigWarnings(draft, cluster);
+        warnings.crypto();
+        warnings.names();
+        cluster.knet().links().forEach(link -> warnings.addresses(link.link()));
+        warnings.timeouts();
+        warnings.quorum();
+    }
+
+    private void crypto() {
+        boolean isKnet = cluster.transport() == Transport.KNET;
+        String remedy = "Write " + (isKnet ? "" : "'transport: knet' and ")
+                + "'secauth: on' without crypto_cipher and crypto_hash, and give all nodes the same key from 'quorate keygen'";
+        boolean hasCryptoError = draft.problems().stream()
+                .anyMatch(problem -> problem.isError() && problem.key().matches("totem\\.(secauth|crypto_.*)"));
+        if (cluster.members().size() < 2 || hasCryptoError) {
+            return;
+        }
+        if (values.text(TotemKeys.CRYPTO_HASH).equals("none")) {
+            warn(
+                    WarningCode.NO_AUTHENTICATION.with(),
+                    TotemKeys.CRYPTO_HASH,
+                    "Packets are neither encrypted nor authenticated: anyone on the network can read them and impersonate a node",
+                    remedy);
+        } else if (values.text(TotemKeys.CRYPTO_CIPHER).equals("none")) {
+            warn(
+                    WarningCode.NO_ENCRYPTION.with(),
+                    TotemKeys.CRYPTO_CIPHER,
+                    "Packets are authenticated, but not encrypted",
+                    "Write 'crypto_cipher: aes256'");
+        }
+        if (draft.has("totem.key") && draft.has("totem.keyfile")) {
+            warn(
+                    WarningCode.KEY_BESIDE_KEY_FILE.with(),
+                    TotemKeys.KEY,
+                    "totem.key has no effect when keyfile is set",
+                    "Remove one of them");
+        }
+    }
+
+    private void names() {
+        Map<String, String> seen = new HashMap<>();
+        for (String node : draft.nodes()) {
+            String key = node + "name";
+            if (draft.keys(node + "ring").stream().noneMatch(any -> any.endsWith("_addr"))) {
+                draft.warning(
+                        WarningCode.NODE_WITHOUT_ADDRESS.with(draft.nameOf(node)),
+                        node + "ring0_addr",
+                        draft.title(node) + " has no address: it will not start, although the other nodes will",
+                        "Add 'ring0_addr: ADDRESS' to its section");
+            }
+            String first = draft.has(key) ? seen.putIfAbsent(draft.text(key), key) : null;
+            if (first != null) {
+                draft.warning(
+                        WarningCode.DUPLICATE_NAME.with(draft.text(key)),
+                        key,
+                        "The node in line " + draft.lineOf(first)
+                                + " has the same name, so both machines will act as that node",
+                        "Give each node the host name of its machine");
+            }
+        }
+    }
+
+    private void addresses(int link) {
+        List<String> nodes = draft.nodes();
+        List<Member> members = cluster.members();
+        if (nodes.size() != members.size()) {
+            // An entry without an id and an address is not a member, so the two lists do not line up.
+            return;
+        }
+        Map<IpAddress, String> seen = new HashMap<>();
+        boolean hasOthers = members.stream()
+                .flatMap(member -> member.address(link).stream())
+                .anyMatch(address -> !isLoopback(address));
+        for (int i = 0; i < nodes.size(); i++) {
+            String key = nodes.get(i) + "ring" + link + "_addr";
+            IpAddress address = members.get(i).address(link).orElse(null);
+            String first = address == null ? null : seen.putIfAbsent(address, key);
+            if (address != null && first != null) {
+                draft.warning(
+                        WarningCode.DUPLICATE_ADDRESS.with(address),
+                        key,
+                        "The node in line " + draft.lineOf(first) + " has " + address
+                                + " as well, so only one of the two nodes can be reached",
+                        "Give each node a unique address");
+            } else if (address != null && hasOthers && isLoopback(address)) {
+                draft.warning(
+                        WarningCode.LOOPBACK_ADDRESS.with(draft.nameOf(nodes.get(i)), address),
+                        key,
+                        draft.title(nodes.get(i)) + " has the loopback address " + address
+                                + " on this machine, and no other machine can reach it there",
+                        "Write its address in the cluster's network, or correct its name in /etc/hosts");
+            }
+        }
+    }
+
+    private static boolean isLoopback(IpAddress address) {
+        return address.isV6() ? address.equals(IpAddress.of("::1")) : address.toBytes()[0] == 127;
+    }
+
+    private void timeouts() {
+        long token = values.number(TotemKeys.TOKEN_MS);
+        if (values.number(TotemKeys.CONSENSUS_MS) < token) {
+            warn(
+                    WarningCode.CONSENSUS_BELOW_TOKEN.with(token),
+                    TotemKeys.CONSENSUS_MS,
+                    "consensus is below the token timeout of " + token
+                            + " ms: a new ring can exclude nodes that are still waiting for the token",
+                    "Remove the line to get 1.2 * token");
+        }
+        if (values.number(TotemKeys.TOKEN_RETRANSMIT_MS) >= token) {
+            warn(
+                    WarningCode.RETRANSMIT_NOT_BELOW_TOKEN.with(token),
+                    TotemKeys.TOKEN_RETRANSMIT_MS,
+                    "token_retransmit is not below the token timeout of " + token
+                            + " ms: every lost token causes a membership change",
+                    "Remove the line");
+        }
+    }
+
+    private void quorum() {
+        ConfiguredVotes votes = ConfiguredVotes.of(draft);
+        int nodes = votes.ofNodes().size();
+        if (values.given(QuorumKeys.PROVIDER) == null) {
+            if (nodes > 1) {
+                warn(
+                        WarningCode.NO_QUORUM_PROVIDER.with(),
+                        QuorumKeys.PROVIDER,
+                        "There is no quorum provider: every partition of a split cluster is quorate (split brain)",
+                        "Write 'provider: corosync_votequorum' in the quorum section");
+            }
+            return;
+        }
+        long expected = values.number(QuorumKeys.EXPECTED_VOTES);
+        if (expected != 0 && expected != votes.total()) {
+            warn(
+                    WarningCode.EXPECTED_VOTES_DIFFER.with(expected, votes.total()),
+                    QuorumKeys.EXPECTED_VOTES,
+                    "expected_votes is " + expected + ", but there are " + votes.total() + " votes",
+                    "Remove the line: the expected votes follow from the node list");
+        }
+        if (values.isOn(QuorumKeys.AUTO_TIE_BREAKER)) {
+            tieBreaker(votes);
+        } else if (values.isOn(QuorumKeys.TWO_NODE)) {
+            twoNode(nodes);
+        } else if (votes.total() == 2 && nodes == 2) {
+            warn(
+                    WarningCode.TWO_VOTES.with(),
+                    QuorumKeys.PROVIDER,
+                    "With two votes, the cluster loses quorum when either node fails",
+                    "Add a third node, or " + DEVICE);
+        } else if (votes.total() % 2 == 0 && nodes > 1) {
+            warn(
+                    WarningCode.EVEN_VOTES.with(votes.total()),
+                    QuorumKeys.PROVIDER,
+                    "There are " + votes.total() + " votes: if the cluster splits evenly, neither partition is quorate",
+                    votes.ofDevice() == 0
+                            ? "Add a node, a quorum device or 'auto_tie_breaker: 1'"
+                            : "Remove the quorum device: it is meant for an even number of nodes");
+        }
+        if (!values.isOn(QuorumKeys.AUTO_TIE_BREAKER) && values.given(QuorumKeys.AUTO_TIE_BREAKER_NODE) != null) {
+            warn(
+                    WarningCode.TIE_BREAKER_NODE_IGNORED.with(),
+                    QuorumKeys.AUTO_TIE_BREAKER_NODE,
+                    "auto_tie_breaker_node has no effect without auto_tie_breaker",
+                    "Remove the line, or add 'auto_tie_breaker: 1'");
+        }
+        device();
+    }
+
+    private void twoNode(int nodes) {
+        if (nodes > 2) {
+            warn(
+                    WarningCode.TWO_NODE_WITH_MORE_NODES.with(nodes),
+                    QuorumKeys.TWO_NODE,
+                    "two_node with " + nodes + " nodes: any single node is quorate on its own (split brain)",
+                    "Remove the line");
+        } else if (values.given(QuorumKeys.WAIT_FOR_ALL) != null && !values.isOn(QuorumKeys.WAIT_FOR_ALL)) {
+            warn(
+                    WarningCode.TWO_NODE_WITHOUT_WAIT_FOR_ALL.with(),
+                    QuorumKeys.WAIT_FOR_ALL,
+                    "two_node without wait_for_all: a node that starts while disconnected becomes quorate as well, and may fence the other node",
+                    "Remove the line");
+        } else {
+            warn(
+                    WarningCode.TWO_NODE_NEEDS_FENCING.with(),
+                    QuorumKeys.TWO_NODE,
+                    "With two_node, both nodes stay quorate when they lose contact, and a starting node waits for the other one",
+                    "Set up fencing, or remove the line and add " + DEVICE);
+        }
+    }
+
+    private void tieBreaker(ConfiguredVotes votes) {
+        if (values.isOn(QuorumKeys.TWO_NODE)) {
+            warn(
+                    WarningCode.TWO_NODE_IGNORED.with(),
+                    QuorumKeys.TWO_NODE,
+                    "two_node is disabled by auto_tie_breaker",
+                    "Remove one of them");
+        }
+        if (votes.total() % 2 != 0) {
+            String effect = values.isOn(QuorumKeys.WAIT_FOR_ALL)
+                    ? "two partitions can both be quorate (split brain) if the network changes twice"
+                    : "the option is disabled";
+            warn(
+                    WarningCode.TIE_BREAKER_WITH_ODD_VOTES.with(votes.total(), values.isOn(QuorumKeys.WAIT_FOR_ALL)),
+                    QuorumKeys.AUTO_TIE_BREAKER,
+                    "auto_tie_breaker with " + votes.total() + " votes: " + effect,
+                    "Remove the line: an odd number of votes cannot tie");
+        }
+        String chosen = values.text(QuorumKeys.AUTO_TIE_BREAKER_NODE);
+        List<String> ids = cluster.members().stream()
+                .map(member -> Integer.toUnsignedString(member.nodeId()))
+                .toList();
+        if (!chosen.matches("lowest|highest") && !ids.contains(chosen)) {
+            warn(
+                    WarningCode.TIE_BREAKER_NOT_ONE_NODE.with(chosen),
+                    QuorumKeys.AUTO_TIE_BREAKER_NODE,
+                    ids.containsAll(List.of(chosen.split("\\s+", -1)))
+                            ? "With a list of tie breakers, two partitions can both be quorate (split brain) if the network changes twice"
+                            : "'" + chosen + "' is not in the node list",
+                    "Write lowest, highest or the id of one node");
+        }
+    }
+
+    private void device() {
+        if (values.given(QuorumKeys.DEVICE_MODEL) == null
+                && !draft.keys("quorum.device.").isEmpty()) {
+            warn(
+                    WarningCode.DEVICE_WITHOUT_MODEL.with(),
+                    QuorumKeys.DEVICE_MODEL,
+                    "The device section has no effect without a model",
+                    "Add 'model: net'");
+        }
+    }
+
+    private void warn(ConfigurationWarning warning, ConfigKey key, String what, String remedy) {
+        draft.warning(warning, key.path(), what, remedy);
+    }
+}

@@ -1,0 +1,114 @@
+package org.quorate.knet;
+
+import org.quorate.base.time.Timer;
+import org.quorate.base.time.Timers;
+
+/**
+ * Exists only for replaying recordings of layout 3, whose nodes evicted a host that answered with ICMP "port
+ * unreachable" on every link. That is unsafe, because a firewall sends the same error for a process that is alive, and
+ * no configuration turns it on. A replay must repeat what the recorded node did, so this class must not change.
+ */
+final class LegacyIcmpEviction {
+    /**
+     * The number of ping rounds before a refusal is believed, because anyone can forge one. Waiting for a second
+     * refusal would take too long: after the first few, Linux sends only one per second.
+     */
+    private static final int ROUNDS = 4;
+
+    /** The maximum number of rounds. It covers that one second for a link that has not refused a packet yet. */
+    private static final int MOST_ROUNDS = 60;
+
+    private final Timers timers;
+    private final HostTable hosts;
+    private final LinkProber linkProber;
+    private final LegacySilenceEviction departures;
+    private final Timer step;
+    private boolean isOn;
+
+    LegacyIcmpEviction(Timers timers, HostTable hosts, LinkProber linkProber, LegacySilenceEviction departures) {
+        this.timers = timers;
+        this.hosts = hosts;
+        this.linkProber = linkProber;
+        this.departures = departures;
+        this.step = timers.create("refusing hosts", this::onStep);
+    }
+
+    void setOn(boolean on) {
+        isOn = on;
+        for (KnetHost host : hosts.all()) {
+            host.hostSuspicion.isSuspected &= on;
+        }
+    }
+
+    /**
+     * Handles an ICMP error in which the machine at the other end of the link reports that no process listens on the
+     * port.
+     */
+    void onRefused(Link link) {
+        HostSuspicion hostSuspicion = link.host.hostSuspicion;
+        if (!hostSuspicion.isSuspected) {
+            if (!isOn || !link.isUp() || hostSuspicion.isTold) {
+                return;
+            }
+            hostSuspicion.isSuspected = true;
+            hostSuspicion.doubtfulLinks = link.host.linksUp();
+            hostSuspicion.rounds = 0;
+            ask(link.host);
+            if (!step.isArmed()) {
+                step.start(LinkProber.STEP_NANOS);
+            }
+        }
+        hostSuspicion.doubtfulLinks &= ~(1 << link.id);
+    }
+
+    /**
+     * Pings all links of the host, including those that are down, because a refusal takes a link down at the next tick.
+     */
+    private void ask(KnetHost host) {
+        host.hostSuspicion.rounds++;
+        host.hostSuspicion.roundNanos = timers.nowNanos();
+        for (Link link : host.links) {
+            if (link != null && link.enabled) {
+                linkProber.probe(link);
+            }
+        }
+        host.hostSuspicion.isHeard = false;
+    }
+
+    private void onStep() {
+        boolean goesOn = false;
+        for (KnetHost host : hosts.all()) {
+            if (host.hostSuspicion.isSuspected
+                    && timers.nowNanos() - host.hostSuspicion.roundNanos >= patienceNanos(host)) {
+                judge(host);
+            }
+            goesOn |= host.hostSuspicion.isSuspected;
+        }
+        if (goesOn) {
+            step.start(LinkProber.STEP_NANOS);
+        }
+    }
+
+    private void judge(KnetHost host) {
+        HostSuspicion hostSuspicion = host.hostSuspicion;
+        // A packet that arrived in the first round may be the last one that the process sent, read only after the
+        // refusal.
+        if ((hostSuspicion.isHeard && hostSuspicion.rounds > 1) || hostSuspicion.rounds > MOST_ROUNDS) {
+            hostSuspicion.isSuspected = false;
+        } else if (hostSuspicion.rounds >= ROUNDS && hostSuspicion.doubtfulLinks == 0) {
+            hostSuspicion.isSuspected = false;
+            departures.reportFailed(host, "is gone: its machine refuses packets on every link");
+        } else {
+            ask(host);
+        }
+    }
+
+    /** Returns how long to wait for the host's answers, rounded to the nearest step. */
+    private static long patienceNanos(KnetHost host) {
+        long longest = 0;
+        for (Link link : host.links) {
+            longest = link == null ? longest : Math.max(longest, LinkProber.answerTimeoutNanos(link));
+        }
+        return longest - LinkProber.STEP_NANOS / 2;
+    }
+}

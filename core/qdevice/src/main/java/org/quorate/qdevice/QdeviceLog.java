@@ -1,0 +1,9 @@
+package org.quorate.qdevice;
+
+import org.quorate.base.log.Level;
+
+/** The log of the QDevice and of qnetd (spec 80 §13). A text may contain data that was received from the network. */
+@FunctionalInterface
+public interface QdeviceLog {
+    void log(Level level, String text);
+}

@@ -1,8 +1,0 @@
-package org.quorate.qdevice;
-
-/** Thrown for a setting with which the QDevice or qnetd cannot run. The message is meant for the operator. */
-public final class UnusableSetting extends Exception {
-    public UnusableSetting(String message) {
-        super(message);
-    }
-}

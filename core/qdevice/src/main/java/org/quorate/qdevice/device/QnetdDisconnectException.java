@@ -1,0 +1,25 @@
+package org.quorate.qdevice.device;
+
+import org.quorate.qdevice.wire.TlvOptionType;
+import org.quorate.qdevice.wire.TlvOptions;
+
+/** The reason why the QDevice closes its connection to qnetd (spec 80 §4.4). The message is meant for the log. */
+final class QnetdDisconnectException extends Exception {
+    /** Whether the error is permanent, so that a new connection would fail in the same way. */
+    final boolean isLasting;
+
+    QnetdDisconnectException(String message, boolean isLasting) {
+        super(message, null, false, false);
+        this.isLasting = isLasting;
+    }
+
+    static void unless(boolean holds, String message) throws QnetdDisconnectException {
+        if (!holds) {
+            throw new QnetdDisconnectException(message, true);
+        }
+    }
+
+    static void unlessItHas(TlvOptions reply, TlvOptionType... needed) throws QnetdDisconnectException {
+        unless(reply.has(needed), "Received message without required options. Disconnecting from server");
+    }
+}

@@ -1,0 +1,117 @@
+package org.quorate.qdevice.server;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedSet;
+import org.quorate.base.log.Level;
+import org.quorate.base.time.Timers;
+import org.quorate.qdevice.QdeviceLog;
+import org.quorate.qdevice.QnetConnection;
+import org.quorate.qdevice.wire.QnetAlgorithmType;
+import org.quorate.qdevice.wire.QnetdErrorCode;
+import org.quorate.qdevice.wire.TieBreaker;
+
+/**
+ * Implements corosync-qnetd as a deterministic, single-threaded object. It keeps no state for a cluster whose last
+ * client has disconnected.
+ */
+public final class QnetdServer {
+    /** The maximum number of nodes in one cluster, which is the most that a ring can have. */
+    static final int MAX_NODES = 384;
+
+    /** The default limit on clients. The heap that the launcher configures holds that many in the worst case. */
+    private static final int MAX_CLIENTS = 10_000;
+
+    final QnetdSettings settings;
+    final Timers timers;
+    final QdeviceLog log;
+
+    /** The clusters by name, oldest first. */
+    final Map<String, QnetdVoteAlgorithm> clusters = new LinkedHashMap<>();
+
+    /** The connections that do not belong to a cluster yet, oldest first. */
+    final SequencedSet<QnetdHandshake> strangers = new LinkedHashSet<>();
+
+    int connections;
+
+    public QnetdServer(QnetdSettings settings, Timers timers, QdeviceLog log) {
+        this.settings = settings;
+        this.timers = timers;
+        this.log = log;
+    }
+
+    /**
+     * Accepts a connection.
+     *
+     * @param address the peer's address, as the tools display it
+     */
+    public QnetConnection.Receiver accept(QnetConnection connection, String address) {
+        connections++;
+        strangers.add(new QnetdHandshake(this, connection, address));
+        return strangers.getLast();
+    }
+
+    /**
+     * Returns whether another connection may be accepted. If necessary, it closes the oldest connection that belongs to
+     * no cluster, so that idle connections cannot lock nodes out.
+     */
+    public boolean makeRoom() {
+        int limit = settings.maxClients() == 0 ? MAX_CLIENTS : settings.maxClients();
+        if (connections >= limit && !strangers.isEmpty()) {
+            strangers
+                    .getFirst()
+                    .drop(
+                            Level.WARNING,
+                            "Maximum clients reached. Disconnecting the oldest client that has not joined a cluster");
+        }
+        return connections < limit;
+    }
+
+    /** Adds a client to its cluster (spec 80 §3.3.1, steps 8 and 9). */
+    QnetdVoteAlgorithm admit(
+            String cluster, QnetdClientState client, QnetAlgorithmType algorithm, TieBreaker tieBreaker)
+            throws QnetdRequestException {
+        QnetdVoteAlgorithm qnetdVoteAlgorithm = clusters.computeIfAbsent(cluster, _ -> switch (algorithm) {
+            case TEST -> new QnetdVoteAlgorithm(algorithm, tieBreaker);
+            case FFSPLIT -> new FfsplitAlgorithm(tieBreaker);
+            case TWO_NODE_LMS -> new TwoNodeLmsAlgorithm(tieBreaker);
+            case LMS -> new LmsAlgorithm(tieBreaker, timers);
+        });
+        QnetdRequestException.unless(
+                qnetdVoteAlgorithm.tieBreaker.equals(tieBreaker),
+                QnetdErrorCode.TIE_BREAKER_DIFFERS,
+                "Received init message contains tie-breaker which differs from rest of cluster");
+        QnetdRequestException.unless(
+                qnetdVoteAlgorithm.algorithm == algorithm,
+                QnetdErrorCode.ALGORITHM_DIFFERS,
+                "Received init message contains algorithm which differs from rest of cluster");
+        QnetdRequestException.unless(
+                !qnetdVoteAlgorithm.clients.containsKey(client.nodeId),
+                QnetdErrorCode.DUPLICATE_NODE_ID,
+                "Received init message contains node id which is duplicate of other node in cluster");
+        QnetdRequestException.unless(
+                qnetdVoteAlgorithm.clients.size() < MAX_NODES,
+                QnetdErrorCode.INTERNAL,
+                "A cluster can have at most " + MAX_NODES + " nodes");
+        qnetdVoteAlgorithm.clients.put(client.nodeId, client);
+        if (algorithm == QnetAlgorithmType.TEST) {
+            log.log(
+                    Level.WARNING,
+                    "algo-test: Client " + client.address + " (cluster = '" + cluster + "', node_id = "
+                            + Integer.toUnsignedString(client.nodeId)
+                            + ") initiated test algorithm. It's not recommended to use test algorithm because it can create multiple quorate partitions!");
+        }
+        return qnetdVoteAlgorithm;
+    }
+
+    void dismiss(String cluster, QnetdClientState client) {
+        QnetdVoteAlgorithm qnetdVoteAlgorithm = Objects.requireNonNull(clusters.get(cluster));
+        qnetdVoteAlgorithm.clients.remove(client.nodeId);
+        qnetdVoteAlgorithm.onGone(client);
+        if (qnetdVoteAlgorithm.clients.isEmpty()) {
+            clusters.remove(cluster);
+        }
+    }
+}

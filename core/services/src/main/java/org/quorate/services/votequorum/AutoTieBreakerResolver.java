@@ -1,0 +1,146 @@
+package org.quorate.services.votequorum;
+
+import org.quorate.base.log.Level;
+import org.quorate.config.cmap.Cmap;
+import org.quorate.config.cmap.CmapValue;
+import org.quorate.services.framework.NodeIdArrays;
+
+/**
+ * Decides which half of an even split stays quorate, if a tie breaker is configured (spec 30 §4.5).
+ *
+ * <p>Unlike everywhere else, lowest and highest compare node ids as signed numbers. corosync does that here, and all
+ * nodes of a mixed ring must choose the same node. Ids from 2147483648 up, which are generated from addresses from
+ * 128.0.0.0 up, therefore sort before all others.
+ */
+final class AutoTieBreakerResolver {
+    private static final int NO_NODE = -1;
+
+    private final QuorumSettings settings;
+    private final NodeVoteTable nodeVoteTable;
+    private final Cmap cmap;
+    private final VotequorumLog log;
+    /** The lowest node id of the last quorate partition. It does not change while the node is not quorate. */
+    private int lowestNodeId = NO_NODE;
+
+    private int highestNodeId = NO_NODE;
+    private int objector = NO_NODE;
+
+    AutoTieBreakerResolver(QuorumSettings settings, NodeVoteTable nodeVoteTable, Cmap cmap, VotequorumLog log) {
+        this.settings = settings;
+        this.nodeVoteTable = nodeVoteTable;
+        this.cmap = cmap;
+        this.log = log;
+    }
+
+    /** Records the lowest and highest node ids of the current partition, which has quorum. */
+    void rememberNodeIds() {
+        int us = nodeVoteTable.us.nodeId;
+        int lowest = us;
+        int highest = us;
+        for (NodeVotes nodeVotes : nodeVoteTable.voters()) {
+            if (nodeVotes.isMember()) {
+                nodeVotes.set(VotequorumNodeFlags.TIE_BREAKER_ELSEWHERE, false);
+                lowest = Math.min(lowest, nodeVotes.nodeId);
+                highest = Math.max(highest, nodeVotes.nodeId);
+            }
+        }
+        lowestNodeId = lowest;
+        highestNodeId = highest;
+        cmap.set("runtime.votequorum.lowest_node_id", CmapValue.u32(lowest));
+        cmap.set("runtime.votequorum.highest_node_id", CmapValue.u32(highest));
+        log.debug("lowest node id: %s us: %s", VotequorumLog.unsigned(lowest), VotequorumLog.unsigned(us));
+        log.debug("highest node id: %s us: %s", VotequorumLog.unsigned(highest), VotequorumLog.unsigned(us));
+    }
+
+    /** Returns whether a tie breaker is configured and the lowest node of the last quorate partition is a member. */
+    boolean lowestIsHere() {
+        return settings.tieBreaker.isOn() && isMember(lowestNodeId);
+    }
+
+    /**
+     * Returns whether the half with these members wins the tie; {@code previous} is the membership before the split.
+     * All members must agree. A node that was absent for longer may remember a tie breaker that a later quorate
+     * partition has replaced, so the other half goes by a different node. corosync lets each node decide for itself,
+     * and both halves are then quorate.
+     */
+    boolean isWonBy(int[] members, int[] previous) {
+        return switch (settings.tieBreaker.kind()) {
+            case NONE -> false;
+            case LOWEST -> decided("ATB_LOWEST decision: %d", isMember(lowestNodeId) && nobodyObjects());
+            case HIGHEST -> decided("ATB_HIGHEST decision: %d", isMember(highestNodeId) && nobodyObjects());
+            case LIST -> isWonByList(members, previous);
+        };
+    }
+
+    /** Sets the flag that shows the members of a new ring whether this node objects to the tie breaker. */
+    void syncInit(int[] members) {
+        objector = NO_NODE;
+        nodeVoteTable.us.set(VotequorumNodeFlags.TIE_BREAKER_ELSEWHERE, isElsewhere(members));
+    }
+
+    /** Returns whether the tie breaker node, as this node remembers it, is missing from the ring. */
+    private boolean isElsewhere(int[] members) {
+        return switch (settings.tieBreaker.kind()) {
+            case NONE, LIST -> false;
+            case LOWEST -> !NodeIdArrays.contains(members, lowestNodeId);
+            case HIGHEST -> !NodeIdArrays.contains(members, highestNodeId);
+        };
+    }
+
+    /**
+     * Logs an objection once per ring. An operator has to know why a half lacks the quorum that it would have with
+     * corosync.
+     */
+    private void logObjection(int nodeId) {
+        if (nodeId != objector) {
+            objector = nodeId;
+            log.log(
+                    Level.NOTICE,
+                    "auto_tie_breaker does not apply: node %s was in a later quorate partition, or has restarted and"
+                            + " does not know the last one",
+                    VotequorumLog.unsigned(nodeId));
+        }
+    }
+
+    private boolean nobodyObjects() {
+        for (NodeVotes nodeVotes : nodeVoteTable.voters()) {
+            if (nodeVotes.isMember() && nodeVotes.has(VotequorumNodeFlags.TIE_BREAKER_ELSEWHERE)) {
+                logObjection(nodeVotes.nodeId);
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean decided(String template, boolean wins) {
+        log.debug(template, wins ? 1 : 0);
+        return wins;
+    }
+
+    private boolean isMember(int nodeId) {
+        return nodeId != NO_NODE && nodeVoteTable.isMember(nodeId);
+    }
+
+    /**
+     * Returns whether this half wins by the list. It does if it has a listed node, unless a node earlier in the list
+     * was in the previous partition and is missing now.
+     */
+    private boolean isWonByList(int[] members, int[] previous) {
+        for (int nodeId : settings.tieBreaker.list()) {
+            if (NodeIdArrays.contains(members, nodeId)) {
+                log.debug(
+                        "ATB_LIST found node %s in current partition, we can be quorate",
+                        VotequorumLog.unsigned(nodeId));
+                return true;
+            }
+            if (NodeIdArrays.contains(previous, nodeId)) {
+                log.debug(
+                        "ATB_LIST found node %s in previous partition but not here, quorum denied",
+                        VotequorumLog.unsigned(nodeId));
+                return false;
+            }
+        }
+        log.debug("ATB_LIST found no list nodes in current partition, we cannot be quorate");
+        return false;
+    }
+}

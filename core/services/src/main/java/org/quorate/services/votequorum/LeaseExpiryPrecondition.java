@@ -1,0 +1,61 @@
+package org.quorate.services.votequorum;
+
+import java.util.function.BooleanSupplier;
+import org.quorate.base.time.Timer;
+import org.quorate.base.time.Timers;
+import org.quorate.services.framework.MemberLeases;
+import org.quorate.services.framework.ServiceChannel;
+import org.quorate.services.framework.SyncPrecondition;
+
+/**
+ * Implements the grantor's side of the quorum lease (docs/operating/failures.md): a new ring is not synchronised while
+ * a node outside it may still hold a lease from this node. This applies however the ring was formed, so safety does not
+ * depend on whose failed list was accepted.
+ */
+final class LeaseExpiryPrecondition implements SyncPrecondition {
+    private final MemberLeases leases;
+    private final Timers timers;
+    private final BooleanSupplier isMajorityAlone;
+    private final Timer end;
+    private int[] members = {};
+
+    /**
+     * Creates the precondition.
+     *
+     * @param isMajorityAlone whether this node has more than half of the expected votes by itself
+     */
+    LeaseExpiryPrecondition(
+            MemberLeases leases, Timers timers, ServiceChannel channel, BooleanSupplier isMajorityAlone) {
+        this.leases = leases;
+        this.timers = timers;
+        this.isMajorityAlone = isMajorityAlone;
+        this.end = timers.create("leases of former members", channel::requestToken);
+    }
+
+    @Override
+    public void onRing(int[] newMembers) {
+        members = newMembers;
+        end.cancel();
+        leases.restrictTo(members);
+    }
+
+    @Override
+    public boolean isMet() {
+        // The guarantee is about majorities only, and a node that is alone must not be slow to start or to report the
+        // loss of quorum.
+        if (members.length == 1 && !isMajorityAlone.getAsBoolean()) {
+            return true;
+        }
+        long untilNanos = leases.grantedToOutsidersUntilNanos(members);
+        if (untilNanos <= timers.nowNanos()) {
+            return true;
+        }
+        end.start(untilNanos - timers.nowNanos());
+        return false;
+    }
+
+    @Override
+    public void onMetByAll() {
+        leases.admit(members);
+    }
+}

@@ -1,0 +1,448 @@
+package org.quorate.simulation.files;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.RandomSource;
+import org.quorate.base.RingId;
+import org.quorate.base.log.Level;
+import org.quorate.clusterfs.log.Domain;
+import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.log.ReplicationEvent;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.replication.ReplicationSettings;
+import org.quorate.engine.CpgConfiguration;
+import org.quorate.engine.NodeEvent;
+import org.quorate.engine.QuorumView;
+import org.quorate.simulation.InvariantViolation;
+import org.quorate.simulation.SimulatedCluster;
+import org.quorate.simulation.SimulatedNode;
+import org.quorate.simulation.SimulationObserver;
+import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
+import org.quorate.totem.ConfigurationChange;
+
+/**
+ * The cluster file systems of a run, one on each machine, with their workers and invariants. It observes the nodes, and
+ * receives the events of its own cpg clients.
+ */
+public final class FileSystemSimulation implements SimulationObserver {
+    /** Receives the log output of the file systems. */
+    @FunctionalInterface
+    public interface Listener {
+        /** Receives one line of a process's log. */
+        void onLine(int nodeId, Level level, String text);
+    }
+
+    /** The expensive invariants are checked only once in this many calls of {@link #check}. */
+    private static final int EQUAL_EVERY = 8;
+
+    private static final int STORED_EVERY = 50;
+
+    private final Listener listener;
+    private final Map<Integer, Set<Integer>> namedAsAwaited = new HashMap<>();
+    private final List<SimulatedFileSystem> machines = new ArrayList<>();
+    private final List<FileWorkloadClient> workers = new ArrayList<>();
+    private final Set<Integer> withoutPower = new HashSet<>();
+    private final Set<Integer> engineExited = new HashSet<>();
+    private final Set<FileWorkloadClient.PendingChange> waiting = new LinkedHashSet<>();
+    private final List<WriteAcknowledgement> acknowledgements = new ArrayList<>();
+    private final SingleHistory history = new SingleHistory(this);
+    private final WholeAppends appends = new WholeAppends();
+
+    /** The ring that each node's engine has installed last, whether or not its services have synchronized. */
+    private final Map<Integer, RingId> rings = new HashMap<>();
+
+    private final List<LockHoldPeriod> locks = new ArrayList<>();
+    private final SimulatedCluster cluster;
+    private final boolean needMajority;
+    private final Map<Integer, Integer> votes = new HashMap<>();
+    private int total;
+    private boolean isWorking = true;
+    private long nextClient = SimulatedPmxcfsProcess.FIRST_CLIENT;
+    private int checks;
+    private long tried;
+    private @Nullable InvariantViolation violation;
+
+    /**
+     * Creates the file systems. None of them runs before its machine starts.
+     *
+     * @param workersEach the number of workers on each machine
+     * @param needMajority whether writes need running file systems with a majority of the votes, and not only a quorate
+     *     ring
+     */
+    public FileSystemSimulation(SimulatedCluster cluster, int workersEach, boolean needMajority, Listener listener) {
+        this.cluster = cluster;
+        this.needMajority = needMajority;
+        this.listener = listener;
+        List<SimulatedNode> nodes = cluster.nodes();
+        for (SimulatedNode node : nodes) {
+            votes.put(node.nodeId(), node.configuredVotes());
+            total += node.configuredVotes();
+        }
+        TreeStateAncestry lineage = new TreeStateAncestry();
+        RandomSource seeds = RandomSource.seeded(cluster.seed() ^ 0x66_696c_6573L);
+        for (SimulatedNode node : nodes) {
+            SimulatedFileSystem machine =
+                    new SimulatedFileSystem(this, node, lineage, RandomSource.seeded(seeds.nextLong()));
+            machines.add(machine);
+            withoutPower.add(node.nodeId());
+            for (int worker = 1; worker <= workersEach; worker++) {
+                workers.add(new FileWorkloadClient(
+                        this, machine, node.nodeId() + "-" + worker, RandomSource.seeded(seeds.nextLong())));
+            }
+        }
+    }
+
+    /** Returns whether this cpg client belongs to a file system. */
+    public static boolean isClientOfFiles(long client) {
+        return client >= SimulatedPmxcfsProcess.FIRST_CLIENT;
+    }
+
+    /** Starts the workers. */
+    public void begin() {
+        workers.forEach(worker -> worker.next(true));
+    }
+
+    /** Lets the workers finish their current operations, and then stops them. */
+    public void endWork() {
+        isWorking = false;
+    }
+
+    // ---- queries
+
+    public List<SimulatedFileSystem> machines() {
+        return Collections.unmodifiableList(machines);
+    }
+
+    public SimulatedFileSystem machine(int nodeId) {
+        return machines.stream()
+                .filter(machine -> machine.node().nodeId() == nodeId)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    public SimulatedCluster cluster() {
+        return cluster;
+    }
+
+    /** Returns all changes that were acknowledged to workers, in the order of their acknowledgement. */
+    public List<WriteAcknowledgement> acknowledgements() {
+        return Collections.unmodifiableList(acknowledgements);
+    }
+
+    /** Returns the number of changes that were attempted. */
+    public long tried() {
+        return tried;
+    }
+
+    public List<LockHoldPeriod> locks() {
+        return Collections.unmodifiableList(locks);
+    }
+
+    /** Returns the state that each worker expects of its files. */
+    public List<ExpectedFileState> knownFiles() {
+        return workers.stream().flatMap(worker -> worker.files().stream()).toList();
+    }
+
+    /** Returns whether writes need running file systems with a majority of the votes, and not only a quorate ring. */
+    boolean needMajority() {
+        return needMajority;
+    }
+
+    SingleHistory history() {
+        return history;
+    }
+
+    WholeAppends appends() {
+        return appends;
+    }
+
+    /** Returns whether the nodes of these processes have a majority of all configured votes. */
+    public boolean isMajority(List<CpgProcessId> members) {
+        return isMajorityOf(members.stream().map(CpgProcessId::nodeId).toList());
+    }
+
+    boolean isMajorityOf(Collection<Integer> nodes) {
+        return nodes.stream()
+                        .distinct()
+                        .mapToInt(id -> votes.getOrDefault(id, 1))
+                        .sum()
+                > total / 2;
+    }
+
+    long nowNanos() {
+        return cluster.nowNanos();
+    }
+
+    void schedule(long nanos, Runnable action) {
+        cluster.schedule(cluster.nowNanos() + nanos, action);
+    }
+
+    long nextClient() {
+        return nextClient++;
+    }
+
+    /**
+     * Returns whether the file system of {@code nodeId} has ever logged that its callers timed out while waiting for
+     * {@code awaited}.
+     */
+    public boolean hasNamedAsAwaited(int nodeId, int awaited) {
+        return namedAsAwaited.getOrDefault(nodeId, Set.of()).contains(awaited);
+    }
+
+    LogSink logOf(int nodeId) {
+        return new LogSink() {
+            @Override
+            public void log(Domain domain, Level level, String text) {
+                listener.onLine(nodeId, level, text);
+            }
+
+            @Override
+            public void log(ReplicationEvent event, Domain domain, Level level, String text) {
+                switch (event) {
+                    case ReplicationEvent.ChecksumMismatch _ -> note(EqualTrees.checksumMismatch(nodeId, text));
+                    case ReplicationEvent.CallersTimedOut timedOut ->
+                        namedAsAwaited
+                                .computeIfAbsent(nodeId, _ -> new HashSet<>())
+                                .addAll(timedOut.nodeIds());
+                }
+                log(domain, level, text);
+            }
+        };
+    }
+
+    /**
+     * Returns whether the engines of two processes are in the same ring, and their services have synchronized in it.
+     * Until then, the latest deliveries may be each node's remainder of the previous ring, and the processes still
+     * regard all members of that ring as members.
+     */
+    public boolean areInOneRing(SimulatedPmxcfsProcess one, SimulatedPmxcfsProcess other) {
+        QuorumView ofOne = one.engineQuorum();
+        QuorumView ofOther = other.engineQuorum();
+        return ofOne != null
+                && ofOther != null
+                && ofOne.ringId().equals(ofOther.ringId())
+                && ofOne.ringId().equals(rings.get(one.nodeId()))
+                && ofOne.ringId().equals(rings.get(other.nodeId()));
+    }
+
+    // ---- reports from the workers
+
+    boolean isWorking() {
+        return isWorking;
+    }
+
+    void begins(FileWorkloadClient.PendingChange who) {
+        waiting.add(who);
+        tried++;
+    }
+
+    void isAnswered(FileWorkloadClient.PendingChange who) {
+        waiting.remove(who);
+        long waited = cluster.nowNanos() - who.sinceNanos();
+        note(BoundedWaits.violation(
+                who.toString(),
+                waited,
+                ReplicationSettings.DEFAULT,
+                who.process().isPaused()));
+    }
+
+    /** Restarts the wait times of the callers of a resumed process, because the pause does not count. */
+    void resumes(SimulatedPmxcfsProcess process) {
+        waiting.stream()
+                .filter(each -> each.process() == process)
+                .forEach(FileWorkloadClient.PendingChange::restartTimer);
+    }
+
+    void acknowledged(WriteAcknowledgement acknowledgement, SimulatedPmxcfsProcess process) {
+        acknowledgements.add(acknowledgement);
+        note(MajorityWrites.violation(this, acknowledgement, process));
+    }
+
+    void appended(String line, WriteAcknowledgement acknowledgement, SimulatedPmxcfsProcess process) {
+        note(appends.acknowledged(line, acknowledgement, process.tree()));
+    }
+
+    void applied(SimulatedPmxcfsProcess process, TreeRevision treeRevision) {
+        note(history.applied(process, treeRevision));
+    }
+
+    /** Records that a machine has replaced its tree with that of a leader. */
+    void replaced(int nodeId, TreeRevision own, TreeRevision taken) {
+        note(history.replaced(nodeId, own, taken));
+    }
+
+    int lockTaken(String lock, int nodeId, WriteAcknowledgement taken) {
+        LockHoldPeriod holding = new LockHoldPeriod(lock, nodeId, taken, cluster.nowNanos(), Long.MAX_VALUE);
+        note(ExclusiveLocks.violation(this, holding));
+        locks.add(holding);
+        return locks.size() - 1;
+    }
+
+    void lockReleased(int handle) {
+        LockHoldPeriod held = locks.get(handle);
+        locks.set(
+                handle,
+                new LockHoldPeriod(held.lock(), held.nodeId(), held.taken(), held.fromNanos(), cluster.nowNanos()));
+    }
+
+    // ---- what machines and nodes do
+
+    @Override
+    public void onStart(SimulatedNode node) {
+        engineExited.remove(node.nodeId());
+        if (withoutPower.remove(node.nodeId())) {
+            machine(node.nodeId()).boot();
+        }
+    }
+
+    @Override
+    public void onExit(SimulatedNode node, int status, String where) {
+        engineExited.add(node.nodeId());
+    }
+
+    @Override
+    public void onGone(SimulatedNode node) {
+        SimulatedFileSystem machine = machine(node.nodeId());
+        if (engineExited.contains(node.nodeId())) {
+            SimulatedPmxcfsProcess process = machine.process();
+            if (process != null) {
+                process.engineGone(node.incarnation());
+            }
+        } else {
+            withoutPower.add(node.nodeId());
+            machine.powerLost();
+        }
+    }
+
+    @Override
+    public void onEvent(SimulatedNode node, NodeEvent event) {
+        SimulatedPmxcfsProcess process = machine(node.nodeId()).process();
+        if (process != null && event instanceof NodeEvent.QuorumChanged changed) {
+            process.quorumDecided(changed.ringId(), changed.quorate());
+        }
+    }
+
+    @Override
+    public void onRingConfiguration(SimulatedNode node, ConfigurationChange change) {
+        if (change.kind() == ConfigurationChange.Kind.REGULAR) {
+            rings.put(node.nodeId(), change.ringId());
+        }
+    }
+
+    @Override
+    public void onMessage(
+            SimulatedNode node, long client, int senderNodeId, int pid, byte[] buffer, int offset, int length) {
+        SimulatedPmxcfsProcess process = machine(node.nodeId()).process();
+        if (process != null) {
+            byte[] message = new byte[length];
+            System.arraycopy(buffer, offset, message, 0, length);
+            process.delivered(client, new CpgProcessId(senderNodeId, pid), message);
+        }
+    }
+
+    @Override
+    public void onConfiguration(SimulatedNode node, long client, CpgConfiguration change) {
+        SimulatedPmxcfsProcess process = machine(node.nodeId()).process();
+        if (process != null) {
+            process.changed(client, change);
+        }
+    }
+
+    boolean isWithoutPower(SimulatedNode node) {
+        return withoutPower.contains(node.nodeId());
+    }
+
+    void ended(SimulatedFileSystem machine, SimulatedPmxcfsProcess process) {
+        note(StoredTree.violation(machine, process));
+        List<FileWorkloadClient.PendingChange> abandoned =
+                waiting.stream().filter(each -> each.process() == process).toList();
+        abandoned.forEach(waiting::remove);
+        abandoned.forEach(FileWorkloadClient.PendingChange::abandon);
+    }
+
+    void doesNotStart(SimulatedFileSystem machine, String reason) {
+        note(StoredTree.cannotBeLoaded(machine, reason));
+    }
+
+    /**
+     * Repairs all disks, resumes all processes, and restarts those that have stopped permanently, as an operator would.
+     */
+    public void repair() {
+        for (SimulatedFileSystem machine : machines) {
+            machine.store().setFailing(false);
+            SimulatedPmxcfsProcess process = machine.process();
+            machine.resume();
+            if (process != null && process.hasStoppedPermanently()) {
+                machine.kill();
+            }
+            machine.start();
+        }
+    }
+
+    // ---- invariants
+
+    private void note(@Nullable InvariantViolation found) {
+        if (violation == null) {
+            violation = found;
+        }
+    }
+
+    /**
+     * Checks that all invariants have held so far.
+     *
+     * @throws InvariantViolation for the first violation
+     */
+    public void check() {
+        waiting.forEach(each -> note(BoundedWaits.violation(
+                each.toString(),
+                cluster.nowNanos() - each.sinceNanos(),
+                ReplicationSettings.DEFAULT,
+                each.process().isPaused())));
+        if (++checks % EQUAL_EVERY == 0) {
+            note(EqualTrees.violation(this));
+        }
+        if (checks % STORED_EVERY == 0) {
+            for (SimulatedFileSystem machine : machines) {
+                SimulatedPmxcfsProcess process = machine.process();
+                if (process != null) {
+                    note(StoredTree.violation(machine, process));
+                }
+            }
+        }
+        if (violation != null) {
+            throw violation;
+        }
+    }
+
+    /** Describes the file systems that have not converged after the repair. The list is empty if all have. */
+    public List<String> stragglers() {
+        return FilesRecovery.stragglers(this);
+    }
+
+    /**
+     * Checks the invariants that hold once everything is repaired and the workers have stopped.
+     *
+     * @throws InvariantViolation for the first violation
+     */
+    public void checkAtRest() {
+        check();
+        note(FilesRecovery.violation(this));
+        note(EqualTrees.violationAtRest(this));
+        note(AcknowledgedWrites.violation(this));
+        SimulatedPmxcfsProcess any = machines.getFirst().process();
+        if (any != null) {
+            note(appends.violation(any.tree(), machines.getFirst().store().state()));
+        }
+        if (violation != null) {
+            throw violation;
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package org.quorate.simulation.files;
+
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.quorate.clusterfs.commit.CommitLogStorage;
+import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.tree.Change;
+import org.quorate.clusterfs.tree.DamagedTreeException;
+import org.quorate.clusterfs.tree.Entry;
+import org.quorate.clusterfs.tree.EntryType;
+import org.quorate.clusterfs.tree.FileName;
+import org.quorate.clusterfs.tree.Row;
+import org.quorate.clusterfs.tree.Stamp;
+import org.quorate.clusterfs.tree.StoreException;
+import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.TreeStore;
+import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
+
+/**
+ * The database of one machine. Its rows survive the process and a power failure. A change is stored completely or, if
+ * the disk fails, not at all.
+ */
+public final class SimulatedTreeDatabase implements TreeStore {
+    private static final FileName VERSION_ROW = FileName.of("__version__");
+
+    private final NavigableMap<Long, Row> rows = new TreeMap<>(Long::compareUnsigned);
+    private final TreeStateAncestry lineage;
+    private final Listener listener;
+    private final CommitLogStorage logFile = new SimulatedCommitLogFile(() -> this.isLogFailing);
+    private TreeRevision state;
+    private boolean isFailing;
+    private boolean isLogFailing;
+
+    /** Is notified of each new state of the stored tree, before the process can make it visible. */
+    interface Listener {
+        void applied(TreeRevision treeRevision);
+
+        void replaced(TreeRevision own, TreeRevision taken);
+    }
+
+    SimulatedTreeDatabase(TreeStateAncestry lineage, Listener listener) {
+        this.lineage = lineage;
+        this.listener = listener;
+        this.state = lineage.origin(0);
+    }
+
+    CommitLogStorage logFile() {
+        return logFile;
+    }
+
+    /**
+     * Sets whether every commit fails from now on. On a full disk, the commit log may still have space in its last
+     * block.
+     */
+    public void setFailing(boolean failing) {
+        isLogFailing = failing && state.version() % 2 == 0;
+        isFailing = failing;
+    }
+
+    /** Loads the tree for a starting process, or creates a new one the first time. */
+    Tree open(LogSink log, Stamp stamp) throws DamagedTreeException, StoreException {
+        if (!rows.isEmpty()) {
+            return Tree.load(List.copyOf(rows.values()), this, log, stamp);
+        }
+        Tree tree = Tree.create(this, log, stamp);
+        byte[] index = tree.index().encode();
+        state = lineage.announced(index, state);
+        return tree;
+    }
+
+    /**
+     * Reads the stored tree independently of the running process.
+     *
+     * @throws DamagedTreeException if it cannot be loaded
+     */
+    public Tree read() throws DamagedTreeException {
+        try {
+            return Tree.load(List.copyOf(rows.values()), TreeStore.NONE, LogSink.NONE, new Stamp(0, 0, 0));
+        } catch (StoreException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /** Returns whether nothing has ever been stored. */
+    public boolean isEmpty() {
+        return rows.isEmpty();
+    }
+
+    /** Returns the position of the stored tree in the lineage. */
+    public TreeRevision state() {
+        return state;
+    }
+
+    /** Records that this tree's index is sent to the other members. */
+    void announce(byte[] index) {
+        state = lineage.announced(index, state);
+    }
+
+    @Override
+    public void commit(Change change) throws StoreException {
+        if (isFailing) {
+            throw new StoreException("commit transaction failed: disk I/O error");
+        }
+        change.deleted().forEach(rows::remove);
+        change.written().forEach(entry -> put(entry, entry.name(), entry.type()));
+        Entry root = change.root();
+        if (root != null) {
+            put(root, VERSION_ROW, change.rootType());
+        }
+        if (change.rootType() == EntryType.DIRECTORY) {
+            TreeRevision taken = taken();
+            listener.replaced(state, taken);
+            state = taken;
+        } else {
+            state = lineage.after(state, change);
+            listener.applied(state);
+        }
+    }
+
+    /** Returns the state of the stored tree after a state exchange has replaced it with the leader's. */
+    private TreeRevision taken() {
+        try {
+            TreeRevision known = lineage.find(read().index());
+            return known == null ? lineage.origin(0) : known;
+        } catch (DamagedTreeException damaged) {
+            // The damage is found again, and reported, when the database is compared with the visible tree.
+            return lineage.origin(0);
+        }
+    }
+
+    @Override
+    public void probe() throws StoreException {
+        if (isFailing) {
+            throw new StoreException("begin transaction failed: disk I/O error");
+        }
+    }
+
+    private void put(Entry entry, FileName name, EntryType type) {
+        rows.put(
+                entry.inode(),
+                new Row(
+                        entry.inode(),
+                        entry.parent(),
+                        entry.version(),
+                        entry.writer(),
+                        entry.mtime(),
+                        type.number(),
+                        name.bytes(),
+                        entry.hasData() ? entry.content() : null));
+    }
+}

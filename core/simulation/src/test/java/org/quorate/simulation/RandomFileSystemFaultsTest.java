@@ -1,0 +1,125 @@
+package org.quorate.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.quorate.simulation.FailingSeedSearch.RunKind;
+import org.quorate.simulation.scenario.RandomScenario;
+import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.ScenarioParser;
+import org.quorate.simulation.scenario.ScenarioRun;
+import org.quorate.simulation.scenario.ScenarioSyntaxException;
+
+/** Tests the cluster file systems under random faults. The scenario of a failing seed is minimized and printed. */
+class RandomFileSystemFaultsTest {
+    private static final int FRESH_SEEDS = 40;
+    private static final int UPGRADE_SEEDS = 4;
+
+    /** Uses new seeds each time, and prints them. {@code -Dquorate.seed=N} runs just that seed. */
+    @Test
+    void promisesHoldUnderRandomFaults() throws InterruptedException {
+        long[] seeds = RandomTestSeeds.of(FRESH_SEEDS).toArray();
+
+        FailingSeedSearch.Result result = FailingSeedSearch.ofSeeds(seeds[0], seeds.length, RunKind.FILES, 1);
+
+        System.out.println("file systems, " + result.summary());
+        assertThat(result.failures()).isEmpty();
+    }
+
+    /**
+     * Node 3 applies a change of its quorate group of one after three further views have arrived, which wait for the
+     * same quorum decision.
+     */
+    @Test
+    void aProcessThatIsManyViewsBehindIsJudgedByItsOwnView() throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(5566, 1, RunKind.FILES, 1).failures())
+                .isEmpty();
+    }
+
+    /** Two file systems each write alone, one after the other. A lock of the losing tree is released after the merge. */
+    @Test
+    void theReleaseOfALostLockIsPartOfTheDocumentedLoss() throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(6807, 1, RunKind.FILES, 1).failures())
+                .isEmpty();
+    }
+
+    @Test
+    void aSeedGivesTheSameRunAgainAndItsWorkersGetSomethingDone() {
+        Scenario scenario = RandomScenario.withFiles(1, 6);
+        ScenarioRun first = new ScenarioRun(scenario);
+        ScenarioRun second = new ScenarioRun(scenario);
+
+        assertThat(first.run()).isEqualTo(second.run());
+        assertThat(first.files()).isNotNull().satisfies(files -> {
+            assertThat(files.acknowledgements()).hasSizeGreaterThan(100);
+            assertThat(files.locks()).isNotEmpty();
+        });
+    }
+
+    /**
+     * Large datagrams are lost, and then the ring is partitioned. Each partition delivers what it has of the old ring,
+     * with different gaps, while all file systems still regard all nodes as members.
+     */
+    @Test
+    void whatAHalfHasLeftOfTheOldRingBreaksNoPromise() throws ScenarioSyntaxException {
+        ScenarioRun run = new ScenarioRun(ScenarioParser.parse("""
+                nodes 4
+                links 1
+                crypto none none
+                totem token: 1000
+                totem netmtu: 1400
+                files 2 majority
+                traffic none
+                seed 4970656986744400906
+                duration 33109ms
+
+                at 11185ms mtu 775 on link 0
+                at 11813ms partition 2,4 | 1,3
+                at 33109ms repair
+                """));
+
+        assertThatCode(run::run).doesNotThrowAnyException();
+    }
+
+    /** Nodes are upgraded, downgraded and stopped one at a time while all write, so the group is mixed at one time and not at another. */
+    @Test
+    void rollingUpgradesAndDowngradesBreakNoGuarantee() throws ScenarioSyntaxException {
+        for (long seed : RandomTestSeeds.of(Integer.getInteger("quorate.upgrades", UPGRADE_SEEDS))
+                .toArray()) {
+            Random random = new Random(seed);
+            StringBuilder script = new StringBuilder(
+                    "nodes 3\ntotem token: 1000\ntraffic none\nfiles 3\nseed %d\nat 4s latency 5ms±4ms\n"
+                            .formatted(seed));
+            for (int second = 6; second < 40; second += 4) {
+                int node = 1 + random.nextInt(3);
+                String verb =
+                        List.of("downgraded", "upgraded", "upgraded", "paused").get(random.nextInt(4));
+                script.append("at %ds files %d %s\nat %ds files %d resumed\n"
+                        .formatted(second, node, verb, second + 3, node));
+            }
+            ScenarioRun run = new ScenarioRun(ScenarioParser.parse(script + "at 42s repair\nduration 42s\n"));
+
+            assertThatCode(run::run).as("seed %d:%n%s", seed, script).doesNotThrowAnyException();
+        }
+    }
+
+    /** Runs under {@code ./check --soak DURATION}. */
+    @Test
+    @Tag("soak")
+    void promisesHoldForAsLongAsAskedFor() throws InterruptedException {
+        String asked = System.getProperty("quorate.soak", "10m").toUpperCase(Locale.ROOT);
+        int lanes = Integer.getInteger("quorate.threads", 1);
+
+        FailingSeedSearch.Result result =
+                FailingSeedSearch.forDuration(System.nanoTime(), Duration.parse("PT" + asked), RunKind.FILES, lanes);
+
+        System.out.println("file systems, " + result.summary());
+        assertThat(result.failures()).isEmpty();
+    }
+}

@@ -1,0 +1,208 @@
+package org.quorate.pmxcfs.cluster;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.RingId;
+import org.quorate.base.StatusCode;
+import org.quorate.client.Cluster;
+import org.quorate.client.ClusterException;
+import org.quorate.client.GroupChange;
+import org.quorate.client.GroupListener;
+import org.quorate.client.GroupMessage;
+import org.quorate.client.Member;
+import org.quorate.client.RequestRefusedException;
+import org.quorate.client.RingChange;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.PmxcfsGroup;
+import org.quorate.clusterfs.replication.DeliveredMessage;
+
+/**
+ * One membership in a CPG group, from the join until it ends. Messages that corosync does not accept at once are sent
+ * in order by a separate thread, because the owner thread must not wait for a ring to form.
+ *
+ * <p>The send queue holds at most one message for each waiting caller, plus one copy of the tree for an exchange.
+ */
+final class CpgGroupSession implements GroupListener {
+    /** The marker that stops the sender thread. No real message is empty. */
+    private static final byte[] END = {};
+
+    /**
+     * The limit on messages in flight that are sent directly. It is far below what would fill the socket to a stopped
+     * corosync and block the caller.
+     */
+    private static final int MOST_SENT_AT_ONCE = 32;
+
+    /** The maximum size of a batch. Messages are handed over in batches, so that one acknowledgement covers them. */
+    private static final int MOST_IN_BATCH = 64;
+
+    private static final int MOST_BYTES_IN_BATCH = 256 << 10;
+
+    /** Receives the group's events, in order, on the group's own thread. */
+    interface Events {
+        void membersChanged(CpgGroupSession membership, List<CpgProcessId> members, boolean somebodyJoined);
+
+        void ringChanged(CpgGroupSession membership, RingId ring);
+
+        void delivered(CpgGroupSession membership, List<DeliveredMessage> batch);
+
+        /** Reports that the membership has ended. */
+        void lost(CpgGroupSession membership, String reason);
+    }
+
+    private final PmxcfsGroup group;
+    private final Events events;
+    private final BlockingQueue<byte[]> outgoing = new LinkedBlockingQueue<>();
+    private final Thread sender;
+    private volatile org.quorate.client.@Nullable Group joined;
+
+    /** The number of messages that the sender thread has yet to send. */
+    private final AtomicInteger unsent = new AtomicInteger();
+
+    /** The number of this member's messages that have not been delivered back yet. */
+    private final AtomicInteger underWay = new AtomicInteger();
+
+    /** The current batch, which belongs to the group's thread. */
+    private final List<DeliveredMessage> batch = new ArrayList<>();
+
+    private int batchBytes;
+
+    CpgGroupSession(PmxcfsGroup group, Events events) {
+        this.group = group;
+        this.events = events;
+        this.sender =
+                Thread.ofPlatform().daemon().name("sender of " + group.title()).unstarted(this::send);
+    }
+
+    PmxcfsGroup group() {
+        return group;
+    }
+
+    /**
+     * Joins the group, and waits until this process is a member.
+     *
+     * @throws ClusterException if the join fails
+     */
+    void join(Cluster cluster) {
+        joined = cluster.join(new String(group.cpgName(), StandardCharsets.US_ASCII), this);
+        sender.start();
+    }
+
+    /** Sends a message, or queues it for the sender thread. */
+    void enqueue(byte[] message) {
+        if (underWay.incrementAndGet() > MOST_SENT_AT_ONCE || unsent.get() > 0 || !isTakenAtOnce(message)) {
+            unsent.incrementAndGet();
+            outgoing.add(message);
+        }
+    }
+
+    private boolean isTakenAtOnce(byte[] message) {
+        org.quorate.client.Group to = joined;
+        try {
+            return to != null && to.trySend(message);
+        } catch (ClusterException over) {
+            // The sender thread will get the same error, and it may report it to the owner thread.
+            return false;
+        }
+    }
+
+    private void send() {
+        org.quorate.client.Group to = joined;
+        try {
+            for (byte[] message = outgoing.take(); message.length > 0 && to != null; message = outgoing.take()) {
+                sendWhole(to, message);
+                unsent.decrementAndGet();
+            }
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        } catch (ClusterException e) {
+            events.lost(this, "cpg_send_message failed: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Sends a message, retrying if it is interrupted. A large message is sent in fragments, and if a ring change
+     * interrupts it, no member has received it.
+     */
+    private static void sendWhole(org.quorate.client.Group to, byte[] message) {
+        while (true) {
+            try {
+                to.send(message);
+                return;
+            } catch (RequestRefusedException e) {
+                if (e.status() != StatusCode.INTERRUPT) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Leaves the group. A membership change follows, unless the connection is lost. */
+    void leave() {
+        // This keeps any further message from being sent.
+        unsent.incrementAndGet();
+        outgoing.add(END);
+        org.quorate.client.Group left = joined;
+        if (left != null) {
+            left.close();
+        }
+    }
+
+    private static CpgProcessId process(Member member) {
+        return new CpgProcessId(member.nodeId(), member.pid());
+    }
+
+    @Override
+    public void onMessage(GroupMessage message) {
+        org.quorate.client.Group from = joined;
+        if (from != null && message.sender().equals(from.self())) {
+            underWay.decrementAndGet();
+        }
+        byte[] content = message.content();
+        batch.add(new DeliveredMessage(process(message.sender()), content));
+        batchBytes += content.length;
+        if (batch.size() >= MOST_IN_BATCH || batchBytes >= MOST_BYTES_IN_BATCH) {
+            endBatch();
+        }
+    }
+
+    @Override
+    public void onCaughtUp() {
+        endBatch();
+    }
+
+    private void endBatch() {
+        if (!batch.isEmpty()) {
+            List<DeliveredMessage> whole = List.copyOf(batch);
+            batch.clear();
+            batchBytes = 0;
+            events.delivered(this, whole);
+        }
+    }
+
+    @Override
+    public void onChange(GroupChange change) {
+        endBatch();
+        events.membersChanged(
+                this,
+                change.members().stream().map(CpgGroupSession::process).toList(),
+                !change.joined().isEmpty());
+    }
+
+    @Override
+    public void onRing(RingChange change) {
+        endBatch();
+        events.ringChanged(this, change.ring());
+    }
+
+    @Override
+    public void onLost(ClusterException cause) {
+        outgoing.add(END);
+        endBatch();
+        events.lost(this, "cpg_dispatch failed: " + cause.getMessage());
+    }
+}

@@ -1,0 +1,210 @@
+package org.quorate.qdevice.daemons;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.quorate.base.RandomSource;
+import org.quorate.base.RingId;
+import org.quorate.base.log.Level;
+import org.quorate.client.Cluster;
+import org.quorate.client.ClusterException;
+import org.quorate.client.ConnectOptions;
+import org.quorate.client.ReconnectPolicy;
+import org.quorate.client.connection.LibqbEndpoint;
+import org.quorate.client.connection.NodeEndpoint;
+import org.quorate.client.service.ConnectedCluster;
+import org.quorate.client.service.QuorumDeviceSession;
+import org.quorate.ipc.message.IpcMessage;
+import org.quorate.ipc.message.VotequorumMessages;
+import org.quorate.qdevice.InvalidSettingException;
+import org.quorate.qdevice.QdeviceAdvancedSettings;
+import org.quorate.qdevice.QnetConnection;
+import org.quorate.qdevice.SettingValueParser;
+import org.quorate.qdevice.daemons.certificates.CertificateEnrollment;
+import org.quorate.qdevice.daemons.certificates.QdeviceCertificateStore;
+import org.quorate.qdevice.daemons.certificates.QnetSocketIo;
+import org.quorate.qdevice.daemons.process.QdeviceDaemonLog;
+import org.quorate.qdevice.daemons.process.QdeviceDaemonRunner;
+import org.quorate.qdevice.daemons.process.QdeviceEventLoop;
+import org.quorate.qdevice.daemons.process.QnetTcpConnection;
+import org.quorate.qdevice.device.QdeviceOutputs;
+import org.quorate.qdevice.device.QdeviceSettings;
+import org.quorate.qdevice.device.QdeviceStateMachine;
+import org.quorate.qdevice.device.QdeviceStatusFormatter;
+import org.quorate.qdevice.wire.HeuristicsResult;
+import org.quorate.qdevice.wire.QnetNodeListEntry;
+import org.quorate.qdevice.wire.TlsMode;
+
+/** The corosync-qdevice daemon, which connects a {@link QdeviceStateMachine} to this machine's Quorate or corosync. */
+public final class QdeviceDaemon implements QdeviceDaemonRunner.RunningDaemon, QdeviceOutputs {
+    /** The call timeout is very long, because a ring may take arbitrarily long to form. */
+    private static final ConnectOptions OPTIONS =
+            ConnectOptions.DEFAULT.withReconnect(ReconnectPolicy.NEVER).withCallTimeout(Duration.ofDays(1));
+
+    private final QdeviceEventLoop loop;
+    private final QdeviceDaemonLog log;
+    private final QdeviceSettings settings;
+    private final List<AutoRenewingTlsContext> tls = new ArrayList<>();
+    private final HeuristicsCommandRunner heuristics;
+    private final QdeviceStateMachine qdeviceStateMachine;
+    private final QdeviceCpgGroup group;
+    private final QuorumDeviceSession votes;
+
+    public QdeviceDaemon(QdeviceAdvancedSettings advanced, QdeviceEventLoop loop, QdeviceDaemonLog log)
+            throws IOException, InvalidSettingException {
+        this.loop = loop;
+        this.log = log;
+        String sockets = System.getenv(Cluster.SOCKETS_VARIABLE);
+        NodeEndpoint engine = new LibqbEndpoint(
+                        OPTIONS.connectTimeout(), sockets == null || sockets.isEmpty() ? null : sockets)
+                .trusted();
+        Cluster cluster = connect(engine);
+        CmapConfigWatcher map = new CmapConfigWatcher(cluster.configuration());
+        Map<String, String> values = map.read();
+        configureLog(values);
+        settings = new QdeviceSettings(values, advanced);
+        heuristics = new HeuristicsCommandRunner(advanced, loop, log);
+        qdeviceStateMachine = new QdeviceStateMachine(
+                settings, values, this, loop.timers, RandomSource.seeded(new SecureRandom().nextLong()));
+        for (int index = 0; settings.tls != TlsMode.UNSUPPORTED && index < settings.servers.size(); index++) {
+            int server = index;
+            tls.add(new AutoRenewingTlsContext(
+                    QdeviceCertificateStore.of(advanced, server).store(),
+                    advanced.text("net_nss_client_cert_nickname"),
+                    false,
+                    log,
+                    () -> CertificateEnrollment.renew(settings, server)));
+        }
+        group = new QdeviceCpgGroup(qdeviceStateMachine, loop, this::onEngineLost);
+        qdeviceStateMachine.onExpectedVotes(cluster.votes().local().expectedVotes());
+        votes = new QuorumDeviceSession(
+                engine,
+                OPTIONS,
+                advanced.text("votequorum_device_name"),
+                advanced.isOn("master_wins"),
+                event -> loop.execute(() -> onEvent(event)),
+                this::onEngineLost);
+        map.follow(changed -> loop.runAndWait(() -> reconfigure(changed)), this::onEngineLost);
+        if (settings.servers.size() > 1) {
+            group.join(cluster);
+        }
+        log.log(Level.INFO, "Qdevice ready to provide service");
+    }
+
+    private static Cluster connect(NodeEndpoint engine) {
+        try {
+            return new ConnectedCluster(engine, OPTIONS);
+        } catch (ClusterException e) {
+            throw new ClusterException("Failed to initialize the cmap API. " + e.getMessage(), e);
+        }
+    }
+
+    private void configureLog(Map<String, String> values) {
+        String debug =
+                values.getOrDefault("logging.logger_subsys.QDEVICE.debug", values.getOrDefault("logging.debug", ""));
+        log.configureDebug(SettingValueParser.isOn(debug) || debug.equals("trace"));
+    }
+
+    private void reconfigure(Map<String, String> values) {
+        configureLog(values);
+        if (!values.containsKey("quorum.device.model")) {
+            log.log(Level.NOTICE, "The quorum device was removed from corosync.conf. Exiting");
+            loop.stop(0);
+            return;
+        }
+        try {
+            qdeviceStateMachine.onConfiguration(values);
+        } catch (InvalidSettingException e) {
+            log.log(Level.CRIT, QdeviceDaemonLog.reason(e));
+            fail();
+        }
+    }
+
+    private void onEvent(IpcMessage event) {
+        switch (event) {
+            case VotequorumMessages.NodeListEvent ring ->
+                qdeviceStateMachine.onRing(
+                        ring.ringId(), IntStream.of(ring.nodes()).boxed().toList());
+            case VotequorumMessages.QuorumEvent quorum ->
+                qdeviceStateMachine.onQuorum(
+                        quorum.quorate(),
+                        quorum.nodes().stream()
+                                .map(node -> new QnetNodeListEntry(node.nodeId(), 0, node.state()))
+                                .toList());
+            case VotequorumMessages.ExpectedVotesEvent expected ->
+                qdeviceStateMachine.onExpectedVotes(expected.expectedVotes());
+            default -> throw new IllegalArgumentException("not a votequorum event: " + event);
+        }
+    }
+
+    private void onEngineLost(ClusterException cause) {
+        log.log(Level.CRIT, QdeviceDaemonLog.reason(cause));
+        loop.stop(1);
+    }
+
+    @Override
+    public QnetConnection connect(int server, QnetConnection.Receiver receiver) {
+        QnetTcpConnection connection = new QnetTcpConnection(
+                loop,
+                plain -> tls.get(server).current().asClient(plain, settings.advanced.text("net_nss_qnetd_cn")),
+                settings.advanced.number("net_initial_msg_receive_size"));
+        connection.start(
+                () -> QnetSocketIo.connect(settings.servers.get(server), settings.ipVersion, settings.connectMillis),
+                receiver);
+        return connection;
+    }
+
+    @Override
+    public void poll(boolean castsVote, RingId ring) {
+        votes.poll(castsVote, ring);
+    }
+
+    @Override
+    public void multicast(byte[] message) {
+        group.send(message);
+    }
+
+    @Override
+    public void runHeuristics(Map<String, String> commands, Consumer<HeuristicsResult> result) {
+        heuristics.start(commands, result);
+    }
+
+    @Override
+    public void abandonHeuristics() {
+        heuristics.abandon();
+    }
+
+    @Override
+    public void fail() {
+        loop.stop(1);
+    }
+
+    @Override
+    public void log(Level level, String text) {
+        log.log(level, text);
+    }
+
+    @Override
+    public Optional<String> answer(String command, boolean verbose, String cluster) {
+        return command.equals("status")
+                ? Optional.of(QdeviceStatusFormatter.of(qdeviceStateMachine, verbose, loop::date))
+                : Optional.empty();
+    }
+
+    /** Withdraws the vote. That happens before the connections close, which they do when the process exits. */
+    @Override
+    public void close() {
+        heuristics.killAll();
+        try {
+            votes.unregister();
+        } catch (ClusterException e) {
+            log.log(Level.WARNING, QdeviceDaemonLog.reason(e));
+        }
+    }
+}

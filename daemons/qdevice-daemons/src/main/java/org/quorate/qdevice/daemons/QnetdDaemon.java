@@ -1,0 +1,137 @@
+package org.quorate.qdevice.daemons;
+
+import java.io.IOException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.IpAddress;
+import org.quorate.base.log.Level;
+import org.quorate.qdevice.QdeviceLog;
+import org.quorate.qdevice.daemons.certificates.NssDatabase;
+import org.quorate.qdevice.daemons.certificates.QnetSocketIo;
+import org.quorate.qdevice.daemons.certificates.QnetdCertificateAuthority;
+import org.quorate.qdevice.daemons.process.QdeviceDaemonLog;
+import org.quorate.qdevice.daemons.process.QdeviceDaemonRunner;
+import org.quorate.qdevice.daemons.process.QdeviceEventLoop;
+import org.quorate.qdevice.daemons.process.QnetTcpConnection;
+import org.quorate.qdevice.server.QnetdServer;
+import org.quorate.qdevice.server.QnetdSettings;
+import org.quorate.qdevice.server.QnetdStatusFormatter;
+import org.quorate.qdevice.wire.TlsMode;
+
+/** The corosync-qnetd daemon, which runs a {@link QnetdServer} on a TCP port. */
+public final class QnetdDaemon implements QdeviceDaemonRunner.RunningDaemon {
+    private final QnetdSettings settings;
+    private final QdeviceEventLoop loop;
+    private final QdeviceLog log;
+    private final QnetdServer server;
+    private final QnetdCertificateAuthority authority;
+    private final @Nullable AutoRenewingTlsContext tls;
+    private final ServerSocketChannel listener;
+    private final boolean isV6;
+
+    /**
+     * Starts listening.
+     *
+     * @param ipVersion 4, 6, or 0 for both
+     */
+    public QnetdDaemon(QnetdSettings settings, int ipVersion, QdeviceEventLoop loop, QdeviceLog log)
+            throws IOException {
+        this.settings = settings;
+        this.loop = loop;
+        this.log = log;
+        server = new QnetdServer(settings, loop.timers, log);
+        authority = new QnetdCertificateAuthority(
+                new NssDatabase(Path.of(settings.advanced().text("nss_db_dir"))));
+        String nickname = settings.advanced().text("cert_nickname");
+        tls = settings.tls() == TlsMode.UNSUPPORTED
+                ? null
+                : new AutoRenewingTlsContext(authority.store(), nickname, true, log, () -> authority.renew(nickname));
+        listener = ipVersion == 4 ? ServerSocketChannel.open(StandardProtocolFamily.INET) : ServerSocketChannel.open();
+        try {
+            InetAddress address = settings.address().equals("*")
+                    ? null
+                    : QnetSocketIo.addresses(settings.address(), ipVersion).getFirst();
+            listener.bind(
+                    new InetSocketAddress(address, settings.port()),
+                    settings.advanced().number("listen_backlog"));
+        } catch (IOException | UnsupportedAddressTypeException e) {
+            throw new IOException(
+                    "Can't listen on " + settings.address() + ':' + settings.port() + ": " + QdeviceDaemonLog.reason(e),
+                    e);
+        }
+        isV6 = listener.socket().getInetAddress() instanceof Inet6Address;
+        // A virtual thread is scheduled behind the TLS handshakes, so no more handshakes start than can be finished.
+        Thread.startVirtualThread(this::acceptAll);
+    }
+
+    /** Returns the listening port, which is useful if the system chose it. */
+    public int port() {
+        return listener.socket().getLocalPort();
+    }
+
+    private void acceptAll() {
+        while (listener.isOpen()) {
+            try {
+                Socket socket = listener.accept().socket();
+                if (!loop.ask(() -> admit(socket))) {
+                    log.log(Level.ERROR, "Maximum clients reached. Not accepting connection");
+                    socket.close();
+                }
+            } catch (IOException e) {
+                log.log(
+                        listener.isOpen() ? Level.ERROR : Level.DEBUG,
+                        "Can't accept connection: " + QdeviceDaemonLog.reason(e));
+                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+            }
+        }
+    }
+
+    private boolean admit(Socket socket) {
+        if (!server.makeRoom()) {
+            return false;
+        }
+        IpAddress peer = IpAddress.of(socket.getInetAddress().getHostAddress().split("%")[0]);
+        String address = (isV6 && !peer.isV6() ? "::ffff:" : "") + peer + ':' + socket.getPort();
+        QnetTcpConnection connection = new QnetTcpConnection(
+                loop,
+                plain -> Objects.requireNonNull(tls).current().asServer(plain, settings.requiresCertificate()),
+                settings.advanced().number("max_client_receive_size"));
+        connection.start(
+                () -> socket,
+                new CertificateEnrollmentHandler(
+                        server.accept(connection, address),
+                        connection,
+                        authority,
+                        (level, text) -> log.log(level, text + ". Client: " + address)));
+        return true;
+    }
+
+    @Override
+    public Optional<String> answer(String command, boolean verbose, String cluster) {
+        return switch (command) {
+            case "status" -> Optional.of(QnetdStatusFormatter.summary(server, verbose));
+            case "list" -> Optional.of(QnetdStatusFormatter.list(server, verbose, cluster));
+            default -> Optional.empty();
+        };
+    }
+
+    /**
+     * Stops listening. The connections all close at once when the process exits, so that the server decides nothing
+     * based on their closing.
+     */
+    @Override
+    public void close() throws IOException {
+        listener.close();
+    }
+}

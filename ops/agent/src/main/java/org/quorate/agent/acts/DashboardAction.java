@@ -1,0 +1,17 @@
+package org.quorate.agent.acts;
+
+import java.io.IOException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.ParameterSchema;
+import org.quorate.management.ValidatedParameters;
+
+/** An action that the dashboard offers. */
+interface DashboardAction {
+    ParameterSchema parameters();
+
+    /** Describes what the action would do without changing anything, and throws if the action is not possible. */
+    ActionPlan plan(ValidatedParameters parameters) throws IOException;
+
+    /** Performs the action. It is called with the machine's lock held, after the plan was confirmed. */
+    void run(ValidatedParameters parameters, OperatorConsole operator) throws IOException;
+}

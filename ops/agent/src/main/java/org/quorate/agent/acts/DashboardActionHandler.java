@@ -1,0 +1,174 @@
+package org.quorate.agent.acts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.ParameterFormat;
+import org.quorate.management.ParameterSchema;
+import org.quorate.management.ValidatedParameters;
+import org.quorate.management.host.LocalOperationLock;
+import org.quorate.management.keys.Secrets;
+import org.quorate.management.linux.LinuxManagedHost;
+import org.quorate.management.peer.ApiJson;
+import org.quorate.management.spi.FileAccess;
+
+/**
+ * Runs actions in two steps. The first request is answered with a plan and its seal, which is a hash of the plan. A
+ * second request with that seal performs the action, provided that the plan is still the same.
+ */
+public final class DashboardActionHandler {
+    /** The path prefix of all actions. The action's name follows it. */
+    public static final String PATH = "/quorate/acts/";
+
+    /** The name of the only action that works without /etc/pve. */
+    public static final String MAINTENANCE = "maintenance";
+
+    /** The lock that serializes changes on this machine. */
+    @FunctionalInterface
+    interface Lock {
+        Closeable take() throws IOException;
+    }
+
+    private final Map<String, DashboardAction> acts;
+    private final Lock lock;
+    private final OperatorConsole log;
+
+    public DashboardActionHandler(Supplier<NodeFacts> own, OperatorConsole log) {
+        this(
+                Map.of(
+                        "expected",
+                        new ExpectedVotesAction(),
+                        "link",
+                        new LinkChangeAction(),
+                        MAINTENANCE,
+                        new MaintenanceAction(own)),
+                DashboardActionHandler::machineLock,
+                log);
+    }
+
+    DashboardActionHandler(Map<String, DashboardAction> acts, Lock lock, OperatorConsole log) {
+        this.acts = acts;
+        this.lock = lock;
+        this.log = log;
+    }
+
+    private static Closeable machineLock() throws IOException {
+        FileAccess.Lock taken = LocalOperationLock.takeIfFree(LinuxManagedHost.INSTANCE);
+        if (taken == null) {
+            throw new OperationException(
+                    OperationException.Kind.BUSY,
+                    "another change is in progress on this machine; try again when it is done");
+        }
+        return taken::close;
+    }
+
+    public SortedSet<String> names() {
+        return new TreeSet<>(acts.keySet());
+    }
+
+    /** Returns the error for a name that is not among the {@link #names}. */
+    public OperationException unknown() {
+        return new OperationException(
+                OperationException.Kind.UNKNOWN_REQUEST,
+                "there is no such action; the actions are " + TextFormatting.all(names()));
+    }
+
+    /** Returns each request, such as {@code POST /quorate/acts/link}, with its parameters. */
+    public Map<String, ParameterSchema> requests() {
+        Map<String, ParameterSchema> requests = new TreeMap<>();
+        acts.forEach((name, act) -> requests.put("POST " + PATH + name, signature(act)));
+        return requests;
+    }
+
+    private static ParameterSchema signature(DashboardAction act) {
+        return act.parameters().optional("seal", ParameterFormat.TEXT).flag("yes");
+    }
+
+    /**
+     * Handles a request for an action.
+     *
+     * @param who the user and the source address, for the log
+     */
+    public JsonNode answer(String who, String name, Map<String, String> parameters) throws IOException {
+        DashboardAction act = acts.get(name);
+        if (act == null) {
+            throw unknown();
+        }
+        ValidatedParameters validatedParameters = signature(act).check(parameters);
+        if (!validatedParameters.has("seal")) {
+            ActionPlan plan = act.plan(validatedParameters);
+            return json(plan).put("seal", seal(plan));
+        }
+        try (Closeable _ = lock.take()) {
+            ActionPlan plan = act.plan(validatedParameters);
+            if (!seal(plan).equals(validatedParameters.text("seal"))) {
+                throw new OperationException(
+                        OperationException.Kind.BUSY,
+                        "the cluster has changed since the plan was shown, so nothing was done; review the new plan");
+            }
+            if (!plan.question().isEmpty() && !validatedParameters.isOn("yes")) {
+                throw new OperationException(
+                        OperationException.Kind.PARAMETER,
+                        "nothing was done, because the plan's question was not answered with yes");
+            }
+            return run(who, act, validatedParameters, plan);
+        }
+    }
+
+    private JsonNode run(String who, DashboardAction act, ValidatedParameters validatedParameters, ActionPlan plan)
+            throws OperationException {
+        String title = "action by " + who + ": " + plan.command();
+        log.warn(title
+                + (plan.question().isEmpty()
+                        ? ""
+                        : "; confirmed: "
+                                + TextFormatting.printable(plan.question().replace('\n', ' '))));
+        ObjectNode answer = ApiJson.object();
+        ArrayNode lines = answer.putArray("lines");
+        try {
+            act.run(validatedParameters, new OperatorConsole() {
+                @Override
+                public void print(String line) {
+                    lines.add(line);
+                    log.print(line);
+                }
+
+                // Confirm only the question that the operator has seen.
+                @Override
+                public boolean confirms(String question) {
+                    return !plan.question().isEmpty()
+                            && question.startsWith(plan.question().replaceFirst("\\?$", ""));
+                }
+            });
+        } catch (IOException | RuntimeException e) {
+            OperationException exception = OperationException.of(e);
+            log.warn(title + " has failed: " + exception.text());
+            throw exception;
+        }
+        log.print(title + " is done");
+        return answer;
+    }
+
+    private static ObjectNode json(ActionPlan plan) {
+        ObjectNode json = ApiJson.object().put("command", plan.command());
+        plan.effects().forEach(json.putArray("effects")::add);
+        return json.put("undo", plan.undo()).put("question", plan.question());
+    }
+
+    private static String seal(ActionPlan plan) {
+        return Secrets.sha256(json(plan).toString().getBytes(UTF_8));
+    }
+}

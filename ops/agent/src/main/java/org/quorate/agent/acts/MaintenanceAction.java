@@ -1,0 +1,92 @@
+package org.quorate.agent.acts;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.ProcessFacts;
+import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.ParameterSchema;
+import org.quorate.management.ValidatedParameters;
+import org.quorate.management.linux.LinuxManagedHost;
+
+/** Stops corosync on this node cleanly, so that the other nodes do not wait for a timeout, or starts it again. */
+final class MaintenanceAction implements DashboardAction {
+    private static final String STOP = "systemctl stop " + SystemdUnitFacts.ENGINE;
+    private static final String START = "systemctl start " + SystemdUnitFacts.ENGINE;
+
+    private final Supplier<NodeFacts> own;
+
+    MaintenanceAction(Supplier<NodeFacts> own) {
+        this.own = own;
+    }
+
+    @Override
+    public ParameterSchema parameters() {
+        return ParameterSchema.NONE.required(
+                "verb", (_, verb) -> verb.matches("begin|end") ? null : "must be begin or end");
+    }
+
+    @Override
+    public ActionPlan plan(ValidatedParameters parameters) throws OperationException {
+        NodeFacts facts = own.get();
+        boolean runs =
+                facts.ring() != null || facts.program(ProcessFacts.ENGINE).isPresent();
+        if (parameters.text("verb").equals("end")) {
+            if (runs) {
+                throw new OperationException("corosync on " + facts.host() + " is already running");
+            }
+            return new ActionPlan(
+                    START,
+                    List.of("corosync on " + facts.host()
+                            + " starts, and the node rejoins the cluster with its votes."),
+                    STOP,
+                    "");
+        }
+        if (!runs) {
+            throw new OperationException("corosync on " + facts.host() + " is already stopped");
+        }
+        return stopping(facts);
+    }
+
+    private static ActionPlan stopping(NodeFacts facts) {
+        List<String> effects = new ArrayList<>(List.of("corosync on " + facts.host()
+                + " leaves the cluster and stays stopped until you start it or the machine reboots."));
+        if (facts.tree() != null) {
+            effects.add("/etc/pve is read-only on this node during that time. Guests keep running.");
+        }
+        effects.add("Services that need corosync, such as Pacemaker, stop with it.");
+        RingFacts ring = facts.ring();
+        RingFacts.Votes votes = ring == null ? null : ring.votes();
+        String question = "";
+        if (ring == null || votes == null) {
+            question = "The votes are unknown, so the other nodes may lose quorum. Stop anyway?";
+        } else if (!ring.quorate()) {
+            effects.add("This node's partition has no quorum now, and will have none afterwards.");
+        } else {
+            long left = votes.total() - votes.ofMembers().getOrDefault(facts.nodeId(), 0L);
+            if (left < votes.quorum() || ring.members().size() == 1) {
+                question = "Without this node the cluster has " + TextFormatting.count(left, "vote")
+                        + ", and quorum needs " + votes.quorum() + ". It may stop working on ALL nodes. Stop anyway?";
+            } else {
+                effects.add(
+                        "The other nodes keep quorum, with " + TextFormatting.count(left, "vote") + "; quorum needs "
+                                + votes.quorum() + '.'
+                                + (left == votes.quorum() ? " Losing one more vote would lose quorum." : ""));
+            }
+        }
+        return new ActionPlan(STOP, effects, "End the maintenance on this page, or run: " + START, question);
+    }
+
+    @Override
+    public void run(ValidatedParameters parameters, OperatorConsole operator) throws IOException {
+        boolean begins = parameters.text("verb").equals("begin");
+        LinuxManagedHost.INSTANCE.programs().must((begins ? STOP : START).split(" "));
+        operator.print(begins ? "corosync is stopped." : "corosync is started.");
+    }
+}

@@ -1,0 +1,145 @@
+package org.quorate.agent.dashboard;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
+import org.quorate.agent.http.HttpResponses;
+import org.quorate.agent.http.Route;
+import org.quorate.diagnosis.gather.ClusterFactsCollector;
+
+/** Serves the page, its static files, and the event stream at {@code /events} that keeps it up to date. */
+public final class DashboardHandler {
+    /** The lifetime of a stream, after which the page opens a new one. The server's response timeout must be longer. */
+    public static final Duration STREAM = Duration.ofMinutes(2);
+
+    /** The maximum number of viewers. Each needs a thread and a connection, and some must be left for joins. */
+    static final int MOST_VIEWERS = 32;
+
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final String POLICY =
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
+                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
+    private static final String SCRIPT = "text/javascript; charset=utf-8";
+    private static final Map<String, String> TYPES = Map.of(
+            "index.html", "text/html; charset=utf-8",
+            "dashboard.css", "text/css; charset=utf-8",
+            "icon.svg", "image/svg+xml",
+            "dashboard.js", SCRIPT,
+            "dom.js", SCRIPT,
+            "words.js", SCRIPT,
+            "panels.js", SCRIPT,
+            "charts.js", SCRIPT,
+            "login.js", SCRIPT,
+            "acts.js", SCRIPT);
+
+    /** Decides who may see the cluster. The page's static files are public. */
+    @FunctionalInterface
+    public interface ViewerPolicy {
+        boolean includes(HttpExchange exchange) throws IOException;
+    }
+
+    private final DashboardUpdateFeed feed;
+    private final ViewerPolicy viewerPolicy;
+    private final boolean offersActs;
+    private final Semaphore seats = new Semaphore(MOST_VIEWERS);
+
+    /**
+     * Creates the handler.
+     *
+     * @param offersActs whether the same server accepts logins and actions
+     */
+    public DashboardHandler(ClusterFactsCollector collector, ViewerPolicy viewerPolicy, boolean offersActs) {
+        this.feed = new DashboardUpdateFeed(collector, PAUSE);
+        this.viewerPolicy = viewerPolicy;
+        this.offersActs = offersActs;
+    }
+
+    /** Returns the routes. The last one matches every request. */
+    public List<Route> routes() {
+        List<Route> routes = new ArrayList<>();
+        routes.add(Route.page("/", file("index.html")));
+        new TreeSet<>(TYPES.keySet()).forEach(name -> routes.add(Route.page('/' + name, file(name))));
+        routes.add(Route.page("/events", withPolicy(this::admit)));
+        routes.add(Route.fallback(
+                Route.READ,
+                "/*",
+                withPolicy(exchange -> HttpResponses.line(
+                        exchange, HttpURLConnection.HTTP_NOT_FOUND, "there is no such page; the dashboard is at /"))));
+        routes.add(Route.fallback(Route.ANY_METHOD, "/*", withPolicy(exchange -> {
+            HttpResponses.allowOnlyReading(exchange);
+            HttpResponses.line(exchange, HttpURLConnection.HTTP_BAD_METHOD, "this page supports only GET and HEAD");
+        })));
+        return routes;
+    }
+
+    private static HttpHandler file(String name) {
+        String type = Objects.requireNonNull(TYPES.get(name), name);
+        return withPolicy(exchange -> {
+            try (InputStream file = Objects.requireNonNull(DashboardHandler.class.getResourceAsStream(name), name)) {
+                HttpResponses.send(exchange, HttpURLConnection.HTTP_OK, type, file.readAllBytes());
+            }
+        });
+    }
+
+    private static HttpHandler withPolicy(HttpHandler handler) {
+        return exchange -> {
+            exchange.getResponseHeaders().set("Content-Security-Policy", POLICY);
+            exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
+            HttpResponses.forbidCachingAndSniffing(exchange);
+            handler.handle(exchange);
+        };
+    }
+
+    private void admit(HttpExchange exchange) throws IOException {
+        exchange.getResponseHeaders().set("Quorate-Acts", offersActs ? "yes" : "no");
+        if (!viewerPolicy.includes(exchange)) {
+            HttpResponses.line(
+                    exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "this node shows the cluster only after a login");
+        } else if (exchange.getRequestMethod().equals("HEAD")) {
+            HttpResponses.send(exchange, HttpURLConnection.HTTP_OK, "text/event-stream", new byte[0]);
+        } else if (!seats.tryAcquire()) {
+            HttpResponses.line(
+                    exchange,
+                    HttpURLConnection.HTTP_UNAVAILABLE,
+                    "this node has reached its limit of " + MOST_VIEWERS + " viewers");
+        } else {
+            try {
+                stream(exchange);
+            } catch (InterruptedException serverStops) {
+                Thread.currentThread().interrupt();
+            } finally {
+                seats.release();
+            }
+        }
+    }
+
+    /** Streams updates to one viewer. If the viewer disconnects, a write fails and ends the stream. */
+    private void stream(HttpExchange exchange) throws IOException, InterruptedException {
+        exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
+        exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
+        OutputStream out = exchange.getResponseBody();
+        out.flush();
+        long start = System.nanoTime();
+        long seen = 0;
+        while (System.nanoTime() - start < STREAM.toNanos()) {
+            DashboardUpdateFeed.Update update = feed.after(seen);
+            seen = update.number();
+            out.write("data: ".getBytes(UTF_8));
+            out.write(update.json());
+            out.write("\n\n".getBytes(UTF_8));
+            out.flush();
+        }
+    }
+}

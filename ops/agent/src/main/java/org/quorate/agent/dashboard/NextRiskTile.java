@@ -1,0 +1,115 @@
+package org.quorate.agent.dashboard;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.quorate.diagnosis.DoctorReport;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Computes the tile that shows what may fail next. */
+final class NextRiskTile {
+    private NextRiskTile() {}
+
+    static TileContent answer(ClusterFacts facts, List<LinkMatrix> links, DoctorReport report) {
+        RingFacts ring = facts.mainRing().orElse(null);
+        RingFacts.Votes votes = ring == null ? null : ring.votes();
+        if (ring == null || votes == null) {
+            return new TileContent(StatusLevel.UNKNOWN, "Unknown", "No node reports its votes.");
+        }
+        long spare = votes.total() - votes.quorum();
+        if (!ring.quorate()) {
+            return new TileContent(
+                    StatusLevel.FAILURE,
+                    "Quorum is already lost",
+                    spare < 0
+                            ? "Regaining it needs " + TextFormatting.count(-spare, "more vote") + '.'
+                            : "There are enough votes, but the cluster waits until it has seen all nodes (wait_for_all).");
+        }
+        if (facts.answers().size() == 1) {
+            return new TileContent(StatusLevel.NOTE, "This node", "No other node can take over.");
+        }
+        List<String> vital = ring.members().stream()
+                .filter(id -> votes.ofMembers().getOrDefault(id, 0L) > spare
+                        || ring.members().size() == 1)
+                .map(id -> facts.answer(id).map(each -> each.name()).orElse("node " + id))
+                .toList();
+        if (!vital.isEmpty()) {
+            return fragile(vital, ring, votes);
+        }
+        String margin = "Quorum survives the loss of any "
+                + TextFormatting.count(tolerableFailures(votes, spare), "node") + '.';
+        List<String> hanging = onLastLink(facts, links);
+        if (!hanging.isEmpty()) {
+            return new TileContent(
+                    StatusLevel.WARNING,
+                    "The last link between " + hanging.getFirst(),
+                    (hanging.size() == 1 ? "" : hanging.size() + " pairs of nodes have one link left. ") + margin);
+        }
+        Finding threat = report.findings().stream()
+                .filter(each -> each.severity() == Severity.WARNING && each.stage() != CheckStage.TRANSITION)
+                .min(Comparator.comparing(each -> each.stage() != CheckStage.RISK))
+                .orElse(null);
+        if (threat != null) {
+            return new TileContent(StatusLevel.WARNING, threat.headline(), margin);
+        }
+        if (report.status() == DoctorReport.Status.WELL) {
+            return new TileContent(
+                    StatusLevel.OK, "No known risk", margin + (links.size() == 1 ? " There is only one link." : ""));
+        }
+        return report.status() == DoctorReport.Status.UNKNOWN
+                ? new TileContent(StatusLevel.UNKNOWN, "Not everything could be checked", margin)
+                : new TileContent(StatusLevel.NOTE, "Nothing beyond the findings", margin);
+    }
+
+    private static TileContent fragile(List<String> vital, RingFacts ring, RingFacts.Votes votes) {
+        String who = vital.size() == ring.members().size() && vital.size() > 1
+                ? "Losing one more node"
+                : "Losing " + (vital.size() > 1 ? "one of " : "") + TileContent.some(vital);
+        if (votes.flags().contains("auto_tie_breaker") && 2 * (votes.total() - 1) == votes.expected()) {
+            return new TileContent(
+                    StatusLevel.WARNING,
+                    who + " may mean no quorum",
+                    "Half of the votes are enough only if they include the tie-breaker node.");
+        }
+        return new TileContent(
+                StatusLevel.WARNING,
+                who + " means no quorum",
+                "Then the cluster's files are read-only, and no guest can start.");
+    }
+
+    /** Returns how many nodes can fail without losing quorum, assuming that those with the most votes fail first. */
+    private static int tolerableFailures(RingFacts.Votes votes, long spare) {
+        List<Long> heaviestFirst = votes.ofMembers().values().stream()
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        int lost = 0;
+        long left = spare;
+        while (lost < heaviestFirst.size() - 1 && heaviestFirst.get(lost) <= left) {
+            left -= heaviestFirst.get(lost++);
+        }
+        return lost;
+    }
+
+    /** Returns the pairs of nodes that have several links, of which only one still works. */
+    private static List<String> onLastLink(ClusterFacts facts, List<LinkMatrix> links) {
+        List<String> pairs = new ArrayList<>();
+        for (int one = 0; one < facts.answers().size(); one++) {
+            for (int other = one + 1; other < facts.answers().size(); other++) {
+                int down = 0;
+                for (LinkMatrix link : links) {
+                    down += link.between(one, other) == LinkMatrix.State.DOWN ? 1 : 0;
+                }
+                if (down > 0 && down == links.size() - 1) {
+                    pairs.add(facts.answers().get(one).name() + " and "
+                            + facts.answers().get(other).name());
+                }
+            }
+        }
+        return pairs;
+    }
+}

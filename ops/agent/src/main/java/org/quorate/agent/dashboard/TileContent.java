@@ -1,0 +1,25 @@
+package org.quorate.agent.dashboard;
+
+import java.util.List;
+import org.quorate.diagnosis.fact.TextFormatting;
+
+/**
+ * The content of one of the five summary tiles.
+ *
+ * @param atMs the time of the event that it describes, in ms since the epoch; 0 if it describes the present
+ */
+record TileContent(StatusLevel level, String headline, String detail, long atMs) {
+    private static final int MOST_NAMED = 3;
+
+    TileContent(StatusLevel level, String headline, String detail) {
+        this(level, headline, detail, 0);
+    }
+
+    /** Formats a list briefly enough for a tile, for example as {@code a, b and 5 more}. */
+    static String some(List<String> things) {
+        return things.size() <= MOST_NAMED
+                ? TextFormatting.all(things)
+                : String.join(", ", things.subList(0, MOST_NAMED - 1)) + " and " + (things.size() - MOST_NAMED + 1)
+                        + " more";
+    }
+}

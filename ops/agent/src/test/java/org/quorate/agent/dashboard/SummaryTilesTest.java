@@ -1,0 +1,179 @@
+package org.quorate.agent.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.DoctorReport;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.history.ClusterTimeline;
+
+class SummaryTilesTest {
+    private static final DoctorReport WELL =
+            new DoctorReport(DoctorReport.Status.WELL, List.of(), List.of(), List.of());
+
+    private static SummaryTiles answers(DashboardClusterFixture fixture) {
+        return SummaryTiles.of(fixture.facts(), WELL, List.of());
+    }
+
+    private static String text(TileContent tileContent) {
+        return (tileContent.level() + " " + tileContent.headline() + " | " + tileContent.detail()).strip();
+    }
+
+    @Test
+    void aHealthyCluster() {
+        SummaryTiles answers = answers(new DashboardClusterFixture(5));
+        assertThat(text(answers.quorate())).isEqualTo("OK Yes | 5 of 5 votes; quorum needs 3.");
+        assertThat(text(answers.members())).isEqualTo("OK All 5 nodes | n1, n2 and 3 more");
+        assertThat(text(answers.links())).isEqualTo("OK None | 2 links between all nodes; round trips up to 0.3 ms.");
+        assertThat(text(answers.next())).isEqualTo("OK No known risk | Quorum survives the loss of any 2 nodes.");
+    }
+
+    @Test
+    void aNodeWithoutItsEngine() {
+        DashboardClusterFixture fixture = new DashboardClusterFixture(3);
+        fixture.withoutEngine.add(3L);
+        SummaryTiles answers = answers(fixture);
+        assertThat(text(answers.members())).isEqualTo("FAILURE 2 of 3 nodes | n3 is missing: corosync is not running.");
+        assertThat(text(answers.links())).isEqualTo("FAILURE Links 0 and 1 to n3 are down |");
+        assertThat(text(answers.next())).startsWith("WARNING Losing one more node means no quorum");
+    }
+
+    @Test
+    void theLastNodeIsNotBlamedForItsLinks() {
+        DashboardClusterFixture fixture = new DashboardClusterFixture(3);
+        fixture.withoutEngine.addAll(List.of(2L, 3L));
+        assertThat(answers(fixture).links().headline()).isEqualTo("Links 0 and 1 to n2 and n3 are down");
+    }
+
+    @Test
+    void whatIsNotKnownIsNeverWell() {
+        DashboardClusterFixture fixture = new DashboardClusterFixture(3);
+        fixture.withoutEngine.add(1L);
+        fixture.silent.addAll(List.of(2L, 3L));
+        SummaryTiles answers = answers(fixture);
+        assertThat(List.of(answers.quorate(), answers.members(), answers.links(), answers.changed(), answers.next()))
+                .allMatch(tileContent -> tileContent.level() == StatusLevel.UNKNOWN);
+    }
+
+    @Test
+    void linksBetweenNodesThatTellNothingAreNotCalledGood() {
+        DashboardClusterFixture fixture = new DashboardClusterFixture(3);
+        fixture.silent.addAll(List.of(2L, 3L));
+        assertThat(text(answers(fixture).links())).isEqualTo("UNKNOWN None known | No data for 2 of 6 links.");
+    }
+
+    @Test
+    void aNodeThatIsCutOffDoesNotSpeakForTheOthers() {
+        DashboardClusterFixture fixture = new DashboardClusterFixture(3);
+        fixture.cutOff.add(1L);
+        assertThat(text(answers(fixture).quorate())).startsWith("WARNING Yes, but not on n1");
+        fixture.silent.addAll(List.of(2L, 3L));
+        assertThat(text(answers(fixture).quorate()))
+                .isEqualTo("FAILURE No, not here | 1 of 3 votes; quorum needs 2. No data from n2 and n3.");
+        assertThat(text(answers(fixture).next()))
+                .isEqualTo("FAILURE Quorum is already lost | Regaining it needs 1 more vote.");
+    }
+
+    @Test
+    void twoPartsWithQuorumAreAFailure() {
+        DashboardClusterFixture fixture = new DashboardClusterFixture(2);
+        fixture.quorum = 1;
+        fixture.cutOff.add(2L);
+        assertThat(text(answers(fixture).quorate())).startsWith("FAILURE Split").contains("n2");
+    }
+
+    @Test
+    void oneLinkDownLeavesALastOne() {
+        DashboardClusterFixture fixture = new DashboardClusterFixture(3);
+        fixture.echoes.put(List.of(1L, 2L, 1L), -1);
+        fixture.echoes.put(List.of(2L, 3L, 0L), 40);
+        SummaryTiles answers = answers(fixture);
+        assertThat(text(answers.links()))
+                .isEqualTo("WARNING Link 1 between n1 and n2 is down | Also: link 0 between n2 and n3 is lossy.");
+        assertThat(text(answers.next())).startsWith("WARNING The last link between n1 and n2");
+    }
+
+    @Test
+    void aFilterForEchoesIsNoLoss() {
+        DashboardClusterFixture fixture = new DashboardClusterFixture(3);
+        fixture.echoes.put(List.of(1L, 2L, 0L), 0);
+        assertThat(answers(fixture).links().level()).isEqualTo(StatusLevel.OK);
+        assertThat(LinkMatrix.all(fixture.facts())
+                        .getFirst()
+                        .rows()
+                        .getFirst()
+                        .get(1)
+                        .lossPercent())
+                .isEqualTo(-1);
+    }
+
+    @Test
+    void aNodeWithManyVotesIsNamed() {
+        DashboardClusterFixture fixture = new DashboardClusterFixture(3);
+        fixture.votes.put(2L, 3L);
+        fixture.quorum = 3;
+        assertThat(answers(fixture).next().headline()).isEqualTo("Losing n2 means no quorum");
+    }
+
+    @Test
+    void theDeviceCountsOnlyWhileItVotes() {
+        DashboardClusterFixture fixture = new DashboardClusterFixture(2);
+        fixture.deviceVotes = 1;
+        fixture.flags.add("device_registered");
+        assertThat(answers(fixture).next().level()).isEqualTo(StatusLevel.WARNING);
+        assertThat(Objects.requireNonNull(DashboardVoteSummary.of(fixture.facts()))
+                        .voters()
+                        .getLast())
+                .isEqualTo(new DashboardVoteSummary.Voter("QDevice", 1, false, "does not vote for this partition"));
+        fixture.flags.add("device_cast_vote");
+        assertThat(text(answers(fixture).next()))
+                .isEqualTo("OK No known risk | Quorum survives the loss of any 1 node.");
+    }
+
+    @Test
+    void aRedCrossSaysWhichPartHasFailedAndWhatToDo() {
+        DashboardClusterFixture fixture = new DashboardClusterFixture(3);
+        fixture.mounts.put(2L, PmxcfsFacts.State.STALE);
+        assertThat(text(answers(fixture).members()))
+                .isEqualTo("WARNING All 3 nodes, 1 degraded | n2: /etc/pve is mounted, but pmxcfs has exited.");
+        NodeStatusCard alone = NodeStatusCard.all(fixture.facts(), WELL).get(1);
+        assertThat(alone.parts())
+                .extracting(NodeStatusCard.Part::level)
+                .containsExactly(StatusLevel.OK, StatusLevel.OK, StatusLevel.OK, StatusLevel.FAILURE);
+        assertThat(alone.step()).isEqualTo("Restart pve-cluster on that node.");
+
+        Finding cause = new Finding(
+                "QR-X-001",
+                Severity.FAILURE,
+                CheckStage.SERVICE,
+                2,
+                "It has crashed",
+                List.of(),
+                "Start it.",
+                "ssh n2 start");
+        DoctorReport report = new DoctorReport(DoctorReport.Status.FAILURE, List.of(cause), List.of(), List.of());
+        assertThat(NodeStatusCard.all(fixture.facts(), report))
+                .extracting(NodeStatusCard::command)
+                .containsExactly("", "ssh n2 start", "");
+    }
+
+    @Test
+    void oldNewsIsNoLongerBad() {
+        ClusterFacts facts = new DashboardClusterFixture(3).facts();
+        LongFunction<TileContent> changed = ageMs -> SummaryTiles.of(
+                        facts,
+                        WELL,
+                        List.of(new ClusterTimeline.Entry(
+                                facts.nowMs() - ageMs, Severity.WARNING, List.of(), "It fell.")))
+                .changed();
+        assertThat(text(changed.apply(1000))).isEqualTo("WARNING It fell. |");
+        assertThat(text(changed.apply(3_600_000))).isEqualTo("NOTE It fell. |");
+    }
+}

@@ -1,0 +1,138 @@
+package org.quorate.cli.report;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.Doctor;
+import org.quorate.diagnosis.DoctorReport;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.LinkFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.NodeQueryResult;
+import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.history.ClusterTimeline;
+
+/** Formats the doctor's report and the event log for a terminal. */
+public final class DoctorReportFormatter {
+    private static final String INDENT = " ".repeat(9);
+
+    private final boolean coloured;
+    private final StringBuilder text = new StringBuilder();
+
+    public DoctorReportFormatter(boolean coloured) {
+        this.coloured = coloured;
+    }
+
+    /**
+     * Formats the report.
+     *
+     * @param withNodes whether to begin with one line for each node
+     */
+    public String of(ClusterFacts cluster, DoctorReport report, boolean withNodes) {
+        if (withNodes) {
+            cluster.answers()
+                    .forEach(nodeQueryResult -> line(TextFormatting.printable("%-24s %s"
+                            .formatted(cluster.title(nodeQueryResult.id()), state(cluster, nodeQueryResult)))));
+            line("");
+        }
+        Stream.concat(report.findings().stream(), report.notes().stream()).forEach(this::finding);
+        report.unknown().forEach(what -> line("UNKNOWN  " + what));
+        if (!report.unknown().isEmpty()) {
+            line("");
+        }
+        line(summary(cluster, report));
+        return text.toString();
+    }
+
+    private static String state(ClusterFacts cluster, NodeQueryResult nodeQueryResult) {
+        NodeFacts facts = nodeQueryResult.facts();
+        if (facts == null) {
+            return "unknown" + (cluster.isIn(nodeQueryResult.id()) ? ", but in the membership" : "");
+        }
+        RingFacts ring = facts.ring();
+        if (ring == null) {
+            return facts.unknown().containsKey(NodeFacts.RING) ? "unknown" : "corosync is not running";
+        }
+        return "ring " + ring.id() + " with "
+                + TextFormatting.count(ring.members().size(), "member")
+                + (ring.quorate() ? ", quorate, " : ", no quorum, ")
+                + ring.links().stream().filter(LinkFacts::connected).count() + " of "
+                + TextFormatting.count(ring.links().size(), "link") + " up";
+    }
+
+    private void finding(Finding finding) {
+        line(painted(finding.severity(), "%-8s".formatted(finding.severity())) + ' ' + finding.headline() + " ["
+                + finding.code() + ']');
+        String label = "why: ";
+        for (String evidence : finding.evidence()) {
+            line(INDENT + label + evidence);
+            label = "     ";
+        }
+        line(INDENT + "do:  " + finding.advice());
+        if (!finding.command().isEmpty()) {
+            line(INDENT + "     " + finding.command());
+        }
+        line("");
+    }
+
+    private static String summary(ClusterFacts cluster, DoctorReport report) {
+        long failures = report.findings().stream()
+                .filter(each -> each.severity() == Severity.FAILURE)
+                .count();
+        String looked = TextFormatting.count(Doctor.checks().size(), "check") + " on "
+                + cluster.nodes().size() + " of "
+                + TextFormatting.count(cluster.answers().size(), "node");
+        if (!report.findings().isEmpty()) {
+            return TextFormatting.count(failures, "failure") + ", "
+                    + TextFormatting.count(report.findings().size() - failures, "warning") + " (" + looked
+                    + "). More: quorate explain " + report.findings().getFirst().code();
+        }
+        boolean isUnderWay = report.notes().stream().anyMatch(note -> note.stage() == CheckStage.TRANSITION);
+        return (report.unknown().isEmpty() && !isUnderWay
+                        ? "All is well"
+                        : "No problem was found, but not everything could be checked")
+                + " (" + looked + ").";
+    }
+
+    /** Formats the timeline, with a heading for each day. */
+    public String story(List<ClusterTimeline.Entry> entries, long nowMs) {
+        LocalDate day = LocalDate.MIN;
+        for (ClusterTimeline.Entry entry : entries) {
+            ZonedDateTime at = Instant.ofEpochMilli(entry.atMs()).atZone(ZoneId.systemDefault());
+            if (!at.toLocalDate().equals(day)) {
+                day = at.toLocalDate();
+                line(DateTimeFormatter.ofPattern("EEEE, uuuu-MM-dd", Locale.US).format(at));
+            }
+            String mark = entry.severity() == Severity.NOTE ? " " : painted(entry.severity(), "!");
+            line("  %s  %11s %s %s"
+                    .formatted(
+                            DateTimeFormatter.ofPattern("HH:mm:ss").format(at),
+                            TextFormatting.duration(nowMs - entry.atMs()) + " ago",
+                            mark,
+                            entry.text()));
+        }
+        return text.toString();
+    }
+
+    private String painted(Severity severity, String word) {
+        int colour = switch (severity) {
+            case FAILURE -> 31;
+            case WARNING -> 33;
+            case NOTE -> 36;
+        };
+        return coloured ? "\u001b[1;" + colour + 'm' + word + "\u001b[0m" : word;
+    }
+
+    private void line(String line) {
+        text.append(line).append('\n');
+    }
+}

@@ -1,0 +1,128 @@
+package org.quorate.cli.selection;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.playground.LocalClusterDaemon;
+import org.quorate.cli.playground.LocalClusterDirectory;
+import org.quorate.diagnosis.fact.ProcessFacts;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.gather.ClusterFactsCollector;
+import org.quorate.diagnosis.gather.DirectClusterCollector;
+import org.quorate.diagnosis.gather.DoctorSocketClient;
+import org.quorate.diagnosis.gather.DoctorSocketServer;
+import org.quorate.diagnosis.gather.LocalClusterCollector;
+import org.quorate.diagnosis.gather.NodeFactsCollector;
+import org.quorate.diagnosis.gather.NodePaths;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that select the cluster to diagnose: the machine's own, or a local cluster of {@code quorate up}. */
+public final class DiagnosisTargetOptions {
+    private static final long ASKING_MS = 4400;
+    /**
+     * The minimum time for the queries. On a machine so slow that startup has used up the time, a late answer is better
+     * than none.
+     */
+    private static final long LEAST_ASKING_MS = 3000;
+
+    @Option(
+            names = "--node",
+            paramLabel = "N",
+            description = "Run as node N of the local test cluster ('quorate up')."
+                    + " Default: the machine's own node if it belongs to a cluster.")
+    private @Nullable Integer node;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description =
+                    "The machine's corosync.conf, if corosync is started with a file other than /etc/corosync/corosync.conf.")
+    private @Nullable Path conf;
+
+    @Mixin
+    private final LocalClusterOption local = new LocalClusterOption();
+
+    private final SortedMap<Long, NodeFactsCollector> gatherers = new TreeMap<>();
+    private @Nullable NodeFactsCollector own;
+    private long ownId;
+    private boolean hasAsked;
+
+    public ClusterFactsCollector survey() throws CommandFailure {
+        return survey(true);
+    }
+
+    /**
+     * Returns a collector for the selected cluster.
+     *
+     * @param asksOthers whether to query the other nodes; the nodes of a local cluster are always queried
+     */
+    public ClusterFactsCollector survey(boolean asksOthers) throws CommandFailure {
+        NodeFactsCollector collector = gatherer();
+        if (!gatherers.isEmpty()) {
+            return new LocalClusterCollector(
+                    gatherers,
+                    ownId,
+                    local.isChosen() || HostClusterDetector.here().exists()
+                            ? " --dir "
+                                    + TextFormatting.quoted(local.directory().toString())
+                            : "");
+        }
+        ClusterFactsCollector direct = new DirectClusterCollector(collector, asksOthers);
+        return conf == null ? new DoctorSocketClient(DoctorSocketServer.SOCKET, asksOthers, direct) : direct;
+    }
+
+    /** Returns the collector for the node from which the cluster is examined. */
+    public NodeFactsCollector gatherer() throws CommandFailure {
+        if (own == null) {
+            own = isPractice()
+                    ? ofPlayground()
+                    : new NodeFactsCollector(
+                            conf == null ? NodePaths.machine() : NodePaths.machine(conf.toAbsolutePath()));
+        }
+        return own;
+    }
+
+    private boolean isPractice() throws CommandFailure {
+        return node != null
+                || local.isChosen()
+                || (conf == null && !HostClusterDetector.here().exists() && local.openPlayground() != null);
+    }
+
+    private NodeFactsCollector ofPlayground() throws CommandFailure {
+        LocalClusterDirectory directory = local.playground();
+        ownId = (node == null ? local.firstRunning() : LocalClusterOption.node(directory, node)).id();
+        directory.nodes().forEach(each -> gatherers.put((long) each.id(), new NodeFactsCollector(site(each))));
+        return Objects.requireNonNull(gatherers.get(ownId));
+    }
+
+    private static NodePaths site(LocalClusterDaemon node) {
+        Supplier<Map<String, Long>> pids = () -> {
+            Map<String, Long> running = new TreeMap<>();
+            node.process().ifPresent(process -> running.put(ProcessFacts.ENGINE, process.pid()));
+            node.files().process().ifPresent(process -> running.put(ProcessFacts.FILES, process.pid()));
+            return running;
+        };
+        return new NodePaths(
+                node.configuration(),
+                node.files().mount(),
+                node.files().database(),
+                new NodePaths.LocalClusterNode(node.name(), node.clientSockets(), node.state(), pids));
+    }
+
+    /**
+     * Returns the time for the next round of queries, which aims at a result within five seconds. The first round
+     * counts from the start of the process.
+     */
+    public Duration nextBudget() {
+        long spentMs = hasAsked ? 0 : NodeFactsCollector.processAgeMs();
+        hasAsked = true;
+        return Duration.ofMillis(Math.max(ASKING_MS - spentMs, LEAST_ASKING_MS));
+    }
+}

@@ -1,0 +1,45 @@
+package org.quorate.diagnosis.check.conf;
+
+import java.util.List;
+import org.quorate.diagnosis.fact.ConfigFileFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.NodeMismatch;
+
+/** Reports nodes that have different authkeys. */
+public final class AuthkeyMismatchCheck extends HealthCheck {
+
+    public AuthkeyMismatchCheck() {
+        super("QR-CONF-006", CheckStage.CONFIGURATION, "Nodes have different authkeys", """
+                The fingerprints of the nodes' authkey files differ. A node drops packets that were sent with a
+                different key, so the links are down although ping works.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        List<RespondingNode> sound = exam.nodes().stream()
+                .filter(node -> !exam.isExplained(AffectedComponent.conf(node.id())))
+                .toList();
+        for (NodeMismatch nodeMismatch : NodeMismatch.among(sound, AuthkeyMismatchCheck::fingerprint)) {
+            RespondingNode node = nodeMismatch.node();
+            exam.reportCause(node, node + " has a different authkey than " + nodeMismatch.model())
+                    .because("the fingerprint of " + node.facts().written().text("totem.keyfile") + " is "
+                            + nodeMismatch.value() + " on " + node.name() + ", but " + nodeMismatch.modelValue()
+                            + " on "
+                            + nodeMismatch.model().name())
+                    .explains(AffectedComponent.conf(node.id()))
+                    .suggestFix(
+                            "Copy the authkey from " + nodeMismatch.model().name() + ".",
+                            exam.commands().takeKey(node, nodeMismatch.model()));
+        }
+    }
+
+    private static String fingerprint(RespondingNode node) {
+        ConfigFileFacts conf = node.facts().conf();
+        return conf == null ? "" : conf.keyFingerprint();
+    }
+}

@@ -1,0 +1,24 @@
+package org.quorate.diagnosis.check.conf;
+
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.NodeMismatch;
+
+/** Reports nodes that have different cluster names. */
+public final class ClusterNameMismatchCheck extends HealthCheck {
+
+    public ClusterNameMismatchCheck() {
+        super("QR-CONF-008", CheckStage.CONFIGURATION, "Nodes have different cluster names", """
+                With the udp transport, the multicast address is derived from the cluster name, so the nodes cannot
+                find each other. With knet they do form a membership, but pmxcfs and the QDevice treat the node as a
+                member of another cluster.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        NodeMismatch.aboutConf(exam, conf -> "the name '" + conf.text("totem.cluster_name") + '\'')
+                .forEach(each -> each.blameConf(exam, "cluster_name"));
+    }
+}

@@ -1,0 +1,92 @@
+package org.quorate.diagnosis.check.conf;
+
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.ConfigFileFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.HealthCheck;
+
+/** Reports a node on which corosync cannot start because of its corosync.conf or its authkey. */
+public final class InvalidConfigCheck extends HealthCheck {
+
+    public InvalidConfigCheck() {
+        super("QR-CONF-003", CheckStage.CONFIGURATION, "corosync cannot start with this corosync.conf", """
+                corosync.conf contains an error, or the authkey is missing. A running corosync keeps the
+                configuration that it has loaded, so the problem may not show until the next boot.
+                'quorate config check' lists all errors in a file.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        for (RespondingNode node : exam.nodes()) {
+            ConfigFileFacts conf = node.facts().conf();
+            if (exam.isExplained(AffectedComponent.conf(node.id()))) {
+                continue;
+            }
+            if (conf != null && !conf.refusal().isEmpty() && !lacksOnlyItsAddress(node, conf)) {
+                boolean isKey = conf.settings().isEncrypted()
+                        && conf.refusal().contains(conf.settings().text("totem.keyfile"));
+                FindingBuilder findingBuilder = exam.reportCause(
+                                node,
+                                "corosync cannot start with the " + (isKey ? "authkey" : "corosync.conf") + " of "
+                                        + node)
+                        .because(conf.refusal())
+                        .explains(AffectedComponent.conf(node.id()));
+                model(exam, _ -> isKey)
+                        .ifPresentOrElse(
+                                model -> findingBuilder.suggestFix(
+                                        "Copy the authkey from " + model.name() + '.',
+                                        exam.commands().takeKey(node, model)),
+                                () -> remedy(exam, node, findingBuilder, _ -> true));
+            } else if (conf == null
+                    && !node.facts().unknown().containsKey(NodeFacts.CONF)
+                    && exam.cluster().answers().size() > 1) {
+                remedy(
+                        exam,
+                        node,
+                        exam.reportCause(node, node + " has no corosync.conf")
+                                .because("the other nodes have it in their node list")
+                                .explains(AffectedComponent.conf(node.id())),
+                        _ -> true);
+            }
+        }
+    }
+
+    /**
+     * Returns whether the only error is that no interface has the node's address. In that case the network is at fault,
+     * not the file.
+     */
+    private static boolean lacksOnlyItsAddress(RespondingNode node, ConfigFileFacts conf) {
+        return node.facts().ring() != null
+                && conf.refusal().contains("No valid name found")
+                && conf.settings().nodes().equals(node.facts().settings().nodes());
+    }
+
+    private static Optional<RespondingNode> model(CheckContext exam, Predicate<ConfigFileFacts> isGood) {
+        return exam.nodes().stream()
+                .filter(each -> Stream.ofNullable(each.facts().conf())
+                        .anyMatch(conf -> conf.refusal().isEmpty() && isGood.test(conf)))
+                .max(Comparator.comparing(each -> each.facts().isQuorate()));
+    }
+
+    /** Advises copying the file from a node that has a valid one or, if there is no such node, correcting it. */
+    static void remedy(
+            CheckContext exam, RespondingNode node, FindingBuilder findingBuilder, Predicate<ConfigFileFacts> isGood) {
+        model(exam, isGood)
+                .ifPresentOrElse(
+                        model -> findingBuilder.suggestFix(
+                                "Copy corosync.conf from " + model.name() + ".",
+                                exam.commands().takeConf(node, model)),
+                        () -> findingBuilder.suggestFix(
+                                "Correct the file. This command lists all its errors.",
+                                exam.commands().on(node.id(), "quorate config check")));
+    }
+}

@@ -1,0 +1,73 @@
+package org.quorate.diagnosis.check.conf;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.quorate.diagnosis.fact.ConfigFileFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.NodeMismatch;
+
+/** Reports a host name in the node list that resolves differently on different nodes. */
+public final class NameResolutionMismatchCheck extends HealthCheck {
+
+    public NameResolutionMismatchCheck() {
+        super("QR-CONF-002", CheckStage.CONFIGURATION, "A host name resolves differently on one node", """
+                The node list contains host names, and on one node /etc/hosts or DNS resolves one of them to a
+                different address, or not at all. A common cause is that a machine's own name resolves to 127.0.1.1.
+                Use IP addresses in the node list to avoid this.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        Set<String> names = new TreeSet<>();
+        exam.nodes().forEach(node -> names.addAll(resolved(node).keySet()));
+        for (String name : names) {
+            for (NodeMismatch nodeMismatch : NodeMismatch.among(
+                    exam.nodes(), node -> meaning(node, name), address -> !address.matches("nothing|127\\..*|::1"))) {
+                RespondingNode node = nodeMismatch.node();
+                boolean usesIt = exam.isOut(node.id())
+                        || node.facts().links().stream()
+                                .anyMatch(link ->
+                                        List.of(link.local(), link.remote()).contains(nodeMismatch.value()));
+                exam.reportCause(
+                                node,
+                                "the name " + name + " resolves to " + nodeMismatch.value() + " on " + node
+                                        + ", but to " + nodeMismatch.modelValue() + " on " + nodeMismatch.model())
+                        .because("corosync.conf lists a node by this name, and each node resolves the name on its own")
+                        .explains(AffectedComponent.conf(node.id()))
+                        .suggestFix(
+                                "Put the correct address at the top of /etc/hosts on that node.",
+                                exam.commands().on(node.id(), hostsEdit(name, nodeMismatch.modelValue()))
+                                        + (usesIt ? " && " + exam.commands().engine("restart", node) : ""));
+            }
+        }
+    }
+
+    private static Map<String, String> resolved(RespondingNode node) {
+        ConfigFileFacts conf = node.facts().conf();
+        return conf == null ? Map.of() : conf.resolved();
+    }
+
+    private static String meaning(RespondingNode node, String name) {
+        String address = resolved(node).get(name);
+        return address == null ? "" : address.isEmpty() ? "nothing" : address;
+    }
+
+    /**
+     * Returns a command that puts the name first in /etc/hosts. It also removes the name from the other lines, because
+     * the resolver may reorder its results.
+     */
+    static String hostsEdit(String name, String address) {
+        String plain = name.replaceAll("[^\\w.-]", "");
+        return "sed -i.old -E -e " + TextFormatting.quoted("s/\\s" + plain.replace(".", "\\.") + "(\\s|$)/ /") + " -e "
+                + TextFormatting.quoted("1i " + address.replaceAll("[^\\p{XDigit}.:]", "") + ' ' + plain)
+                + " /etc/hosts";
+    }
+}

@@ -1,0 +1,33 @@
+package org.quorate.diagnosis.check.conf;
+
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Notes that this machine is not part of a cluster. */
+public final class NoClusterCheck extends HealthCheck {
+
+    public NoClusterCheck() {
+        super("QR-CONF-016", CheckStage.CONFIGURATION, "This machine is not part of a cluster", """
+                The machine has no corosync.conf, and corosync is not running. This is normal for a standalone
+                machine.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        NodeFacts own = exam.cluster().own().facts();
+        if (own.conf() == null
+                && own.ring() == null
+                && exam.cluster().answers().size() == 1
+                && !own.unknown().containsKey(NodeFacts.CONF)) {
+            exam.report(Severity.NOTE, 0, "this machine is not part of a cluster")
+                    .suggestFix(
+                            "Create a cluster with 'pvecm create', or join one with 'pvecm add'."
+                                    + " This command starts a local test cluster.",
+                            "quorate up");
+        }
+    }
+}

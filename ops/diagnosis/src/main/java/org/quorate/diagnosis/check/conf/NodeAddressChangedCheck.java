@@ -1,0 +1,63 @@
+package org.quorate.diagnosis.check.conf;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.quorate.diagnosis.fact.ConfigFileFacts;
+import org.quorate.diagnosis.fact.LinkFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports a host name in the node list that resolves to a different address than corosync is using. */
+public final class NodeAddressChangedCheck extends HealthCheck {
+
+    public NodeAddressChangedCheck() {
+        super("QR-CONF-012", CheckStage.CONFIGURATION, "A node's host name resolves to a new address", """
+                A host name in the node list resolves to a different address than it did when corosync started. The
+                cluster keeps working until corosync is restarted on a node. That node is then isolated.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        Set<String> told = new HashSet<>();
+        for (RespondingNode node : exam.nodes()) {
+            ConfigFileFacts conf = node.facts().conf();
+            if (conf == null || exam.isExplained(AffectedComponent.conf(node.id()))) {
+                continue;
+            }
+            for (LinkFacts link : node.facts().links()) {
+                String name = conf.settings()
+                        .node(link.node())
+                        .map(configuredNode -> configuredNode.addresses().get(link.link()))
+                        .orElse("");
+                String now = conf.resolved().getOrDefault(name, "");
+                if (link.connected()
+                        && !now.isEmpty()
+                        && !now.equals(name)
+                        && !now.equals(link.remote())
+                        && told.add(name)) {
+                    exam.report(
+                                    Severity.WARNING,
+                                    link.node(),
+                                    "the name " + name + " now resolves to " + now + ", but corosync still uses "
+                                            + link.remote())
+                            .because("corosync on " + node.name() + " reaches "
+                                    + exam.cluster().title(link.node()) + " at the old address")
+                            .suggestFix(
+                                    "Make the name resolve to the old address on all nodes."
+                                            + " To change a node's address, use 'pvecm address change'.",
+                                    exam.nodes().stream()
+                                            .map(each -> exam.commands()
+                                                    .on(
+                                                            each.id(),
+                                                            NameResolutionMismatchCheck.hostsEdit(name, link.remote())))
+                                            .toArray(String[]::new));
+                }
+            }
+        }
+    }
+}

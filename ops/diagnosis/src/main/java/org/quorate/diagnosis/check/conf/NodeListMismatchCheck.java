@@ -1,0 +1,67 @@
+package org.quorate.diagnosis.check.conf;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.NodeMismatch;
+
+/** Reports nodes that have different node lists. */
+public final class NodeListMismatchCheck extends HealthCheck {
+
+    public NodeListMismatchCheck() {
+        super("QR-CONF-009", CheckStage.CONFIGURATION, "Nodes have different node lists", """
+                The id, an address or the votes of a node differ between the corosync.conf files, or a node is
+                missing from one of them. corosync silently drops packets from an address that is not listed for
+                their sender.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        for (NodeMismatch whole :
+                NodeMismatch.aboutConf(exam, conf -> entries(conf).toString())) {
+            if (whole.model().facts().written().nodes().stream()
+                    .noneMatch(each -> each.name().equals(whole.node().name()))) {
+                exam.reportCause(whole.node(), whole.node() + " is not in the node list of " + whole.model())
+                        .because("the node was removed, or the other nodes have not learned of its join")
+                        .explains(AffectedComponent.conf(whole.node().id()))
+                        .suggestFix(
+                                "If the node was removed, run 'pvecm leave' on it to make it a standalone machine.");
+                continue;
+            }
+            Set<String> own = entries(whole.node().facts().written());
+            Set<String> model = entries(whole.model().facts().written());
+            FindingBuilder findingBuilder = new NodeMismatch(
+                            whole.node(), only(own, model), whole.model(), only(model, own))
+                    .blameConf(exam, "node list");
+            whole.model()
+                    .facts()
+                    .written()
+                    .links()
+                    .forEach(link -> findingBuilder.explains(
+                            AffectedComponent.link(whole.node().id(), link)));
+        }
+    }
+
+    private static Set<String> entries(CorosyncSettings conf) {
+        return conf.nodes().stream()
+                .map(node -> node.name() + " as node " + node.id() + " at "
+                        + String.join(" ", node.addresses().values()) + " with "
+                        + TextFormatting.count(node.votes(), "vote"))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static String only(Set<String> these, Set<String> notThose) {
+        List<String> entries =
+                these.stream().filter(entry -> !notThose.contains(entry)).toList();
+        return entries.isEmpty() ? "no such entry" : TextFormatting.all(entries);
+    }
+}

@@ -1,0 +1,63 @@
+package org.quorate.diagnosis.check.conf;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.diagnosis.fact.LinkFacts;
+import org.quorate.diagnosis.fact.LoggedEvent;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports a node whose packets another node rejects. */
+public final class RejectedPacketsCheck extends HealthCheck {
+
+    private static final String COMPARE = "sha256sum /etc/corosync/authkey /etc/corosync/corosync.conf";
+
+    public RejectedPacketsCheck() {
+        super("QR-CONF-014", CheckStage.SYMPTOM, "A node's packets are rejected", """
+                The link to a node is down, and its packets fail authentication or come from an address that is not
+                listed for it. The node has a different key, cipher or node list. This finding is based on the log.
+                It appears if the files could not be compared, or if they are equal. If they are equal, corosync on
+                one node is still using an old key.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        Set<Long> told = new HashSet<>();
+        for (RespondingNode node : exam.nodes()) {
+            Set<String> sources = node.facts().recent(LoggedEvent.Kind.REJECTED, Duration.ofSeconds(90)).stream()
+                    .map(LoggedEvent::text)
+                    .collect(Collectors.toSet());
+            for (LinkFacts link : node.facts().links()) {
+                boolean isNew = !exam.isExplained(node.id(), link.node(), link.link()) && !told.contains(link.node());
+                if (!link.connected()
+                        && sources.contains(link.remote())
+                        && isNew
+                        && (!exam.isOut(node.id())
+                                || exam.isOut(link.node())
+                                || exam.nodes().size() == 1)) {
+                    told.add(link.node());
+                    exam.report(
+                                    Severity.FAILURE,
+                                    link.node(),
+                                    node + " rejects the packets of "
+                                            + exam.cluster().title(link.node()))
+                            .because("packets from " + link.remote()
+                                    + " arrive, but fail authentication or come from an unlisted address")
+                            .explains(AffectedComponent.node(link.node()))
+                            .suggestFix(
+                                    "Give both nodes the same authkey and corosync.conf, then restart"
+                                            + " corosync where they changed. This command prints their checksums.",
+                                    exam.commands().on(node.id(), COMPARE),
+                                    exam.commands().on(link.node(), COMPARE));
+                }
+            }
+        }
+    }
+}

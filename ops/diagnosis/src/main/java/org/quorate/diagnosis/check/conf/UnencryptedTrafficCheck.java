@@ -1,0 +1,32 @@
+package org.quorate.diagnosis.check.conf;
+
+import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports a cluster whose traffic is neither encrypted nor authenticated. */
+public final class UnencryptedTrafficCheck extends HealthCheck {
+
+    public UnencryptedTrafficCheck() {
+        super("QR-CONF-013", CheckStage.RISK, "Cluster traffic is not encrypted", """
+                Anyone who can send a UDP packet to a node can read and forge cluster messages, including the files
+                in /etc/pve. Only the knet transport supports encryption.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        CorosyncSettings settings = exam.cluster().own().facts().settings();
+        if (settings.nodes().size() > 1 && !settings.isEncrypted() && !exam.hasFailure()) {
+            exam.report(Severity.WARNING, 0, "cluster traffic is neither encrypted nor authenticated")
+                    .because("totem.crypto_hash is none")
+                    .suggestFix("Create a key with corosync-keygen and copy it to all nodes."
+                            + " Then, in the totem section, set 'secauth: on'"
+                            + (settings.text("totem.transport").equals("knet")
+                                    ? "."
+                                    : " and 'transport: knet', and restart corosync on all nodes at the same time."));
+        }
+    }
+}

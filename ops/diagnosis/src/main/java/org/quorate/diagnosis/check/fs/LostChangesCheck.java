@@ -1,0 +1,38 @@
+package org.quorate.diagnosis.check.fs;
+
+import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports a node that lost changes at a merge, until the copy that it kept is discarded. */
+public final class LostChangesCheck extends HealthCheck {
+
+    public LostChangesCheck() {
+        super("QR-FS-003", CheckStage.PAST, "A node lost changes to /etc/pve at a merge", """
+                The node had changes that the cluster lacked, for example from local mode or a split brain, and the
+                cluster's files replaced its own. The node kept a copy of its files. 'quorate fs conflicts' lists
+                the differences and restores them. The warning stays until 'quorate fs conflicts --discard' deletes
+                the copy.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        for (RespondingNode node : exam.nodes()) {
+            PmxcfsFacts pmxcfsFacts = node.facts().tree();
+            Integer kept = pmxcfsFacts == null ? null : pmxcfsFacts.keptTrees();
+            if (kept != null && kept > 0) {
+                String which = exam.cluster().practice() == null ? "" : " --node " + node.id();
+                exam.report(Severity.WARNING, node.id(), node + " lost changes to /etc/pve at a merge")
+                        .because("it has " + TextFormatting.count(kept, "kept tree") + " that nobody has discarded")
+                        .suggestFix(
+                                "Review the changes. Restore what you need with --restore, then delete the copy with --discard.",
+                                exam.commands().on(node.id(), exam.commands().quorate("fs conflicts" + which)));
+            }
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package org.quorate.diagnosis.check.fs;
+
+import java.util.List;
+import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.diagnosis.fact.ProcessFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports a node whose pmxcfs is running but has not joined the replication group. */
+public final class PmxcfsNotReplicatingCheck extends HealthCheck {
+
+    public PmxcfsNotReplicatingCheck() {
+        super("QR-FS-002", CheckStage.SYMPTOM, "pmxcfs on a node is not replicating", """
+                The node is a cluster member and pmxcfs is running, but it does not take part in replication. It was
+                started in local mode (pmxcfs -l), or it has lost its connection to corosync. A restart makes it
+                join. If the cluster has written anything in the meantime, the cluster's files replace the changes
+                made in local mode; the node keeps a copy, and 'quorate fs conflicts' lists and restores them. If
+                the cluster has written nothing, all nodes take those changes. If any node runs the pmxcfs of
+                Proxmox VE or an earlier release of Quorate, the side with more changes wins instead, so the doctor
+                prints no restart command.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        for (RespondingNode node : exam.nodes()) {
+            RingFacts ring = node.facts().ring();
+            PmxcfsFacts pmxcfsFacts = node.facts().tree();
+            boolean runs = pmxcfsFacts != null
+                    && List.of(PmxcfsFacts.State.WRITABLE, PmxcfsFacts.State.READ_ONLY)
+                            .contains(pmxcfsFacts.state())
+                    && !pmxcfsFacts.settings().nodes().isEmpty();
+            if (runs
+                    && ring != null
+                    && !ring.groups()
+                            .getOrDefault(RingFacts.TREE_GROUP, List.of())
+                            .contains(node.facts().nodeId())
+                    && !exam.isExplained(AffectedComponent.files(node.id()))) {
+                String end = node.facts()
+                        .program(ProcessFacts.FILES)
+                        .filter(_ -> node.facts()
+                                .unit(SystemdUnitFacts.FILES)
+                                .filter(SystemdUnitFacts::isActive)
+                                .isEmpty())
+                        .map(files -> "kill " + files.pid() + " && tail --pid " + files.pid() + " -f /dev/null && ")
+                        .orElse("");
+                FindingBuilder findingBuilder = exam.report(
+                                Severity.FAILURE,
+                                node.id(),
+                                "pmxcfs on " + node + " is not replicating /etc/pve with the cluster")
+                        .because("the node is not in the process group " + RingFacts.TREE_GROUP
+                                + (end.isEmpty() ? "" : ", and its pmxcfs was started by hand"))
+                        .explains(AffectedComponent.files(node.id()));
+                if (exam.nodes().stream().allMatch(PmxcfsNotReplicatingCheck::prefersTheQuorum)) {
+                    findingBuilder.suggestFix(
+                            "Restart pmxcfs as a service. If the cluster has written meanwhile, its files replace the changes made"
+                                    + " there in local mode, which 'quorate fs conflicts' on that node then lists and restores."
+                                    + " Otherwise all nodes take those changes.",
+                            exam.cluster().practice() != null
+                                    ? exam.commands().engine("restart", node)
+                                    : exam.commands().on(node.id(), end + "systemctl restart pve-cluster"));
+                } else {
+                    findingBuilder
+                            .because("a node runs the pmxcfs of Proxmox VE or of an earlier release")
+                            .suggestFix(
+                                    "If nothing was written there in local mode, restart pmxcfs as a service. Otherwise a restart can"
+                                            + " replace the cluster's files: copy what you need from its /etc/pve, stop its pmxcfs, rename"
+                                            + " /var/lib/pve-cluster, and start pve-cluster. The node then takes the cluster's files.");
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns whether the node lets writes made with quorum win over changes from local mode. That began with the
+     * release that keeps the losing tree.
+     */
+    private static boolean prefersTheQuorum(RespondingNode node) {
+        PmxcfsFacts pmxcfsFacts = node.facts().tree();
+        return (pmxcfsFacts == null || pmxcfsFacts.keptTrees() != null)
+                && node.facts()
+                        .program(ProcessFacts.FILES)
+                        .map(ProcessFacts::isQuorate)
+                        .orElse(true);
+    }
+}

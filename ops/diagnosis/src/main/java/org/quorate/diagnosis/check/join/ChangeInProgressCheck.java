@@ -1,0 +1,76 @@
+package org.quorate.diagnosis.check.join;
+
+import org.quorate.diagnosis.fact.ConfigFileFacts;
+import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/**
+ * Notes that a join or a configuration change is in progress, which suppresses the findings about temporary
+ * differences.
+ */
+public final class ChangeInProgressCheck extends HealthCheck {
+    private static final long SPREADING_MS = 15_000;
+    /** The longest time for which a join counts as in progress. The cluster rolls a join back after two minutes. */
+    private static final long JOINING_MS = 150_000;
+
+    public ChangeInProgressCheck() {
+        super("QR-JOIN-001", CheckStage.TRANSITION, "A cluster change is in progress", """
+                A node is joining, or a new corosync.conf is being distributed to the nodes. Files and votes differ
+                briefly during such a change, so the doctor does not report those differences yet.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        for (RespondingNode node : exam.nodes()) {
+            PmxcfsFacts pmxcfsFacts = node.facts().tree();
+            if (pmxcfsFacts != null && (isJoining(node, pmxcfsFacts) || isSpreading(exam, pmxcfsFacts))) {
+                FindingBuilder findingBuilder = exam.report(
+                        Severity.NOTE,
+                        0,
+                        pmxcfsFacts.joining().isEmpty()
+                                ? "a cluster change is in progress"
+                                : pmxcfsFacts.joining() + " is joining");
+                exam.cluster().answers().forEach(each -> findingBuilder.explains(AffectedComponent.conf(each.id())));
+                pmxcfsFacts.settings().nodes().stream()
+                        .filter(each -> each.name().equals(pmxcfsFacts.joining()))
+                        .forEach(each -> findingBuilder.explains(AffectedComponent.node(each.id())));
+                if (pmxcfsFacts.hasJoinJournal()) {
+                    findingBuilder.explains(AffectedComponent.node(node.id()));
+                }
+                findingBuilder.suggestFix(
+                        "Run the doctor again when the change has finished.",
+                        exam.commands().quorate("doctor"));
+                return;
+            }
+        }
+    }
+
+    private static boolean isJoining(RespondingNode node, PmxcfsFacts pmxcfsFacts) {
+        return (pmxcfsFacts.changing() && pmxcfsFacts.hasJoinJournal())
+                || (!pmxcfsFacts.joining().isEmpty() && confAgeMs(node) < JOINING_MS);
+    }
+
+    /**
+     * Returns whether a node still runs an older configuration than the one in /etc/pve, and some node has only just
+     * received the new file.
+     */
+    private static boolean isSpreading(CheckContext exam, PmxcfsFacts pmxcfsFacts) {
+        long version = pmxcfsFacts.settings().version();
+        return exam.nodes().stream().anyMatch(node -> node.facts().settings().version() < version)
+                && exam.nodes().stream()
+                        .anyMatch(
+                                node -> node.facts().written().version() == version && confAgeMs(node) < SPREADING_MS);
+    }
+
+    private static long confAgeMs(RespondingNode node) {
+        ConfigFileFacts conf = node.facts().conf();
+        return conf == null ? Long.MAX_VALUE : node.facts().takenMs() - conf.changedMs();
+    }
+}

@@ -1,0 +1,54 @@
+package org.quorate.diagnosis.check.join;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports a join that was interrupted and has been neither finished nor rolled back. */
+public final class UnfinishedJoinCheck extends HealthCheck {
+
+    public UnfinishedJoinCheck() {
+        super("QR-JOIN-002", CheckStage.SERVICE, "A join was interrupted", """
+                Either a machine has started to join and pvecm is no longer running on it, or a node is listed
+                without a vote and has not appeared. The quorate-api service normally finishes such a join or rolls
+                it back, so that service is stopped or failing.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        Set<String> told = new HashSet<>();
+        for (RespondingNode node : exam.nodes()) {
+            PmxcfsFacts pmxcfsFacts = node.facts().tree();
+            if (pmxcfsFacts == null || pmxcfsFacts.changing() || exam.isExplained(AffectedComponent.conf(node.id()))) {
+                continue;
+            }
+            if (pmxcfsFacts.hasJoinJournal()) {
+                exam.report(Severity.FAILURE, node.id(), "the join of " + node + " was interrupted")
+                        .because("the node has a join log, but pvecm is not running on it")
+                        .explains(AffectedComponent.node(node.id()))
+                        .suggestFix(
+                                "Restart quorate-api, which finishes the join or rolls it back.",
+                                exam.commands().on(node.id(), "systemctl restart quorate-api"));
+            } else if (!pmxcfsFacts.joining().isEmpty() && told.add(pmxcfsFacts.joining())) {
+                FindingBuilder findingBuilder = exam.report(
+                                Severity.WARNING, 0, "the join of " + pmxcfsFacts.joining() + " was interrupted")
+                        .because("the node is listed without a vote, which blocks other joins");
+                pmxcfsFacts.settings().nodes().stream()
+                        .filter(each -> each.name().equals(pmxcfsFacts.joining()))
+                        .forEach(each -> findingBuilder.explains(AffectedComponent.node(each.id())));
+                findingBuilder.suggestFix(
+                        "Remove the node from the node list, then join it again.",
+                        "pvecm delnode " + FixCommandBuilder.name(pmxcfsFacts.joining()));
+            }
+        }
+    }
+}

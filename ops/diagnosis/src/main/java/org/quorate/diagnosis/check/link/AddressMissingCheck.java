@@ -1,0 +1,72 @@
+package org.quorate.diagnosis.check.link;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.HealthCheck;
+
+/** Reports a node on which no interface has the address that the node list gives it. */
+public final class AddressMissingCheck extends HealthCheck {
+
+    public AddressMissingCheck() {
+        super("QR-LINK-002", CheckStage.NETWORK, "A node's link address is missing", """
+                No interface on the machine has the address that the node list gives it for a link. corosync does
+                not report this. Often the address came from DHCP, or was never added to the persistent network
+                configuration.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        for (RespondingNode node : exam.nodes()) {
+            NodeFacts facts = node.facts();
+            for (int link : facts.adapters().isEmpty() || exam.isExplained(AffectedComponent.conf(node.id()))
+                    ? List.<Integer>of()
+                    : facts.settings().links()) {
+                String address = facts.addressOf(facts.nodeId(), link);
+                if (!address.isEmpty()
+                        && !address.startsWith("127.")
+                        && facts.adapter(link).isEmpty()) {
+                    FindingBuilder findingBuilder = exam.reportCause(
+                                    node, node + " is missing its address for link " + link)
+                            .because("no interface on that node has the address " + address)
+                            .explains(AffectedComponent.link(node.id(), link));
+                    assignment(exam, node, link, address)
+                            .ifPresentOrElse(
+                                    command -> findingBuilder.suggestFix(
+                                            "Assign the address to the interface that the other nodes use,"
+                                                    + " and add it to the persistent network configuration.",
+                                            exam.commands().on(node.id(), command)),
+                                    () -> findingBuilder.suggestFix(
+                                            "Assign the address to the interface in that network. This command lists the interfaces.",
+                                            exam.commands().on(node.id(), "ip -brief address")));
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns a command that assigns the address, if the node has an interface with the same name as the one that
+     * another node uses for this link.
+     */
+    private static Optional<String> assignment(CheckContext exam, RespondingNode node, int link, String address) {
+        return exam.nodes().stream()
+                .flatMap(other -> other.facts().adapter(link).stream()
+                        .filter(theirs -> node.facts().adapters().stream()
+                                .anyMatch(own -> own.name().equals(theirs.name())))
+                        .map(theirs -> "ip address add local "
+                                + TextFormatting.quoted(address
+                                        + '/'
+                                        + theirs.addresses()
+                                                .get(other.facts()
+                                                        .addressOf(other.facts().nodeId(), link)))
+                                + " dev " + TextFormatting.quoted(theirs.name())))
+                .findFirst();
+    }
+}

@@ -1,0 +1,37 @@
+package org.quorate.diagnosis.check.link;
+
+import org.quorate.diagnosis.fact.PingResult;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.LinkFault;
+
+/** Reports a link that loses packets. */
+public final class PacketLossCheck extends HealthCheck {
+
+    public PacketLossCheck() {
+        super("QR-LINK-006", CheckStage.NETWORK, "A link loses packets", """
+                At least 3 of 50 pings got no reply, while others did. corosync retransmits lost packets, which
+                slows the cluster down. A firewall that rate-limits ICMP causes the same finding.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        for (LinkFault linkFault : LinkFault.ofEchoes(
+                exam,
+                PacketLossCheck::isLossy,
+                pingResult -> (pingResult.sent() - pingResult.answered()) + " of " + pingResult.sent()
+                        + " pings were lost")) {
+            linkFault
+                    .report(exam, "loses packets")
+                    .suggestFix(
+                            "Look for a bad cable or an overloaded port. This command shows the interface's error counters.",
+                            linkFault.statisticsCommand(exam));
+        }
+    }
+
+    static boolean isLossy(PingResult pingResult) {
+        return pingResult.answered() > 0 && pingResult.sent() - pingResult.answered() >= 3;
+    }
+}

@@ -1,0 +1,93 @@
+package org.quorate.diagnosis.check.link;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.PingResult;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.LinkFault;
+import org.quorate.diagnosis.finding.NodeMismatch;
+
+/** Reports a link whose path MTU is smaller than the MTU of its interface. */
+public final class PathMtuCheck extends HealthCheck {
+
+    /**
+     * The smallest MTU that is ever advised. Below it an interface loses its IPv6 addresses, and the more likely cause
+     * is a filter that drops large pings.
+     */
+    private static final int LEAST_MTU = 1280;
+
+    public PathMtuCheck() {
+        super("QR-LINK-004", CheckStage.NETWORK, "A link's path MTU is smaller than its interface MTU", """
+                Small pings get a reply over the link, but pings as large as the interface's MTU do not. A switch or
+                the other node has a smaller MTU. Heartbeats work, but large messages are delayed until knet has
+                discovered the path MTU. With udpu they never arrive.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        for (LinkFault linkFault : LinkFault.ofEchoes(
+                exam,
+                PathMtuCheck::isNarrow,
+                pingResult -> "the interface has an MTU of " + pingResult.claimedMtu() + ", but only "
+                        + (pingResult.passingMtu() == 0
+                                ? "small packets"
+                                : "packets of up to " + pingResult.passingMtu() + " bytes")
+                        + " get through")) {
+            FindingBuilder findingBuilder = linkFault.report(exam, "drops packets of the interface's MTU");
+            List<NodeMismatch> odd = NodeMismatch.among(
+                    exam.nodes(),
+                    node -> node.facts()
+                            .adapter(linkFault.link())
+                            .map(each -> Integer.toString(each.mtu()))
+                            .orElse(""));
+            if (odd.isEmpty()) {
+                int passing = exam.nodes().stream()
+                        .flatMap(node -> node.facts().echoes().stream())
+                        .filter(pingResult -> pingResult.link() == linkFault.link() && isNarrow(pingResult))
+                        .mapToInt(PingResult::passingMtu)
+                        .min()
+                        .orElse(0);
+                findingBuilder.suggestFix(
+                        "Raise the MTU of the switch between the nodes."
+                                + " Or lower the MTU on all nodes, also in their persistent network configuration.",
+                        exam.nodes().stream()
+                                .filter(_ -> passing >= LEAST_MTU)
+                                .flatMap(node -> setMtu(exam, node, linkFault.link(), Integer.toString(passing)))
+                                .toArray(String[]::new));
+            } else {
+                odd.forEach(each -> findingBuilder.because(each.node().name() + " has an MTU of " + each.value()
+                        + " on this link, but " + each.model().name() + " has " + each.modelValue()));
+                findingBuilder.suggestFix(
+                        "Set the same MTU on all nodes, also in their persistent network configuration.",
+                        odd.stream()
+                                .flatMap(each -> setMtu(exam, each.node(), linkFault.link(), each.modelValue()))
+                                .toArray(String[]::new));
+            }
+        }
+    }
+
+    /**
+     * Returns whether only large pings were lost. On a lossy link, all large pings may have been lost by chance, so
+     * such a link does not count.
+     */
+    private static boolean isNarrow(PingResult pingResult) {
+        return pingResult.sent() >= 40
+                && pingResult.answered() == pingResult.sent()
+                && pingResult.passingMtu() < pingResult.claimedMtu();
+    }
+
+    private static Stream<String> setMtu(CheckContext exam, RespondingNode node, int link, String mtu) {
+        return node
+                .facts()
+                .adapter(link)
+                .map(each -> exam.commands()
+                        .on(node.id(), "ip link set dev " + TextFormatting.quoted(each.name()) + " mtu " + mtu))
+                .stream();
+    }
+}

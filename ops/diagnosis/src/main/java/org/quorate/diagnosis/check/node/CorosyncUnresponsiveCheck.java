@@ -1,0 +1,59 @@
+package org.quorate.diagnosis.check.node;
+
+import java.util.Locale;
+import org.quorate.diagnosis.fact.CpuAndMemoryFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.ProcessFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports a corosync process that is running but does not answer queries. */
+public final class CorosyncUnresponsiveCheck extends HealthCheck {
+
+    public CorosyncUnresponsiveCheck() {
+        super("QR-NODE-004", CheckStage.SYMPTOM, "corosync is unresponsive", """
+                The corosync process is running, but did not report its state within 2 s. corosync does not answer
+                while it forms a new membership, so the cause may be the network. Otherwise the process hangs or the
+                machine is overloaded.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        for (RespondingNode node : exam.nodes()) {
+            NodeFacts facts = node.facts();
+            boolean isLate = facts.unknown().getOrDefault(NodeFacts.RING, "").equals(NodeFacts.LATE);
+            // On an overloaded machine, the doctor itself may be the one that is slow.
+            boolean isAwake = facts.unknown().size() == 1
+                    && facts.machine() != null
+                    && facts.machine().load() < facts.machine().processors();
+            boolean isOut =
+                    exam.cluster().mainRing().isPresent() ? !exam.cluster().isIn(node.id()) : isAwake;
+            if (isLate
+                    && isOut
+                    && facts.program(ProcessFacts.ENGINE).isPresent()
+                    && !exam.isExplained(AffectedComponent.node(node.id()))
+                    && !exam.isInTransition()) {
+                FindingBuilder findingBuilder = exam.report(
+                                Severity.FAILURE, node.id(), "corosync on " + node + " is running but unresponsive")
+                        .explains(AffectedComponent.node(node.id()));
+                CpuAndMemoryFacts cpuAndMemoryFacts = facts.machine();
+                if (cpuAndMemoryFacts != null) {
+                    findingBuilder.because(String.format(
+                            Locale.ROOT,
+                            "the node's load average is %.1f on %s",
+                            cpuAndMemoryFacts.load(),
+                            TextFormatting.count(cpuAndMemoryFacts.processors(), "CPU")));
+                }
+                findingBuilder.suggestFix(
+                        "If this persists, restart corosync.", exam.commands().engine("restart", node));
+            }
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package org.quorate.diagnosis.check.node;
+
+import java.util.List;
+import org.quorate.diagnosis.fact.NodeQueryResult;
+import org.quorate.diagnosis.fact.PingResult;
+import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports a listed node that is not in the membership, if no other check has found the cause. */
+public final class NodeNotMemberCheck extends HealthCheck {
+
+    public NodeNotMemberCheck() {
+        super("QR-NODE-008", CheckStage.SYMPTOM, "A node is not in the cluster membership", """
+                The doctor found no cause on the node, usually because it could not query the node. If none of the
+                node's addresses answers a ping, the node is powered off or unreachable. Otherwise run
+                'quorate doctor' on that node for details.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        RingFacts ring = exam.cluster().mainRing().orElse(null);
+        for (NodeQueryResult nodeQueryResult :
+                ring == null ? List.<NodeQueryResult>of() : exam.cluster().answers()) {
+            long id = nodeQueryResult.id();
+            boolean isListed = ring != null && ring.settings().node(id).isPresent();
+            if (isListed
+                    && !exam.cluster().isIn(id)
+                    && !exam.isExplained(AffectedComponent.node(id))
+                    && !isCutOffByKnownCause(exam, id)) {
+                report(exam, nodeQueryResult);
+            }
+        }
+    }
+
+    private static boolean isCutOffByKnownCause(CheckContext exam, long id) {
+        List<Integer> links = exam.cluster().own().facts().settings().links();
+        List<Long> members = exam.cluster().mainRing().map(RingFacts::members).orElse(List.of());
+        return members.stream().anyMatch(member -> links.stream().allMatch(link -> exam.isExplained(member, id, link)));
+    }
+
+    private static void report(CheckContext exam, NodeQueryResult nodeQueryResult) {
+        long id = nodeQueryResult.id();
+        List<PingResult> echoes = exam.nodes().stream()
+                .flatMap(node -> node.facts().echoes().stream())
+                .filter(pingResult -> pingResult.node() == id)
+                .toList();
+        boolean isDark = nodeQueryResult.facts() == null
+                && !echoes.isEmpty()
+                && echoes.stream().allMatch(pingResult -> pingResult.answered() == 0);
+        FindingBuilder findingBuilder = exam.report(
+                        Severity.FAILURE,
+                        id,
+                        exam.cluster().title(id)
+                                + (isDark ? " is powered off or unreachable" : " is not in the cluster membership"))
+                .explains(AffectedComponent.node(id));
+        exam.nodes().stream()
+                .filter(node -> exam.cluster().isIn(node.id()))
+                .limit(1)
+                .forEach(node -> node.facts().events().stream()
+                        .filter(event -> event.left().contains(id))
+                        .reduce((_, later) -> later)
+                        .ifPresent(event -> findingBuilder.because(
+                                "it " + (event.cause().equals("leave") ? "left cleanly" : "was evicted") + " at "
+                                        + exam.when(node, event.atMs()))));
+        if (isDark) {
+            findingBuilder
+                    .because("none of its addresses answers a ping")
+                    .suggestFix("Check its power and cables. If it will never return, remove it with: pvecm delnode "
+                            + nodeQueryResult.name());
+        } else if (exam.cluster().practice() != null) {
+            findingBuilder
+                    .because("corosync is running on it, but receives nothing from the other nodes")
+                    .suggestFix(
+                            "If the partition is simulated, heal it.",
+                            exam.commands().quorate("heal"));
+        } else if (nodeQueryResult.facts() == null) {
+            findingBuilder
+                    .because("it could not be queried: " + nodeQueryResult.failure())
+                    .suggestFix(
+                            "Run the doctor on that node.",
+                            exam.commands().on(id, "quorate doctor --local || systemctl status corosync"));
+        } else {
+            findingBuilder
+                    .because("corosync is running on it, and no cause was found on that machine")
+                    .suggestFix(
+                            "Look for a firewall between the nodes that drops UDP. This command shows the event log.",
+                            exam.commands().quorate("history"));
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package org.quorate.diagnosis.check.node;
+
+import java.util.List;
+import org.quorate.diagnosis.fact.NodeQueryResult;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports a node that could not be queried although {@code --cluster} requires every node to answer. */
+public final class NodeQueryFailedCheck extends HealthCheck {
+
+    public NodeQueryFailedCheck() {
+        super("QR-NODE-010", CheckStage.RISK, "A node could not be queried", """
+                With --cluster, every node must report its state, either through the quorate-api service on port
+                8006 or over ssh as root. Problems that are visible only on that node remain unknown.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        for (NodeQueryResult nodeQueryResult :
+                exam.everyNodeMustAnswer() ? exam.cluster().answers() : List.<NodeQueryResult>of()) {
+            if (nodeQueryResult.facts() == null && !exam.isExplained(AffectedComponent.node(nodeQueryResult.id()))) {
+                exam.report(
+                                Severity.WARNING,
+                                nodeQueryResult.id(),
+                                exam.cluster().title(nodeQueryResult.id()) + " could not be queried")
+                        .because(nodeQueryResult.failure())
+                        .suggestFix(
+                                "Start quorate-api on that node, and open its TCP port 8006.",
+                                exam.commands().on(nodeQueryResult.id(), "systemctl restart quorate-api"));
+            }
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package org.quorate.diagnosis.check.quorum;
+
+import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports expected votes that do not match the votes in the node list. */
+public final class ExpectedVotesMismatchCheck extends HealthCheck {
+
+    public ExpectedVotesMismatchCheck() {
+        super("QR-QUORUM-003", CheckStage.SYMPTOM, "The expected votes do not match the node list", """
+                Either all nodes are online but more votes are expected than they have, so the cluster tolerates
+                fewer failures than it could. Or fewer votes are expected, for example after 'pvecm expected', so
+                the missing nodes could form a second quorate partition.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        RingFacts ring = exam.cluster().mainRing().orElse(null);
+        if (ring == null || ring.votes() == null || exam.isInTransition()) {
+            return;
+        }
+        RingFacts.Votes votes = ring.votes();
+        CorosyncSettings settings = ring.settings();
+        long listed = settings.nodes().stream()
+                        .mapToLong(CorosyncSettings.ConfiguredNode::votes)
+                        .sum()
+                + (settings.hasDevice() ? settings.number("quorum.device.votes") : 0);
+        boolean follows = votes.flags().contains("last_man_standing")
+                || votes.flags().contains("allow_downscale")
+                || settings.hasDevice();
+        boolean isWhole = ring.members().size() == settings.nodes().size();
+        if (!follows && (isWhole ? votes.expected() > listed : votes.expected() < listed)) {
+            FindingBuilder findingBuilder = exam.report(
+                            ring.quorate() ? Severity.WARNING : Severity.FAILURE,
+                            0,
+                            "the cluster expects " + TextFormatting.count(votes.expected(), "vote")
+                                    + ", but the listed nodes have " + listed)
+                    .because("quorum is " + votes.quorum() + ", and " + votes.total() + " are present");
+            if (isWhole) {
+                findingBuilder.suggestFix(
+                        "Set the expected votes to " + listed
+                                + ". Remove expected_votes from corosync.conf if it is set.",
+                        exam.commands()
+                                .on(ring.members().getFirst(), exam.commands().quorate("quorumtool -e " + listed)));
+            } else {
+                findingBuilder.suggestFix("Bring the missing nodes back one at a time, so that each joins this"
+                        + " partition instead of forming another. Or remove them with 'pvecm delnode'.");
+            }
+        }
+    }
+}

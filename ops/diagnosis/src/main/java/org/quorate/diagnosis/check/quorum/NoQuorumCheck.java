@@ -1,0 +1,51 @@
+package org.quorate.diagnosis.check.quorum;
+
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports that the local node has no quorum. */
+public final class NoQuorumCheck extends HealthCheck {
+
+    public NoQuorumCheck() {
+        super("QR-QUORUM-002", CheckStage.CONSEQUENCE, "There is no quorum", """
+                The nodes in this node's partition have too few votes, so /etc/pve is read-only and no guest can
+                start. Bring the other nodes back. Only if you are certain that they are powered off, use
+                'pvecm expected' to give the remaining nodes quorum. If they were merely unreachable and also wrote
+                to /etc/pve (split brain), one side loses its changes; see 'quorate fs conflicts'.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        RespondingNode own = exam.cluster().own();
+        RingFacts ring = own.facts().ring();
+        if (ring == null || ring.quorate() || ring.votes() == null || (exam.isInTransition() && !exam.hasFailure())) {
+            return;
+        }
+        RingFacts.Votes votes = ring.votes();
+        boolean isElsewhere =
+                exam.cluster().mainRing().filter(RingFacts::quorate).isPresent();
+        FindingBuilder findingBuilder = exam.report(
+                        Severity.FAILURE,
+                        isElsewhere ? own.id() : 0,
+                        (isElsewhere ? own.toString() : "the cluster") + " has no quorum, so nothing can be written")
+                .because("this partition has " + votes.total() + " of " + TextFormatting.count(votes.expected(), "vote")
+                        + ", and needs " + votes.quorum());
+        if (votes.flags().contains("wait_for_all")) {
+            findingBuilder.because(
+                    "with wait_for_all there is no quorum until all nodes have been online together once since the start");
+        }
+        findingBuilder.suggestFix(
+                isElsewhere
+                        ? "Fix the problems listed above. The other nodes have quorum, so do not lower the expected votes here."
+                        : "Fix the problems listed above. Only if you are certain that"
+                                + " the missing nodes are powered off, run: pvecm expected "
+                                + Math.max(1, votes.total()));
+    }
+}

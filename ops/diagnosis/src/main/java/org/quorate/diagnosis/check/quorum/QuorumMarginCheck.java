@@ -1,0 +1,50 @@
+package org.quorate.diagnosis.check.quorum;
+
+import java.util.List;
+import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports that the cluster would lose quorum if one more node failed. */
+public final class QuorumMarginCheck extends HealthCheck {
+
+    public QuorumMarginCheck() {
+        super("QR-QUORUM-004", CheckStage.RISK, "One more node failure would lose quorum", """
+                The cluster has quorum, but would lose it if one more node failed. Do not restart a node now.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        RingFacts ring = exam.cluster().mainRing().filter(RingFacts::quorate).orElse(null);
+        if (ring == null
+                || ring.votes() == null
+                || exam.isInTransition()
+                || ring.settings().nodes().size() < 2) {
+            return;
+        }
+        RingFacts.Votes votes = ring.votes();
+        List<String> vital = votes.ofMembers().entrySet().stream()
+                .filter(member -> member.getValue() > 0 && votes.total() - member.getValue() < votes.quorum())
+                .map(member -> exam.cluster().title(member.getKey()))
+                .toList();
+        if (!vital.isEmpty() && !votes.flags().contains("auto_tie_breaker")) {
+            FindingBuilder findingBuilder = exam.report(
+                            Severity.WARNING, 0, "the cluster loses quorum if one more node fails")
+                    .because(votes.total() + " of " + TextFormatting.count(votes.expected(), "vote")
+                            + " are present, and " + votes.quorum() + " are needed")
+                    .because("quorum is lost without " + String.join(" or ", vital));
+            if (votes.total() < votes.expected()) {
+                findingBuilder.suggestFix("Restore the missing votes before you stop or restart another node.");
+            } else {
+                findingBuilder.suggestFix(
+                        "Add a node, or a QDevice on any small machine. This command shows how to set up a QDevice.",
+                        "pvecm help qdevice setup");
+            }
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package org.quorate.diagnosis.check.svc;
+
+import org.quorate.diagnosis.fact.LoggedEvent;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.ProcessFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports a node that has a corosync.conf but does not run corosync. */
+public final class CorosyncStoppedCheck extends HealthCheck {
+
+    public CorosyncStoppedCheck() {
+        super("QR-SVC-001", CheckStage.SERVICE, "corosync is not running", """
+                The node has a corosync.conf, but no corosync process. If other services have failed too, the
+                suggested command starts them in dependency order. pve-cluster comes first, because it may provide a
+                newer corosync.conf.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        for (RespondingNode node : exam.nodes()) {
+            NodeFacts facts = node.facts();
+            boolean isGone = facts.ring() == null
+                    && facts.program(ProcessFacts.ENGINE).isEmpty()
+                    && !facts.unknown().containsKey(NodeFacts.PROGRAMS)
+                    && !facts.unknown().containsKey(NodeFacts.RING);
+            if (isGone && facts.conf() != null && !exam.isExplained(AffectedComponent.node(node.id()))) {
+                FindingBuilder findingBuilder = exam.report(
+                                Severity.FAILURE, node.id(), "corosync is not running on " + node)
+                        .explains(AffectedComponent.node(node.id()));
+                findingBuilder.because(facts.unit(SystemdUnitFacts.ENGINE)
+                        .map(unit -> FailedServicesCheck.state(exam, node, unit))
+                        .orElse("there is no corosync process"));
+                facts.events().stream()
+                        .filter(event -> event.kind() != LoggedEvent.Kind.TOKEN_TIMES)
+                        .reduce((_, later) -> later)
+                        .ifPresent(last -> findingBuilder.because(
+                                "its last logged event, at " + exam.when(node, last.atMs()) + ": "
+                                        + (last.kind() == LoggedEvent.Kind.RING ? "new ring " : "") + last.text()));
+                findingBuilder.suggestFix(
+                        "Start corosync.",
+                        facts.unit(SystemdUnitFacts.ENGINE).isEmpty()
+                                ? exam.commands().engine("start", node)
+                                : FailedServicesCheck.start(exam, node, SystemdUnitFacts.ENGINE));
+            }
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package org.quorate.diagnosis.check.svc;
+
+import java.util.List;
+import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CheckContext;
+import org.quorate.diagnosis.finding.CheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports a node that has a pmxcfs database but does not run pmxcfs. */
+public final class PmxcfsStoppedCheck extends HealthCheck {
+
+    public PmxcfsStoppedCheck() {
+        super("QR-SVC-002", CheckStage.SERVICE, "pmxcfs is not running", """
+                The node has a pmxcfs database, but /etc/pve is not mounted or the pmxcfs process has exited. The
+                Proxmox VE web interface shows such a node with a red X, although it may be in the corosync
+                membership.
+                """);
+    }
+
+    @Override
+    public void examine(CheckContext exam) {
+        for (RespondingNode node : exam.nodes()) {
+            PmxcfsFacts pmxcfsFacts = node.facts().tree();
+            if (pmxcfsFacts != null
+                    && List.of(PmxcfsFacts.State.NOT_MOUNTED, PmxcfsFacts.State.STALE)
+                            .contains(pmxcfsFacts.state())
+                    && !exam.isExplained(AffectedComponent.files(node.id()))) {
+                FindingBuilder findingBuilder = exam.report(
+                                Severity.FAILURE, node.id(), "pmxcfs is not running on " + node)
+                        .because(pmxcfsFacts.mount()
+                                + (pmxcfsFacts.state() == PmxcfsFacts.State.STALE
+                                        ? " is mounted, but the pmxcfs process has exited"
+                                        : " is not mounted"))
+                        .explains(AffectedComponent.files(node.id()));
+                node.facts()
+                        .unit(SystemdUnitFacts.FILES)
+                        .ifPresent(unit -> findingBuilder.because(FailedServicesCheck.state(exam, node, unit)));
+                findingBuilder.suggestFix(
+                        "Start pmxcfs.",
+                        exam.cluster().practice() != null
+                                ? exam.commands().engine("restart", node)
+                                : FailedServicesCheck.start(exam, node, SystemdUnitFacts.FILES));
+            }
+        }
+    }
+}

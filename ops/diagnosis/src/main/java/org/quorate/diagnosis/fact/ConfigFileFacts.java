@@ -1,0 +1,21 @@
+package org.quorate.diagnosis.fact;
+
+import java.util.Map;
+
+/**
+ * The corosync.conf file on a node's disk.
+ *
+ * @param settings its keys; empty if the file cannot be parsed
+ * @param refusal why corosync cannot start with it on this node; empty if it can
+ * @param resolved maps each address in the node list to the numeric address that it resolves to on this node, or to an
+ *     empty string if it does not resolve
+ * @param keyFingerprint a fingerprint that reveals only whether two authkeys are equal; empty if no key is used or it
+ *     cannot be read
+ */
+public record ConfigFileFacts(
+        String file,
+        long changedMs,
+        CorosyncSettings settings,
+        String refusal,
+        Map<String, String> resolved,
+        String keyFingerprint) {}

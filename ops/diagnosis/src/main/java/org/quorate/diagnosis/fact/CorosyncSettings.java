@@ -1,0 +1,142 @@
+package org.quorate.diagnosis.fact;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The keys of a configuration with their defaults and derived values, without secrets. */
+public record CorosyncSettings(Map<String, String> values) {
+    public static final CorosyncSettings NONE = new CorosyncSettings(Map.of());
+
+    /** Matches the keys that may differ between nodes, and those that corosync writes into cmap itself. */
+    private static final Pattern OF_ONE_NODE =
+            Pattern.compile(".*\\.(keyfile|nodeid|bindnetaddr|mcastaddr|crypto_model)");
+
+    private static final int LINKS = 8;
+    private static final int FIRST_PORT = 5405;
+
+    /**
+     * An entry of the node list.
+     *
+     * @param id the unsigned node id; 0 if it has none
+     * @param name its name, or its first address if it has none
+     * @param addresses its addresses by link number, as written in the file
+     */
+    public record ConfiguredNode(long id, String name, long votes, SortedMap<Integer, String> addresses) {}
+
+    /** Returns the value of a key, or an empty string if it is not set. */
+    public String text(String key) {
+        return values.getOrDefault(key, "");
+    }
+
+    /** Returns the value of a key, or 0 if it is not set or not a number. */
+    public long number(String key) {
+        try {
+            return Long.parseLong(values.getOrDefault(key, "0"));
+        } catch (NumberFormatException other) {
+            return 0;
+        }
+    }
+
+    /** Returns the node list in the order of the file. */
+    public List<ConfiguredNode> nodes() {
+        List<ConfiguredNode> nodes = new ArrayList<>();
+        while (values.containsKey(nodeKey(nodes.size(), "quorum_votes"))) {
+            nodes.add(listedAt(nodes.size()));
+        }
+        return nodes;
+    }
+
+    private ConfiguredNode listedAt(int position) {
+        SortedMap<Integer, String> addresses = new TreeMap<>();
+        for (int link = 0; link < LINKS; link++) {
+            String address = text(nodeKey(position, "ring" + link + "_addr"));
+            if (!address.isEmpty()) {
+                addresses.put(link, address);
+            }
+        }
+        String name = text(nodeKey(position, "name"));
+        return new ConfiguredNode(
+                number(nodeKey(position, "nodeid")),
+                name.isEmpty() && !addresses.isEmpty() ? addresses.firstEntry().getValue() : name,
+                number(nodeKey(position, "quorum_votes")),
+                addresses);
+    }
+
+    private static String nodeKey(int position, String name) {
+        return "nodelist.node." + position + '.' + name;
+    }
+
+    public Optional<ConfiguredNode> node(long id) {
+        return nodes().stream().filter(each -> each.id() == id).findFirst();
+    }
+
+    /** Returns the link numbers in ascending order. */
+    public List<Integer> links() {
+        return nodes().stream()
+                .flatMap(each -> each.addresses().keySet().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the UDP port of a link. */
+    public long port(int link) {
+        long given = number("totem.interface." + link + ".mcastport");
+        return given == 0 ? FIRST_PORT + link : given;
+    }
+
+    /** Returns the keys that should be the same on all nodes, excluding the node list. */
+    public SortedMap<String, String> shared() {
+        SortedMap<String, String> shared = new TreeMap<>(values);
+        shared.keySet()
+                .removeIf(key -> !key.matches("(totem|quorum)\\..*")
+                        || OF_ONE_NODE.matcher(key).matches());
+        return shared;
+    }
+
+    /**
+     * Returns the shared keys whose values differ, with {@code config_version} first, and {@code nodelist} if the node
+     * lists differ.
+     */
+    public List<String> differences(CorosyncSettings other) {
+        Stream<String> keys = Stream.concat(shared().keySet().stream(), other.shared().keySet().stream())
+                .distinct()
+                .filter(key -> !text(key).equals(other.text(key)))
+                .sorted(Comparator.comparing((String key) -> !key.endsWith(".config_version"))
+                        .thenComparingInt(String::length));
+        return Stream.concat(
+                        keys,
+                        Set.copyOf(nodes()).equals(Set.copyOf(other.nodes())) ? Stream.of() : Stream.of("nodelist"))
+                .toList();
+    }
+
+    /** Formats the first three of these keys with their values, for a message. */
+    public String quote(List<String> keys) {
+        return TextFormatting.all(keys.stream()
+                .limit(3)
+                .map(key -> key.equals("nodelist")
+                        ? "a list of " + nodes().size() + " nodes"
+                        : key + ' ' + values.getOrDefault(key, "not set"))
+                .toList());
+    }
+
+    public long version() {
+        return number("totem.config_version");
+    }
+
+    public boolean isEncrypted() {
+        return !List.of("", "none").contains(text("totem.crypto_hash"));
+    }
+
+    public boolean hasDevice() {
+        return !text("quorum.device.model").isEmpty();
+    }
+}

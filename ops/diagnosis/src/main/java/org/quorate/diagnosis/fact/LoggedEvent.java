@@ -1,0 +1,52 @@
+package org.quorate.diagnosis.fact;
+
+import java.util.List;
+
+/**
+ * An event from a node's log.
+ *
+ * @param atMs the time by that node's clock, in ms since the epoch
+ * @param node the unsigned id of the other node that is involved; 0 if there is none
+ * @param link the link number; -1 if no link is involved
+ * @param amount see {@link Kind}
+ * @param joined the nodes that joined, for a new ring
+ * @param cause why a new ring formed: {@code start}, {@code join}, {@code leave}, {@code gone} (a crash),
+ *     {@code silent} (an eviction), {@code token-timeout}, {@code failure} (detected by another node) or {@code other}
+ * @param text see {@link Kind}
+ */
+public record LoggedEvent(
+        long atMs,
+        Kind kind,
+        long node,
+        int link,
+        long amount,
+        List<Long> joined,
+        List<Long> left,
+        String cause,
+        String text) {
+    /** The type of an event. Unless stated otherwise, the event's text is the log line. */
+    public enum Kind {
+        STARTED,
+        /** corosync exited cleanly. */
+        STOPPED,
+        /** A new ring formed. The text is the ring id. */
+        RING,
+        QUORATE,
+        NOT_QUORATE,
+        LINK_DOWN,
+        LINK_UP,
+        /** The amount is the link's new data MTU. */
+        MTU,
+        RELOADED,
+        /** The amount is the time for which corosync was not scheduled, in ms. */
+        STALLED,
+        /** The amount is the time without the token, in ms. */
+        TOKEN_LATE,
+        /** Only Quorate logs this, every ten minutes. The amount is the mean token rotation time, in ms. */
+        TOKEN_TIMES,
+        /** Packets could not be decrypted, or came from a wrong address. The text is their source address. */
+        REJECTED,
+        /** Any other warning or error. */
+        PROBLEM
+    }
+}

@@ -1,0 +1,64 @@
+package org.quorate.diagnosis.finding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.quorate.diagnosis.fact.TextFormatting;
+
+/** Builds a finding while its check runs. */
+public final class FindingBuilder {
+    private final HealthCheck check;
+    private final Severity severity;
+    private final long node;
+    private final String headline;
+    private final Set<AffectedComponent> explained;
+    private final List<String> evidence = new ArrayList<>();
+    private String advice = "";
+    private String command = "";
+
+    FindingBuilder(HealthCheck check, Severity severity, long node, String headline, Set<AffectedComponent> explained) {
+        this.check = check;
+        this.severity = severity;
+        this.node = node;
+        this.headline = headline;
+        this.explained = explained;
+    }
+
+    public FindingBuilder because(String line) {
+        evidence.add(line);
+        return this;
+    }
+
+    public FindingBuilder because(List<String> lines) {
+        evidence.addAll(lines);
+        return this;
+    }
+
+    /** Marks the subject as explained, so that later checks do not report its symptoms. */
+    public FindingBuilder explains(AffectedComponent component) {
+        explained.add(component);
+        return this;
+    }
+
+    /**
+     * Sets the advice and the suggested command.
+     *
+     * @param commands the commands, which run in sequence until one fails; see {@link FixCommandBuilder}
+     */
+    public void suggestFix(String words, String... commands) {
+        advice = words;
+        command = String.join(" && ", commands);
+    }
+
+    Finding finish() {
+        return new Finding(
+                check.code(),
+                severity,
+                check.stage(),
+                node,
+                TextFormatting.printable(headline),
+                evidence.stream().map(TextFormatting::printable).toList(),
+                TextFormatting.printable(advice),
+                TextFormatting.printable(command));
+    }
+}

@@ -1,0 +1,115 @@
+package org.quorate.diagnosis.finding;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.PingResult;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.TextFormatting;
+
+/**
+ * A fault of one link between one node and other nodes.
+ *
+ * @param node the node that all faulty paths have in common
+ * @param others the nodes at the other ends
+ * @param evidence one line for each path
+ */
+public record LinkFault(int link, long node, List<Long> others, List<String> evidence) {
+    private static final int MOST_LINES = 4;
+
+    /** One faulty direction of a link, as seen by {@code from}. */
+    public record FaultyPath(long from, long to, int link, String evidence) {
+        boolean touches(long node) {
+            return from == node || to == node;
+        }
+    }
+
+    /** Returns the faults of the paths whose ping results match {@code isBad}. */
+    public static List<LinkFault> ofEchoes(
+            CheckContext exam, Predicate<PingResult> isBad, Function<PingResult, String> words) {
+        List<FaultyPath> ways = new ArrayList<>();
+        for (RespondingNode node : exam.nodes()) {
+            node.facts().echoes().stream()
+                    .filter(isBad)
+                    .forEach(pingResult -> ways.add(new FaultyPath(
+                            node.id(),
+                            pingResult.node(),
+                            pingResult.link(),
+                            "from " + node.name() + " to " + exam.cluster().title(pingResult.node()) + ": "
+                                    + words.apply(pingResult))));
+        }
+        return of(exam, ways);
+    }
+
+    /**
+     * Groups the faulty paths that have no known cause, blaming as few nodes as possible. Between two nodes, the remote
+     * one is blamed.
+     */
+    public static List<LinkFault> of(CheckContext exam, List<FaultyPath> bad) {
+        List<FaultyPath> left = new ArrayList<>(bad);
+        left.removeIf(faultyPath -> exam.isExplained(faultyPath.from, faultyPath.to, faultyPath.link));
+        List<LinkFault> troubles = new ArrayList<>();
+        while (!left.isEmpty()) {
+            int link = left.getFirst().link;
+            List<FaultyPath> ofLink =
+                    left.stream().filter(faultyPath -> faultyPath.link == link).toList();
+            long node = ofLink.stream()
+                    .flatMap(faultyPath -> Stream.of(faultyPath.to, faultyPath.from))
+                    .max(Comparator.comparingLong(id -> ofLink.stream()
+                            .filter(faultyPath -> faultyPath.touches(id))
+                            .count()))
+                    .orElseThrow();
+            List<FaultyPath> its = ofLink.stream()
+                    .filter(faultyPath -> faultyPath.touches(node))
+                    .toList();
+            troubles.add(new LinkFault(
+                    link,
+                    node,
+                    its.stream()
+                            .map(faultyPath -> faultyPath.from == node ? faultyPath.to : faultyPath.from)
+                            .distinct()
+                            .sorted()
+                            .toList(),
+                    its.stream().map(FaultyPath::evidence).limit(MOST_LINES).toList()));
+            left.removeAll(its);
+        }
+        return troubles;
+    }
+
+    /** Returns a description such as {@code link 1 between pve3 (node 3) and pve1 (node 1)}. */
+    public String title(ClusterFacts cluster) {
+        return "link " + link + " between " + cluster.title(node) + " and "
+                + (others.size() > 2
+                        ? others.size() + " other nodes"
+                        : String.join(", ", others.stream().map(cluster::title).toList()));
+    }
+
+    /** Reports the fault as a warning, or as a failure if the node is out of the membership. */
+    public FindingBuilder report(CheckContext exam, String what) {
+        return exam.report(
+                        exam.isOut(node) ? Severity.FAILURE : Severity.WARNING,
+                        node,
+                        title(exam.cluster()) + ' ' + what)
+                .because(evidence)
+                .explains(AffectedComponent.link(node, link));
+    }
+
+    /**
+     * Returns a command that shows the statistics of the interface on the blamed node, or on the local node if the
+     * blamed one did not answer.
+     */
+    public String statisticsCommand(CheckContext exam) {
+        RespondingNode at = exam.cluster().node(node).orElse(exam.cluster().own());
+        return exam.commands()
+                .on(
+                        at.id(),
+                        at.facts()
+                                .adapter(link)
+                                .map(each -> "ip -s -s link show dev " + TextFormatting.quoted(each.name()))
+                                .orElse("ip -s link"));
+    }
+}

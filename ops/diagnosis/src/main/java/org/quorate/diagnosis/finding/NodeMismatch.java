@@ -1,0 +1,86 @@
+package org.quorate.diagnosis.finding;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.quorate.diagnosis.fact.ConfigFileFacts;
+import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.RespondingNode;
+
+/**
+ * A node whose value differs from that of the reference node, {@code model}. The reference is a node with quorum, then
+ * one that agrees with the majority, then the one with the highest {@code config_version}.
+ */
+public record NodeMismatch(RespondingNode node, String value, RespondingNode model, String modelValue) {
+    /**
+     * Returns the nodes whose value differs from the reference.
+     *
+     * @param question returns a node's value, or an empty string if it is unknown
+     */
+    public static List<NodeMismatch> among(List<RespondingNode> nodes, Function<RespondingNode, String> question) {
+        return among(nodes, question, _ -> true);
+    }
+
+    /**
+     * Returns the nodes whose value differs from the reference.
+     *
+     * @param mayBeRight whether a value is eligible as the reference, regardless of how many nodes have it
+     */
+    public static List<NodeMismatch> among(
+            List<RespondingNode> nodes, Function<RespondingNode, String> question, Predicate<String> mayBeRight) {
+        Map<Long, String> answers = new HashMap<>();
+        nodes.forEach(node -> answers.put(node.id(), question.apply(node)));
+        List<RespondingNode> telling = nodes.stream()
+                .filter(node -> !"".equals(answers.get(node.id())))
+                .toList();
+        Function<RespondingNode, String> answer = node -> Objects.requireNonNull(answers.get(node.id()));
+        Optional<RespondingNode> model = telling.stream()
+                .filter(node -> mayBeRight.test(answer.apply(node)))
+                .max(Comparator.<RespondingNode, Boolean>comparing(
+                                node -> node.facts().isQuorate())
+                        .thenComparingLong(node -> Collections.frequency(answers.values(), answer.apply(node)))
+                        .thenComparingLong(node -> node.facts().written().version())
+                        .thenComparingLong(node -> -changedMs(node)));
+        return model.stream()
+                .flatMap(right -> telling.stream()
+                        .filter(node -> !answer.apply(node).equals(answer.apply(right)))
+                        .map(node -> new NodeMismatch(node, answer.apply(node), right, answer.apply(right))))
+                .toList();
+    }
+
+    /**
+     * Returns when the node's corosync.conf was last changed. In a tie, the more recently changed file is the suspect.
+     */
+    private static long changedMs(RespondingNode node) {
+        ConfigFileFacts conf = node.facts().conf();
+        return conf == null ? Long.MAX_VALUE : conf.changedMs();
+    }
+
+    /** Compares a value from corosync.conf among the nodes whose file no earlier check has blamed. */
+    public static List<NodeMismatch> aboutConf(CheckContext exam, Function<CorosyncSettings, String> question) {
+        List<RespondingNode> sound = exam.nodes().stream()
+                .filter(node -> !node.facts().written().nodes().isEmpty()
+                        && !exam.isExplained(AffectedComponent.conf(node.id())))
+                .toList();
+        return among(sound, node -> question.apply(node.facts().written()));
+    }
+
+    /** Reports the mismatch as a fault in the node's corosync.conf, and advises replacing the file. */
+    public FindingBuilder blameConf(CheckContext exam, String what) {
+        ConfigFileFacts conf = Objects.requireNonNull(node.facts().conf());
+        FindingBuilder findingBuilder = exam.reportCause(
+                        node, node + " has a different " + what + " in its corosync.conf than " + model)
+                .because(node.name() + " has " + value + ", " + model.name() + " has " + modelValue)
+                .because("its file was changed at " + exam.when(node, conf.changedMs()))
+                .explains(AffectedComponent.conf(node.id()));
+        findingBuilder.suggestFix(
+                "Copy corosync.conf from " + model.name() + ".", exam.commands().takeConf(node, model));
+        return findingBuilder;
+    }
+}

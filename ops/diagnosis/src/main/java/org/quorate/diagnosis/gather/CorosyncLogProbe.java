@@ -1,0 +1,73 @@
+package org.quorate.diagnosis.gather;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.List;
+import org.quorate.diagnosis.fact.CollectedLogLine;
+import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.history.CodedLogLine;
+import org.quorate.diagnosis.history.LogFileParser;
+import org.quorate.host.StandardPaths;
+
+/**
+ * Reads the daemon's past log lines: from Quorate's event log or, for corosync, from its log file or the systemd
+ * journal.
+ */
+final class CorosyncLogProbe {
+    /** The maximum number of bytes that are read from the end of a log file. */
+    private static final int MAX_BYTES = 1 << 20;
+
+    private static final int MAX_JOURNAL_LINES = 5000;
+
+    private CorosyncLogProbe() {}
+
+    /** Returns the log lines, oldest first. */
+    static List<CodedLogLine> read(
+            NodePaths nodePaths, CorosyncSettings settings, boolean isOriginal, ProbeDeadline probeDeadline)
+            throws IOException {
+        Path state = nodePaths.stateDirectory(settings);
+        if (!isOriginal && !Files.notExists(state.resolve("history"))) {
+            return LogFileParser.history(tail(state.resolve("history.1")) + '\n' + tail(state.resolve("history")));
+        }
+        return readLog(nodePaths, settings, probeDeadline).stream()
+                .map(CodedLogLine::parse)
+                .toList();
+    }
+
+    private static List<CollectedLogLine> readLog(
+            NodePaths nodePaths, CorosyncSettings settings, ProbeDeadline probeDeadline) throws IOException {
+        if (settings.text("logging.to_logfile").equals("yes")
+                && !settings.text("logging.timestamp").equals("off")) {
+            return LogFileParser.file(
+                    tail(Path.of(settings.text("logging.logfile"))), ZonedDateTime.now(ZoneId.systemDefault()));
+        }
+        if (nodePaths.practice() != null || !Files.isDirectory(StandardPaths.SYSTEMD_MARKER)) {
+            return List.of();
+        }
+        return LogFileParser.journal(ProbeSubprocess.output(
+                probeDeadline,
+                "journalctl",
+                "--quiet",
+                "--identifier=corosync",
+                "--output=short-unix",
+                "--since=-7d",
+                "--lines=" + MAX_JOURNAL_LINES));
+    }
+
+    private static String tail(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            channel.position(Math.max(0, channel.size() - MAX_BYTES));
+            return new String(Channels.newInputStream(channel).readNBytes(MAX_BYTES), UTF_8);
+        } catch (NoSuchFileException none) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package org.quorate.diagnosis.gather;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.quorate.diagnosis.fact.CpuAndMemoryFacts;
+import org.quorate.diagnosis.fact.ProcessFacts;
+
+/** Reads the state of a node's processes, and of the machine that they run on. */
+final class ProcessProbe {
+    private static final Path PROC = Path.of("/proc");
+    /** USER_HZ is 100 on every architecture that Quorate runs on. */
+    private static final int TICK_MS = 10;
+
+    // These are field numbers in /proc/PID/stat, counted from the state field.
+    private static final int USER_TICKS = 11;
+    private static final int SYSTEM_TICKS = 12;
+    private static final int START_TICKS = 19;
+
+    private ProcessProbe() {}
+
+    static List<ProcessFacts> read(NodePaths nodePaths) {
+        Map<String, Long> pids = nodePaths.practice() != null
+                ? nodePaths.practice().pids().get()
+                : ofThisMachine(List.of(ProcessFacts.ENGINE, ProcessFacts.FILES));
+        return pids.entrySet().stream()
+                .flatMap(each -> program(each.getKey(), each.getValue()).stream())
+                .toList();
+    }
+
+    static boolean runs(String name) {
+        return !ofThisMachine(List.of(name)).isEmpty();
+    }
+
+    /**
+     * Returns the pids of the named processes. Processes in containers, which have their own network namespace, are
+     * ignored.
+     */
+    private static Map<String, Long> ofThisMachine(List<String> names) {
+        String network = ProcAndSysFiles.target(PROC.resolve("self/ns/net"));
+        Map<String, Long> pids = new TreeMap<>();
+        for (String pid : ProcAndSysFiles.names(PROC)) {
+            String name = Character.isDigit(pid.charAt(0)) ? ProcAndSysFiles.text(PROC.resolve(pid, "comm")) : "";
+            if (names.contains(name)
+                    && List.of("", network).contains(ProcAndSysFiles.target(PROC.resolve(pid, "ns/net")))) {
+                pids.put(name, Long.valueOf(pid));
+            }
+        }
+        return pids;
+    }
+
+    static Optional<ProcessFacts> program(String name, long pid) {
+        Path directory = PROC.resolve(Long.toString(pid));
+        String stat = ProcAndSysFiles.text(directory.resolve("stat"));
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ");
+        if (fields.length <= START_TICKS || fields[0].equals("Z")) {
+            return Optional.empty();
+        }
+        String status = ProcAndSysFiles.text(directory.resolve("status"));
+        return Optional.of(new ProcessFacts(
+                name,
+                pid,
+                ProcAndSysFiles.text(directory.resolve("cmdline")).contains("org.quorate."),
+                fields[0].equalsIgnoreCase("T"),
+                ProcAndSysFiles.uptimeMs() - TICK_MS * Long.parseLong(fields[START_TICKS]),
+                ProcAndSysFiles.number(status, "VmRSS"),
+                ProcAndSysFiles.number(status, "VmSwap"),
+                TICK_MS * (Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS]))));
+    }
+
+    static CpuAndMemoryFacts machine() {
+        Path frequency = Path.of("/sys/devices/system/cpu/cpu0/cpufreq");
+        return new CpuAndMemoryFacts(
+                Runtime.getRuntime().availableProcessors(),
+                Double.parseDouble(ProcAndSysFiles.text(PROC.resolve("loadavg")).split(" ")[0]),
+                ProcAndSysFiles.text(frequency.resolve("scaling_governor")),
+                ProcAndSysFiles.text(frequency.resolve("scaling_driver")),
+                ProcAndSysFiles.number(ProcAndSysFiles.text(PROC.resolve("meminfo")), "MemAvailable"));
+    }
+}

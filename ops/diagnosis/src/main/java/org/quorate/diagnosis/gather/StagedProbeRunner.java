@@ -1,0 +1,228 @@
+package org.quorate.diagnosis.gather;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.fact.ConfigFileFacts;
+import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.DiskFacts;
+import org.quorate.diagnosis.fact.InterfaceFacts;
+import org.quorate.diagnosis.fact.LinkFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.PingResult;
+import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.diagnosis.fact.ProcessFacts;
+import org.quorate.diagnosis.fact.QdeviceFacts;
+import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.SuspectFirewallRule;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.gather.ProbeExecutor.PendingProbe;
+import org.quorate.diagnosis.history.CodedLogLine;
+import org.quorate.diagnosis.history.LogEventExtractor;
+import org.quorate.host.ProductVersion;
+
+/**
+ * Runs all probes of a node once. It has three stages, each of which starts the probes that need the results of the
+ * previous stage.
+ */
+final class StagedProbeRunner {
+    private static final int MAX_EVENTS = 2000;
+    private static final int LOG_LINES = 60;
+    /** The time that is reserved for the third stage. */
+    private static final int LAST_STAGE_MS = 350;
+    /** The time that is reserved for the second stage, in case a name service hangs while corosync.conf is read. */
+    private static final int SECOND_STAGE_MS = 700;
+
+    /** The probes that depend on no other probe. */
+    private record FirstStage(
+            PendingProbe<Optional<RingProbe.Reading>> ring,
+            PendingProbe<Optional<CorosyncStatisticsProbe.Counters>> counters,
+            PendingProbe<Optional<List<RingFacts.Client>>> deafClients,
+            PendingProbe<Optional<ConfigFileProbe.Reading>> conf,
+            PendingProbe<Optional<PmxcfsFacts>> tree,
+            PendingProbe<List<SystemdUnitFacts>> units,
+            PendingProbe<List<InterfaceFacts>> adapters,
+            PendingProbe<List<ProcessFacts>> programs) {}
+
+    /** What corosync.conf and the process list say, and the probes that need it. */
+    private record SecondStage(
+            Setup setup,
+            PendingProbe<List<PingResult>> echoes,
+            PendingProbe<List<CodedLogLine>> journal,
+            PendingProbe<List<DiskFacts>> disks) {}
+
+    /** The state of the ring and its links, and the probes that look for the cause of a fault there. */
+    private record ThirdStage(
+            Optional<RingProbe.Reading> ring,
+            List<PingResult> echoes,
+            List<InterfaceFacts> adapters,
+            PendingProbe<List<SuspectFirewallRule>> rules,
+            PendingProbe<List<InterfaceFacts>> adaptersWithShapers,
+            PendingProbe<Optional<QdeviceFacts>> device) {}
+
+    /**
+     * The results of the first stage that later probes need.
+     *
+     * @param listedId the node's id according to corosync.conf; 0 if it is unknown
+     */
+    private record Setup(@Nullable ConfigFileFacts conf, long listedId, List<ProcessFacts> programs) {
+        CorosyncSettings written() {
+            return conf == null ? CorosyncSettings.NONE : conf.settings();
+        }
+
+        List<NetworkPath> ways() throws IOException {
+            return conf == null ? List.of() : NetworkPath.all(conf, listedId);
+        }
+
+        boolean runsEngine() {
+            return programs.stream().anyMatch(each -> each.name().equals(ProcessFacts.ENGINE));
+        }
+
+        boolean runsCorosync() {
+            return programs.stream().anyMatch(each -> each.name().equals(ProcessFacts.ENGINE) && !each.isQuorate());
+        }
+    }
+
+    private final NodePaths nodePaths;
+    private final ProbeExecutor probeExecutor;
+    private final DiskProbe diskProbe;
+    private final ProbeDeadline whole;
+    private final ProbeDeadline early;
+    private final boolean isMachine;
+
+    StagedProbeRunner(NodePaths nodePaths, ProbeExecutor probeExecutor, DiskProbe diskProbe, ProbeDeadline whole) {
+        this.nodePaths = nodePaths;
+        this.probeExecutor = probeExecutor;
+        this.diskProbe = diskProbe;
+        this.whole = whole;
+        this.early = whole.less(LAST_STAGE_MS);
+        this.isMachine = nodePaths.practice() == null;
+    }
+
+    /** Runs the probes and returns within the budget. A probe that has not finished by then is listed as unknown. */
+    NodeFacts run(ConfigFileProbe conf) {
+        FirstStage first = startFirstStage(conf);
+        SecondStage second = startSecondStage(first);
+        return collect(first, second, startThirdStage(first, second));
+    }
+
+    private FirstStage startFirstStage(ConfigFileProbe conf) {
+        return new FirstStage(
+                probeExecutor.ask(
+                        NodeFacts.RING,
+                        () -> CorosyncQuery.ask(nodePaths, early, cluster -> RingProbe.read(cluster, early))),
+                probeExecutor.ask(
+                        NodeFacts.COUNTERS,
+                        () -> CorosyncQuery.ask(nodePaths, whole, CorosyncStatisticsProbe::counters)),
+                probeExecutor.ask(
+                        NodeFacts.CLIENTS,
+                        () -> CorosyncQuery.ask(nodePaths, whole, CorosyncStatisticsProbe::stuckClients)),
+                probeExecutor.ask(NodeFacts.CONF, conf::read),
+                probeExecutor.ask(NodeFacts.TREE, () -> PmxcfsProbe.read(nodePaths, whole)),
+                probeExecutor.askIf(isMachine, NodeFacts.UNITS, () -> SystemdUnitProbe.read(whole), List.of()),
+                probeExecutor.askIf(isMachine, "the interfaces", InterfaceProbe::read, List.of()),
+                probeExecutor.ask(NodeFacts.PROGRAMS, () -> ProcessProbe.read(nodePaths)));
+    }
+
+    private SecondStage startSecondStage(FirstStage first) {
+        Optional<ConfigFileProbe.Reading> read = first.conf().or(Optional.empty(), early.less(SECOND_STAGE_MS));
+        Setup setup = new Setup(
+                read.map(ConfigFileProbe.Reading::conf).orElse(null),
+                read.map(ConfigFileProbe.Reading::localId).orElse(0L),
+                first.programs().or(List.of(), early));
+        return new SecondStage(
+                setup,
+                probeExecutor.askIf(
+                        isMachine && read.isPresent(),
+                        "loss, latency and MTU",
+                        () -> PingProbe.read(setup.ways(), early),
+                        List.of()),
+                // The systemd journal is slow, so it is read early. Quorate's own event log is read last, so that it
+                // includes the events that led to the current ring.
+                probeExecutor.askIf(setup.runsCorosync(), NodeFacts.HISTORY, () -> readLog(setup), List.of()),
+                probeExecutor.ask(
+                        "the disks",
+                        () -> diskProbe.read(
+                                List.of(nodePaths.stateDirectory(setup.written()), nodePaths.filesDirectory()),
+                                whole)));
+    }
+
+    private ThirdStage startThirdStage(FirstStage first, SecondStage second) {
+        Setup setup = second.setup();
+        Optional<RingProbe.Reading> running = first.ring().or(Optional.empty(), early);
+        if (running.isEmpty() && setup.runsEngine()) {
+            probeExecutor.note(NodeFacts.RING, "the process is running, but does not accept connections");
+        }
+        RingFacts ring = running.map(RingProbe.Reading::ring).orElse(null);
+        List<PingResult> echoes = second.echoes().or(List.of(), early);
+        List<InterfaceFacts> adapters = first.adapters().or(List.of(), early);
+        boolean isBad = isMachine && hasBadLink(ring, echoes);
+        return new ThirdStage(
+                running,
+                echoes,
+                adapters,
+                probeExecutor.askIf(isBad, "the firewall", () -> FirewallProbe.read(setup.ways(), whole), List.of()),
+                probeExecutor.askIf(
+                        isBad, NodeFacts.QDISCS, () -> InterfaceProbe.withShapers(adapters, whole), adapters),
+                probeExecutor.askIf(
+                        setup.written().hasDevice(),
+                        "the quorum device",
+                        () -> Optional.of(QdeviceProbe.read(setup.written(), hasVote(ring), whole)),
+                        Optional.empty()));
+    }
+
+    private NodeFacts collect(FirstStage first, SecondStage second, ThirdStage third) {
+        Setup setup = second.setup();
+        List<CodedLogLine> log = (setup.runsCorosync()
+                        ? second.journal()
+                        : probeExecutor.ask(NodeFacts.HISTORY, () -> readLog(setup)))
+                .or(List.of(), whole);
+        return new NodeFacts(
+                third.ring().map(RingProbe.Reading::localId).orElse(setup.listedId()),
+                nodePaths.nodeName(),
+                ProductVersion.current(),
+                System.currentTimeMillis(),
+                setup.conf(),
+                third.ring()
+                        .map(reading -> reading.with(
+                                first.counters()
+                                        .or(Optional.empty(), whole)
+                                        .orElse(CorosyncStatisticsProbe.Counters.NONE),
+                                first.deafClients().or(Optional.empty(), whole).orElse(List.of())))
+                        .orElse(null),
+                setup.programs(),
+                first.units().or(List.of(), whole),
+                third.adaptersWithShapers().or(third.adapters(), whole),
+                third.echoes(),
+                third.rules().or(List.of(), whole),
+                second.disks().or(List.of(), whole),
+                isMachine ? ProcessProbe.machine() : null,
+                first.tree().or(Optional.empty(), whole).orElse(null),
+                third.device().or(Optional.empty(), whole).orElse(null),
+                lastOf(LogEventExtractor.ofCoded(log), MAX_EVENTS),
+                lastOf(log, LOG_LINES).stream().map(CodedLogLine::line).toList(),
+                probeExecutor.takeUnknown());
+    }
+
+    private List<CodedLogLine> readLog(Setup setup) throws IOException {
+        return CorosyncLogProbe.read(nodePaths, setup.written(), setup.runsCorosync(), whole);
+    }
+
+    private static boolean hasBadLink(@Nullable RingFacts ring, List<PingResult> echoes) {
+        return (ring != null
+                        && (ring.members().size() < ring.settings().nodes().size()
+                                || !ring.links().stream().allMatch(LinkFacts::connected)))
+                || echoes.stream()
+                        .anyMatch(pingResult -> pingResult.answered() < pingResult.sent()
+                                || pingResult.medianUs() + pingResult.spreadUs() > 2000);
+    }
+
+    private static boolean hasVote(@Nullable RingFacts ring) {
+        return ring != null && ring.votes() != null && ring.votes().flags().contains("device_cast_vote");
+    }
+
+    private static <T> List<T> lastOf(List<T> all, int most) {
+        return List.copyOf(all.subList(Math.max(0, all.size() - most), all.size()));
+    }
+}

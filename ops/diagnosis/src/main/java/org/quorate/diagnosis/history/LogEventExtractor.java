@@ -1,0 +1,96 @@
+package org.quorate.diagnosis.history;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.quorate.base.log.EventData;
+import org.quorate.diagnosis.fact.CollectedLogLine;
+import org.quorate.diagnosis.fact.LoggedEvent;
+import org.quorate.diagnosis.fact.LoggedEvent.Kind;
+
+/** Makes events from the codes and values of log lines. It passes their text on, but never looks at it. */
+public final class LogEventExtractor {
+    private static final Set<String> PROBLEM_LEVELS = Set.of("warning", "error", "crit", "alert", "emerg");
+
+    private final List<LoggedEvent> events = new ArrayList<>();
+    /** Why the next ring is being formed, or empty if no line has said so yet. */
+    private String cause = "";
+
+    private LogEventExtractor() {}
+
+    /** Returns the events of lines that have no codes, such as corosync's. Both lists begin with the oldest. */
+    public static List<LoggedEvent> events(List<CollectedLogLine> lines) {
+        return ofCoded(lines.stream().map(CodedLogLine::parse).toList());
+    }
+
+    /** Returns the events of these lines. Both lists begin with the oldest. */
+    public static List<LoggedEvent> ofCoded(List<CodedLogLine> lines) {
+        LogEventExtractor reading = new LogEventExtractor();
+        lines.forEach(coded -> reading.read(coded.line(), coded.data()));
+        return reading.events;
+    }
+
+    private void read(CollectedLogLine line, EventData data) {
+        switch (data.code()) {
+            case STARTED -> {
+                add(line, Kind.STARTED, 0);
+                cause = "start";
+            }
+            case STOPPED -> add(line, Kind.STOPPED, 0);
+            case KILLED -> add(line, Kind.PROBLEM, 0);
+            case RELOAD_REQUESTED -> add(line, Kind.RELOADED, 0);
+            case STALLED -> add(line, Kind.STALLED, data.amount());
+            case NODE_CRASHED -> cause = "gone";
+            case NODE_EVICTED -> cause = "silent";
+            case TOKEN_TIMED_OUT -> cause = "token-timeout";
+            case RING_FORMED -> addRing(line, data);
+            case LEAVE_MISSED -> turnLeaveIntoFailure();
+            case TOKEN_LATE -> add(line, Kind.TOKEN_LATE, data.amount());
+            case TOKEN_TIMES -> add(line, Kind.TOKEN_TIMES, data.amount());
+            case QUORATE -> add(line, Kind.QUORATE, 0);
+            case NOT_QUORATE -> add(line, Kind.NOT_QUORATE, 0);
+            case LINK_UP -> addLink(line, Kind.LINK_UP, data);
+            case LINK_DOWN -> addLink(line, Kind.LINK_DOWN, data);
+            case MTU_CHANGED -> addLink(line, Kind.MTU, data);
+            case PACKET_UNDECRYPTABLE, PACKET_REJECTED ->
+                events.add(new LoggedEvent(
+                        line.atMs(), Kind.REJECTED, 0, -1, 0, List.of(), List.of(), "", data.subject()));
+            case PRIVILEGE_MISSING, WATCHDOG_STATE, NO_ACTIVE_LINKS, PORT_REFUSED, RETRANSMIT_LIST -> {
+                // These warnings accompany every start or link failure, so they are no problem of their own.
+            }
+            default -> {
+                if (PROBLEM_LEVELS.contains(line.level())) {
+                    add(line, Kind.PROBLEM, 0);
+                }
+            }
+        }
+    }
+
+    private void addRing(CollectedLogLine line, EventData ring) {
+        String why = !cause.isEmpty()
+                ? cause
+                : !ring.left().isEmpty() ? "leave" : ring.joined().isEmpty() ? "other" : "join";
+        events.add(new LoggedEvent(line.atMs(), Kind.RING, 0, -1, 0, ring.joined(), ring.left(), why, ring.subject()));
+        cause = "";
+    }
+
+    /** On a node that has not missed the token itself, only the line after that of the ring distinguishes a failure from a leave. */
+    private void turnLeaveIntoFailure() {
+        if (!events.isEmpty() && events.getLast().cause().equals("leave")) {
+            LoggedEvent ring = events.removeLast();
+            events.add(new LoggedEvent(
+                    ring.atMs(), Kind.RING, 0, -1, 0, ring.joined(), ring.left(), "failure", ring.text()));
+        }
+    }
+
+    private void addLink(CollectedLogLine line, Kind kind, EventData data) {
+        String text = line.text().strip();
+        events.add(new LoggedEvent(
+                line.atMs(), kind, data.node(), data.link(), data.amount(), List.of(), List.of(), "", text));
+    }
+
+    private void add(CollectedLogLine line, Kind kind, long amount) {
+        String text = line.text().strip();
+        events.add(new LoggedEvent(line.atMs(), kind, 0, -1, amount, List.of(), List.of(), "", text));
+    }
+}

@@ -1,0 +1,29 @@
+package org.quorate.diagnosis.check.fs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+
+class PmxcfsUnresponsiveCheckTest {
+    private final FakeClusterFacts fakeClusterFacts = new FakeClusterFacts(3);
+
+    @Test
+    void sshIsNotToWaitForRootsKeysThere() {
+        assertThat(fakeClusterFacts
+                        .set(2, "/tree/state", "SILENT")
+                        .first(new PmxcfsUnresponsiveCheck(), Severity.FAILURE)
+                        .command())
+                .isEqualTo("ssh -o PubkeyAuthentication=no root@10.77.0.2 'systemctl restart pve-cluster'");
+    }
+
+    @Test
+    void aMountThatDoesNotAnswer() {
+        Finding finding =
+                fakeClusterFacts.set(1, "/tree/state", "SILENT").first(new PmxcfsUnresponsiveCheck(), Severity.FAILURE);
+        assertThat(finding.headline()).contains("is unresponsive");
+        assertThat(finding.command()).isEqualTo("systemctl restart pve-cluster");
+    }
+}

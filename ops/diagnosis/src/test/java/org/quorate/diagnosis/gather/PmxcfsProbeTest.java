@@ -1,0 +1,24 @@
+package org.quorate.diagnosis.gather;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PmxcfsProbeTest {
+
+    @Test
+    void countsKeptTreesAndNoOtherFiles(@TempDir Path state) throws IOException {
+        String kept = "config.db.conflict-1-20261226T073100Z-common-2";
+        for (String name : List.of("config.db", kept, kept + "-wal", "." + kept + ".7.new", "config.db.restoring")) {
+            Files.createFile(state.resolve(name));
+        }
+
+        assertThat(PmxcfsProbe.keptTrees(new NodePaths(state, state, state.resolve("config.db"), null)))
+                .isEqualTo(1);
+    }
+}

@@ -1,0 +1,152 @@
+package org.quorate.management.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.quorate.base.IpAddress;
+import org.quorate.config.file.ConfDocument;
+import org.quorate.management.OperationException;
+import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.keys.ClusterCertificates;
+import org.quorate.management.keys.Secrets;
+import org.quorate.management.peer.ApiJson;
+import org.quorate.management.spi.FileAccess;
+
+/** Builds the answers to the read-only requests (spec 70 §5, §5.1). */
+final class ClusterQueries {
+    private static final Path QDEVICE = Path.of("/var/run/corosync-qdevice/corosync-qdevice.sock");
+
+    private final ManagedHost managedHost;
+    private final FileAccess files;
+    private final EtcPve etcPve;
+
+    ClusterQueries(ManagedHost managedHost) {
+        this.managedHost = managedHost;
+        this.files = managedHost.files();
+        this.etcPve = managedHost.etcPve();
+    }
+
+    static ArrayNode nodes(EditableCorosyncConf conf) {
+        ArrayNode nodes = ApiJson.MAPPER.createArrayNode();
+        conf.sections("nodelist", "node")
+                .forEach(node -> nodes.add(entries(node)
+                        .put("node", EditableCorosyncConf.read(node).name())));
+        return nodes;
+    }
+
+    static ObjectNode totem(EditableCorosyncConf conf) {
+        ConfDocument.Section section = conf.root().section("totem");
+        ObjectNode totem = section == null ? ApiJson.object() : entries(section);
+        conf.sections("totem", "interface")
+                .forEach(link -> totem.withObjectProperty("interface")
+                        .set(Integer.toString(EditableCorosyncConf.linkNumber(link)), entries(link)));
+        return totem;
+    }
+
+    private static ObjectNode entries(ConfDocument.Section section) {
+        ObjectNode json = ApiJson.object();
+        for (ConfDocument.Item item : section.items()) {
+            if (item instanceof ConfDocument.Entry entry) {
+                json.put(entry.key(), entry.value());
+            }
+        }
+        return json;
+    }
+
+    JsonNode joinInformation(String preferred) throws IOException {
+        if (!etcPve.isInCluster()) {
+            throw new OperationException(
+                    OperationException.Kind.NO_CLUSTER, "node is not in a cluster, no join info available!");
+        }
+        EditableCorosyncConf conf = etcPve.conf();
+        ObjectNode json = ApiJson.object()
+                .put("preferred_node", conf.requiredNode(preferred).name())
+                .put("config_digest", Secrets.digest("SHA-1", conf.toBytes()))
+                .set("totem", totem(conf));
+        JsonNode members = members().path("nodelist");
+        for (ConfDocument.Section section : conf.sections("nodelist", "node")) {
+            String name = EditableCorosyncConf.read(section).name();
+            json.withArrayProperty("nodelist")
+                    .add(entries(section)
+                            .put(
+                                    "pve_addr",
+                                    members.path(name).has("ip")
+                                            ? members.path(name).path("ip").asText()
+                                            : managedHost
+                                                    .addressOf(name)
+                                                    .map(IpAddress::toString)
+                                                    .orElse(null))
+                            .put(
+                                    "pve_fp",
+                                    files.exists(new ClusterCertificates(managedHost).served(name))
+                                            ? new ClusterCertificates(managedHost).fingerprint(name)
+                                            : null));
+        }
+        return json;
+    }
+
+    JsonNode status() throws IOException {
+        JsonNode members = members();
+        String own = managedHost.name();
+        ArrayNode status = ApiJson.MAPPER.createArrayNode();
+        if (members.get("cluster") instanceof ObjectNode cluster) {
+            status.add(cluster.put("type", "cluster").put("id", "cluster"));
+            members.path("nodelist")
+                    .forEachEntry((name, node) -> status.add(node(name, own)
+                            .put("nodeid", node.path("id").asLong())
+                            .put("online", node.path("online").asInt())
+                            .put("ip", node.path("ip").textValue())));
+        } else {
+            status.add(node(own, own)
+                    .put("nodeid", 0)
+                    .put("online", 1)
+                    .put("ip", managedHost.address().toString()));
+        }
+        return status;
+    }
+
+    private static ObjectNode node(String name, String own) {
+        return ApiJson.object()
+                .put("type", "node")
+                .put("id", "node/" + name)
+                .put("name", name)
+                .put("local", name.equals(own) ? 1 : 0)
+                .put("level", "");
+    }
+
+    ClusterResources resources() throws IOException {
+        return new ClusterResources(generated(".members"), generated(".vmlist"), generated(".rrd"));
+    }
+
+    JsonNode log(int max) throws IOException {
+        return ClusterLogEntries.of(generated(".clusterlog"), max);
+    }
+
+    private String generated(String name) throws IOException {
+        etcPve.requireMount();
+        return new String(files.read(EtcPve.ROOT.resolve(name)), UTF_8);
+    }
+
+    private JsonNode members() throws IOException {
+        return ApiJson.MAPPER.readTree(files.read(EtcPve.ROOT.resolve(".members")));
+    }
+
+    JsonNode quorumDevice() throws IOException {
+        ObjectNode json = ApiJson.object();
+        if (files.exists(QDEVICE)) {
+            Pattern.compile("(?m)^(Algorithm|Echo reply|Last poll call|Model|QNetd host|State|Tie-breaker):\\s*(.*)$")
+                    .matcher(new String(
+                            managedHost.programs().output(new byte[0], "corosync-qdevice-tool", "-s", "-v"), UTF_8))
+                    .results()
+                    .forEach(line -> json.put(line.group(1), line.group(2)));
+        }
+        return json;
+    }
+}

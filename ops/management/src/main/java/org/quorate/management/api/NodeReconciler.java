@@ -1,0 +1,154 @@
+package org.quorate.management.api;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.change.ExpectedVotesOverride;
+import org.quorate.management.change.QdeviceCertificateSync;
+import org.quorate.management.host.ClusterWideLock;
+import org.quorate.management.host.CorosyncConfTransaction;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.LocalOperationLock;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.join.JoinRecoveryLog;
+import org.quorate.management.join.PendingJoin;
+import org.quorate.management.keys.ClusterCertificates;
+import org.quorate.management.keys.SshKeys;
+import org.quorate.management.spi.FileAccess;
+
+/**
+ * Does the background work of a node, such as recovering from interrupted commands. One thread calls it every few
+ * seconds. It never waits for a running command.
+ */
+public final class NodeReconciler {
+    /**
+     * How long a joining node may stay outside the ring before its join is rolled back. This is twice the time that the
+     * node waits for quorum.
+     */
+    private static final Duration PROBATION = Duration.ofMinutes(2);
+
+    /**
+     * The age at which a temporary file is deleted. No write takes this long, even if the clocks of the nodes differ.
+     */
+    private static final Duration TEMPORARY_LIFE = Duration.ofHours(1);
+
+    /** A piece of background work that is retried on every run. */
+    @FunctionalInterface
+    private interface BackgroundJob {
+        void run() throws IOException;
+    }
+
+    private final ManagedHost managedHost;
+    private final EtcPve etcPve;
+    private final OperatorConsole log;
+    private final Map<String, String> complaints = new HashMap<>();
+    private @Nullable PendingJoin watched;
+    private long watchedSinceNanos;
+    private long sweptAtNanos;
+
+    public NodeReconciler(ManagedHost managedHost, OperatorConsole log) {
+        this.managedHost = managedHost;
+        this.etcPve = managedHost.etcPve();
+        this.log = log;
+        sweptAtNanos = managedHost.time().nanoTime();
+    }
+
+    public void run() {
+        attempt(
+                "recovering from an interrupted join",
+                () -> ifFree(JoinRecoveryLog.isPending(managedHost), () -> JoinRecoveryLog.recover(managedHost, log)));
+        attempt("checking the mount of " + EtcPve.ROOT, () -> {
+            if (etcPve.isMounted()) {
+                runOnMount();
+            }
+        });
+    }
+
+    private void runOnMount() {
+        // Until a join is finished, only the copy holds the ssh keys that root had before.
+        attempt(
+                "copying ssh keys",
+                () -> ifFree(
+                        !JoinRecoveryLog.isPending(managedHost) && new SshKeys(managedHost).wantedCopy() != null,
+                        new SshKeys(managedHost)::keepCopy));
+        attempt(
+                "generating certificates",
+                () -> ifFree(lacksCertificate(), () -> new ClusterCertificates(managedHost).update(false, log)));
+        attempt(
+                "releasing leftover cluster locks",
+                () -> ifFree(
+                        !ClusterWideLock.noted(managedHost).isEmpty() && etcPve.isQuorate(),
+                        () -> ClusterWideLock.releaseAll(managedHost, log)));
+        attempt(
+                "setting up the QDevice",
+                () -> ifFree(
+                        new QdeviceCertificateSync(managedHost).isBehind(),
+                        () -> new QdeviceCertificateSync(managedHost).follow(log)));
+        attempt("restoring the expected votes", () -> new ExpectedVotesOverride(managedHost).withdrawIfPossible(log));
+        attempt("removing a node whose join has stalled", this::watchPendingJoin);
+        attempt("deleting temporary files", this::deleteTemporaryFiles);
+    }
+
+    /** Deletes abandoned temporary files. This reads all of {@code /etc/pve}, so it runs rarely. */
+    private void deleteTemporaryFiles() throws IOException {
+        long now = managedHost.time().nanoTime();
+        if (now - sweptAtNanos >= TEMPORARY_LIFE.toNanos() && etcPve.isQuorate()) {
+            sweptAtNanos = now;
+            etcPve.deleteTemporaryFiles(managedHost.time().instant().minus(TEMPORARY_LIFE));
+        }
+    }
+
+    /**
+     * Returns whether a standalone node needs a certificate. It is false for a cluster node, whose {@code /etc/pve} may
+     * be empty because it is about to receive the cluster's files.
+     */
+    private boolean lacksCertificate() throws IOException {
+        return !managedHost.hasPveproxy()
+                && !managedHost.files().exists(new ClusterCertificates(managedHost).served(managedHost.name()))
+                && etcPve.isQuorate()
+                && !etcPve.isInCluster();
+    }
+
+    private void watchPendingJoin() throws IOException {
+        PendingJoin now = PendingJoin.current(managedHost).orElse(null);
+        if (now == null || !now.equals(watched) || !etcPve.isQuorate() || now.isInRing(managedHost)) {
+            watched = now;
+            watchedSinceNanos = managedHost.time().nanoTime();
+            return;
+        }
+        ifFree(managedHost.time().nanoTime() - watchedSinceNanos > PROBATION.toNanos(), () -> {
+            try (CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, log)) {
+                if (PendingJoin.current(managedHost).equals(Optional.of(now)) && !now.isInRing(managedHost)) {
+                    log.warn("node '" + now.node() + "' did not become a member in time; rolling back its join");
+                    now.cancel(managedHost, change, log);
+                }
+            }
+        });
+    }
+
+    private void ifFree(boolean isDue, BackgroundJob backgroundJob) throws IOException {
+        try (FileAccess.Lock lock = isDue ? LocalOperationLock.takeIfFree(managedHost) : null) {
+            if (lock != null) {
+                backgroundJob.run();
+            }
+        }
+    }
+
+    /** Runs one piece of work. A failure is logged only once, but the work is retried on every run. */
+    private void attempt(String what, BackgroundJob backgroundJob) {
+        try {
+            backgroundJob.run();
+            complaints.remove(what);
+        } catch (IOException | RuntimeException e) {
+            String text = OperationException.of(e).text();
+            if (!text.equals(complaints.put(what, text))) {
+                log.warn(what + " failed and will be retried: " + text);
+            }
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package org.quorate.management.change;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.management.OperationException;
+import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.peer.ApiJson;
+import org.quorate.management.peer.PeerClient;
+import org.quorate.management.spi.CorosyncControl;
+
+/** Verifies that all nodes run with a given version of corosync.conf, and that its links work. */
+public final class ConfigRolloutVerifier {
+    public static final String PATH = "/quorate/ring";
+
+    private static final int PATIENCE_SECONDS = 20;
+
+    private final ManagedHost managedHost;
+    private final CorosyncControl corosyncControl;
+
+    public ConfigRolloutVerifier(ManagedHost managedHost) {
+        this.managedHost = managedHost;
+        this.corosyncControl = managedHost.ring();
+    }
+
+    /**
+     * Returns this node's report: the configuration version that corosync runs with, and the connected nodes of each
+     * link.
+     */
+    public JsonNode answer() throws IOException {
+        ObjectNode answer = ApiJson.object().put("config_version", corosyncControl.version());
+        corosyncControl
+                .connectedLinks()
+                .forEach((id, links) -> links.forEach(
+                        link -> answer.withObjectProperty("link" + link).put(Integer.toUnsignedString(id), true)));
+        return answer;
+    }
+
+    /** Verifies that all nodes are online and can take part in a change. */
+    void requireOnline(EditableCorosyncConf conf) throws IOException {
+        List<NodelistEntry> absent = corosyncControl.absent(conf);
+        if (!absent.isEmpty()) {
+            throw new OperationException("All nodes must be online! " + NodelistEntry.names(absent)
+                    + " would miss this change and could not rejoin.");
+        }
+        require(conf, Set.of());
+    }
+
+    /**
+     * Waits until all nodes run with this version. If links are given, every node must also reach every other node on
+     * at least one of them.
+     */
+    void require(EditableCorosyncConf conf, Set<Integer> links) throws IOException {
+        List<String> lacks = new ArrayList<>();
+        boolean isMet = managedHost.time().waitUntil(PATIENCE_SECONDS, () -> {
+            lacks.clear();
+            for (NodelistEntry node : conf.nodes()) {
+                addProblems(node, conf, links, lacks);
+            }
+            return lacks.isEmpty();
+        });
+        if (!isMet) {
+            throw new OperationException(String.join("\n", lacks));
+        }
+    }
+
+    private void addProblems(NodelistEntry node, EditableCorosyncConf conf, Set<Integer> links, List<String> lacks) {
+        JsonNode answer;
+        try {
+            answer = node.name().equals(managedHost.name())
+                    ? answer()
+                    : new PeerClient(managedHost).call(node, PeerClient.QUESTION_SECONDS, "GET", PATH, Map.of());
+        } catch (IOException e) {
+            lacks.add(node.name() + " cannot be queried: "
+                    + OperationException.of(e).text());
+            return;
+        }
+        if (answer.path("config_version").asLong() != conf.version()) {
+            lacks.add(node.name() + " runs with version " + answer.path("config_version") + " of corosync.conf, not "
+                    + conf.version());
+        }
+        for (NodelistEntry other : conf.nodes()) {
+            if (!links.isEmpty()
+                    && !other.equals(node)
+                    && links.stream()
+                            .noneMatch(link -> answer.path("link" + link).has(Integer.toUnsignedString(other.id())))) {
+                lacks.add(node.name() + " cannot reach " + other.name() + " on link "
+                        + links.stream().map(String::valueOf).collect(Collectors.joining(" or ")));
+            }
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package org.quorate.management.change;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.ParameterFormat;
+import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.conf.NodeAdditionPlanner;
+import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.conf.VoteChangePlanner;
+import org.quorate.management.host.CorosyncConfTransaction;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.LocalOperationLock;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.host.VoteChange;
+import org.quorate.management.join.PendingJoin;
+import org.quorate.management.keys.ClusterCertificates;
+import org.quorate.management.keys.SshKeys;
+import org.quorate.management.spi.CorosyncControl;
+import org.quorate.management.spi.FileAccess;
+
+/**
+ * Implements {@code pvecm delnode} (spec 70 §1.7; docs/operating/differences.md 26). The node's entry is removed last,
+ * so an interrupted command can be run again.
+ */
+public final class NodeRemoval {
+    private static final int RING_SECONDS = 60;
+
+    private final ManagedHost managedHost;
+    private final FileAccess files;
+    private final EtcPve etcPve;
+    private final CorosyncControl corosyncControl;
+
+    public NodeRemoval(ManagedHost managedHost) {
+        this.managedHost = managedHost;
+        this.files = managedHost.files();
+        this.etcPve = managedHost.etcPve();
+        this.corosyncControl = managedHost.ring();
+    }
+
+    /**
+     * Removes a node from the cluster.
+     *
+     * @param name the name of the node, or one of its addresses
+     */
+    public void run(String name, OperatorConsole operator) throws IOException {
+        if (name.equals(managedHost.name()) || find(name).name().equals(managedHost.name())) {
+            throw new OperationException("Cannot delete myself from cluster!");
+        }
+        if (etcPve.conf().hasQuorumDevice() && !operator.wantsClassic()) {
+            throw new OperationException(
+                    "the cluster has a QDevice, which depends on the number of nodes; first run 'pvecm qdevice remove'");
+        }
+        if (corosyncControl.lacksQuorum()) {
+            operator.advise("If the missing nodes are switched off, run 'pvecm expected "
+                    + Math.max(1, corosyncControl.votes().totalVotes())
+                    + "', then this command again.");
+        }
+        // The question comes before the locks, which would expire while it waits.
+        boolean isDeclaredOff = operator.wantsClassic()
+                || (couldSplit(find(name))
+                        && operator.confirms(splitWarning(find(name)) + "\nIs it switched off (yes/no)? "));
+        try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator);
+                CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, operator)) {
+            NodelistEntry node = find(name);
+            if (!isDeclaredOff && couldSplit(node)) {
+                throw new OperationException(
+                        splitWarning(node) + "\nStart it first. If it is switched off, answer 'yes' to 'pvecm delnode "
+                                + node.name() + "'.");
+            }
+            managedHost.logToCluster("deleting node " + node.name() + " from cluster", operator);
+            evict(node, change, operator);
+            if (!operator.wantsClassic()) {
+                new SshKeys(managedHost).forget(node, operator);
+                new ClusterCertificates(managedHost).replaceTicketKey(operator);
+                archive(node.name(), operator);
+            }
+            if (PendingJoin.current(managedHost)
+                    .filter(pendingJoin -> pendingJoin.node().equals(node.name()))
+                    .isPresent()) {
+                files.delete(PendingJoin.FILE);
+            }
+            NodeAdditionPlanner.singleFailureWarning(change.publish(conf -> conf.remove(node.name())))
+                    .ifPresent(frailty -> operator.advise("note: " + frailty));
+        }
+    }
+
+    private NodelistEntry find(String name) throws IOException {
+        EditableCorosyncConf conf = etcPve.conf();
+        OperationException.Kind kind =
+                etcPve.isInCluster() ? OperationException.Kind.FAILED : OperationException.Kind.NO_CLUSTER;
+        return conf.node(name)
+                .or(() -> conf.nodes().stream()
+                        .filter(node -> node.addresses().containsValue(name))
+                        .findFirst())
+                .orElseThrow(() ->
+                        new OperationException(kind, "Node/IP: " + name + " is not a known host of the cluster."));
+    }
+
+    /**
+     * Returns whether removing the node could cause a split brain. A node outside the ring cannot lose its votes in
+     * steps, because it would not receive those steps.
+     */
+    private boolean couldSplit(NodelistEntry node) throws IOException {
+        return !VoteChangePlanner.of(etcPve.conf(), node).canLoseAtOnce(node.votes())
+                && !corosyncControl.members().contains(node.id());
+    }
+
+    private static String splitWarning(NodelistEntry node) {
+        return "node '" + node.name() + "' has " + node.votes()
+                + " votes and is offline. If it is only unreachable, it can form a second quorum"
+                + " with nodes that miss its removal (split brain).";
+    }
+
+    private void evict(NodelistEntry node, CorosyncConfTransaction change, OperatorConsole operator)
+            throws IOException {
+        boolean isRunning = corosyncControl.members().contains(node.id());
+        // An interrupted command may have removed the votes from corosync.conf a moment ago, before the ring has
+        // reloaded it.
+        if (isRunning && (node.votes() > 0 || hasVotesInRing(node))) {
+            requireQuorumWithout(node);
+            // The node loses its votes first. The other nodes then do not miss them, and the node can never be quorate
+            // with the corosync.conf that it keeps.
+            operator.advise("removing the votes of node '" + node.name() + "'");
+            new VoteChange(managedHost, change).set(node.name(), 0);
+            if (node.votes() == 0 && hasVotesInRing(node)) {
+                // A reload also resets votes that were set at run time.
+                change.publish(_ -> {});
+            }
+            etcPve.awaitWritable(RING_SECONDS);
+        }
+        operator.print("Killing node " + Integer.toUnsignedString(node.id()));
+        if (isRunning) {
+            corosyncControl.kill(node.id(), "removed by pvecm delnode; run 'pvecm leave' here");
+            if (!managedHost
+                    .time()
+                    .waitUntil(RING_SECONDS, () -> !corosyncControl.members().contains(node.id()))) {
+                throw new OperationException(
+                        "node '" + node.name() + "' is still a member; switch it off, and run this command again");
+            }
+            etcPve.awaitWritable(RING_SECONDS);
+        } else if (operator.wantsClassic()) {
+            operator.warn("Could not kill node (error = CS_ERR_NOT_EXIST)");
+        }
+    }
+
+    private boolean hasVotesInRing(NodelistEntry node) throws OperationException {
+        return corosyncControl.memberVotes().stream()
+                .anyMatch(member -> member.nodeId() == node.id() && member.votes() > 0);
+    }
+
+    private void requireQuorumWithout(NodelistEntry node) throws IOException {
+        EditableCorosyncConf conf = etcPve.conf();
+        List<NodelistEntry> absent = corosyncControl.absent(conf);
+        if (2 * absent.stream().mapToInt(NodelistEntry::votes).sum() >= conf.votes() - node.votes()) {
+            throw new OperationException("without '" + node.name()
+                    + "' the running nodes would have no quorum; first start or remove " + NodelistEntry.names(absent));
+        }
+    }
+
+    /**
+     * Archives the directory of a removed node, unless it contains guests. Their ids would become free although their
+     * disks still exist.
+     */
+    private void archive(String name, OperatorConsole operator) throws IOException {
+        Path directory = EtcPve.NODES.resolve(name);
+        if (ParameterFormat.NODE.validate("node", name) != null || !files.isDirectory(directory)) {
+            return;
+        }
+        for (String file : List.of("pve-ssl.key", "pve-ssl.pem", "ssh_known_hosts")) {
+            files.deleteIfExists(directory.resolve(file));
+        }
+        if (etcPve.guests(directory).isEmpty()) {
+            Path archive = EtcPve.PRIVATE
+                    .resolve("removed-nodes")
+                    .resolve(name + '-' + managedHost.time().instant().getEpochSecond());
+            etcPve.moveAll(directory, archive);
+            operator.print("moved " + directory + " to " + archive);
+        } else {
+            operator.warn(
+                    directory
+                            + " was kept because it contains guests: move their files to another node's directory, then remove it");
+        }
+    }
+}

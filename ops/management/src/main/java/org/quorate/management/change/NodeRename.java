@@ -1,0 +1,104 @@
+package org.quorate.management.change;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.quorate.base.IpAddress;
+import org.quorate.host.StandardPaths;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.host.CorosyncConfTransaction;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.LocalOperationLock;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.keys.NodeFileGenerator;
+import org.quorate.management.keys.SshKeys;
+import org.quorate.management.spi.FileAccess;
+
+/**
+ * Implements {@code pvecm rename}, which renames the node that it runs on. Running the command again continues an
+ * interrupted rename.
+ */
+public final class NodeRename {
+    /** A file that holds the old name until the rename is complete. */
+    private static final Path FORMER = StandardPaths.PMXCFS_STATE.resolve("renamed-from");
+
+    private static final int START_SECONDS = 60;
+
+    private final ManagedHost managedHost;
+    private final FileAccess files;
+    private final EtcPve etcPve;
+
+    public NodeRename(ManagedHost managedHost) {
+        this.managedHost = managedHost;
+        this.files = managedHost.files();
+        this.etcPve = managedHost.etcPve();
+    }
+
+    public void run(String name, OperatorConsole operator) throws IOException {
+        try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator)) {
+            boolean isBegun = files.exists(FORMER) && name.equals(managedHost.name());
+            String old = isBegun ? files.text(FORMER) : managedHost.name();
+            if (!isBegun || etcPve.requireCluster().node(old).isPresent()) {
+                if (isBegun) {
+                    setHostName(old);
+                }
+                renameInRing(old, name, operator);
+            }
+            operator.print("moving " + EtcPve.NODES.resolve(old) + " to " + EtcPve.NODES.resolve(name));
+            etcPve.moveAll(EtcPve.NODES.resolve(old), EtcPve.NODES.resolve(name));
+            managedHost.programs().must("systemctl", "restart", "pve-cluster");
+            etcPve.awaitWritable(START_SECONDS);
+            new NodeFileGenerator(managedHost).update(true, "", operator);
+            new SshKeys(managedHost).forgetFormerName(old, operator);
+            files.delete(FORMER);
+            operator.print("node '" + old + "' is now '" + name
+                    + "'. Files that refer to the old name, such as storage.cfg and HA rules, were not changed.");
+        }
+    }
+
+    private void renameInRing(String old, String name, OperatorConsole operator) throws IOException {
+        EditableCorosyncConf before = etcPve.requireCluster();
+        if (before.node(name).isPresent() || files.exists(EtcPve.NODES.resolve(name))) {
+            throw new OperationException(
+                    "the name '" + name + "' already exists in corosync.conf or in " + EtcPve.NODES);
+        }
+        NodelistEntry _ = before.requiredNode(old);
+        IpAddress address = managedHost.addressOf(name).orElse(null);
+        if (address == null || managedHost.interfaceWith(address).isEmpty()) {
+            throw new OperationException(
+                    "the name '" + name + "' does not resolve to this machine\n" + managedHost.hostsAdvice(name));
+        }
+        new ConfigRolloutVerifier(managedHost).requireOnline(before);
+        try (CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, operator)) {
+            files.replace(FORMER, old, "rw-------");
+            try {
+                // corosync finds its own entry in corosync.conf by the host name.
+                setHostName(name);
+                new ConfigRolloutVerifier(managedHost)
+                        .require(change.publish(conf -> conf.rename(old, name)), before.links());
+            } catch (IOException e) {
+                managedHost.threads().clearInterrupt();
+                operator.warn(OperationException.of(e).text());
+                setHostName(old);
+                if (etcPve.conf().node(name).isPresent()) {
+                    change.publish(conf -> conf.rename(name, old));
+                }
+                files.delete(FORMER);
+                throw new OperationException("the rename was rolled back; the node has its old name again");
+            }
+        }
+    }
+
+    /** Sets the host name and keeps its domain, if it has one. */
+    private void setHostName(String name) throws IOException {
+        Path file = Path.of("/etc/hostname");
+        Matcher domain = Pattern.compile("(?m)^[\\w-]+(\\.\\S+)").matcher(files.text(file));
+        String whole = name + (domain.find() ? domain.group(1) : "");
+        files.replace(file, whole + '\n', "rw-r--r--");
+        managedHost.programs().must("hostname", whole);
+    }
+}

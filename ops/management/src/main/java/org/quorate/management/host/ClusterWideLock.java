@@ -1,0 +1,168 @@
+package org.quorate.management.host;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.quorate.host.StandardPaths;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.spi.FileAccess;
+
+/**
+ * A cluster-wide lock, implemented as a pmxcfs lock directory (spec 70 §3.1). The caller must hold the
+ * {@link LocalOperationLock}. If an earlier command on this machine could not release the lock, because it was killed or had
+ * no quorum, a local note file identifies that lock, and it is taken over at once.
+ *
+ * <p>The note holds the directory's mtime in whole seconds, which by itself does not identify a lock. Three rules make
+ * the takeover safe:
+ *
+ * <ul>
+ *   <li>The lock is renewed with the noted mtime before it is taken over or removed. The file system refuses that for a
+ *       directory of another node or of a later second, and otherwise keeps the lock from expiring for 120 s.
+ *   <li>The note is deleted before the rmdir. No note therefore outlives a release, after which this node could create
+ *       the directory again within the same second. After an expiry, this node's clock has advanced by 120 s.
+ *   <li>A mkdir that fails leaves no note. If it took effect nevertheless, nobody holds that lock, and it expires.
+ * </ul>
+ */
+public final class ClusterWideLock implements AutoCloseable {
+    private static final String NOTE = "lock-";
+
+    private final FileAccess files;
+    private final String id;
+    private final LockDirectory directory;
+    private final Path note;
+    private final OperatorConsole operator;
+
+    private ClusterWideLock(ManagedHost managedHost, String id, OperatorConsole operator) {
+        this(
+                managedHost.files(),
+                id,
+                new LockDirectory.Mounted(
+                        managedHost, EtcPve.PRIVATE.resolve("lock").resolve(id)),
+                StandardPaths.PMXCFS_RUN.resolve(NOTE + id),
+                operator);
+    }
+
+    ClusterWideLock(FileAccess files, String id, LockDirectory directory, Path note, OperatorConsole operator) {
+        this.files = files;
+        this.id = id;
+        this.directory = directory;
+        this.note = note;
+        this.operator = operator;
+    }
+
+    public static ClusterWideLock take(ManagedHost managedHost, String id, OperatorConsole operator)
+            throws IOException {
+        ClusterWideLock lock = new ClusterWideLock(managedHost, id, operator);
+        if (!lock.tryToTake()) {
+            operator.warn("trying to acquire cfs lock '" + id + "' ...");
+            if (!managedHost.time().waitUntil(LocalOperationLock.PATIENCE_SECONDS, lock::tryToTake)) {
+                throw new OperationException("cfs-lock '" + id + "' error: got lock request timeout");
+            }
+        }
+        return lock;
+    }
+
+    /**
+     * Returns the ids of the locks that this machine holds. If no command holds the {@link LocalOperationLock}, these locks
+     * were left behind.
+     */
+    public static List<String> noted(ManagedHost managedHost) throws IOException {
+        return managedHost.files().list(StandardPaths.PMXCFS_RUN).stream()
+                .map(file -> String.valueOf(file.getFileName()))
+                .filter(name -> name.startsWith(NOTE))
+                .map(name -> name.substring(NOTE.length()))
+                .toList();
+    }
+
+    /** Releases the locks that were left behind, so that other nodes need not wait for them to expire. */
+    public static void releaseAll(ManagedHost managedHost, OperatorConsole operator) throws IOException {
+        for (String id : noted(managedHost)) {
+            new ClusterWideLock(managedHost, id, operator).release();
+        }
+    }
+
+    private void release() throws IOException {
+        FileTime made = renewIfOurs();
+        files.deleteIfExists(note);
+        if (made == null) {
+            return;
+        }
+        try {
+            directory.delete();
+        } catch (AccessDeniedException noQuorum) {
+            // Only this error guarantees that nothing has changed. After any other error the rmdir may still take
+            // effect, and must not be repeated.
+            files.write(note, made.toString());
+            throw noQuorum;
+        }
+    }
+
+    boolean tryToTake() throws IOException {
+        if (!directory.isQuorate()) {
+            throw new OperationException("cfs-lock '" + id + "' error: no quorum!");
+        }
+        try {
+            directory.create();
+        } catch (FileAlreadyExistsException held) {
+            return takeOverOrAsk();
+        }
+        files.write(note, directory.mtime().toString());
+        return true;
+    }
+
+    private boolean takeOverOrAsk() throws IOException {
+        try {
+            if (renewIfOurs() != null) {
+                return true;
+            }
+            // This asks pmxcfs to remove the lock if it is older than 120 s.
+            directory.setMtime(FileTime.fromMillis(0));
+            return false;
+        } catch (AccessDeniedException | NoSuchFileException stillHeldOrJustFreed) {
+            return false;
+        }
+    }
+
+    /**
+     * Renews the lock and returns its mtime, or returns null if the directory is missing or is not the noted one.
+     *
+     * @throws AccessDeniedException if there is no quorum, or if the directory belongs to another node although its
+     *     mtime matches
+     */
+    private @Nullable FileTime renewIfOurs() throws IOException {
+        try {
+            FileTime made = directory.mtime();
+            if (!made.toString().equals(files.text(note))) {
+                return null;
+            }
+            directory.setMtime(made);
+            return made;
+        } catch (NoSuchFileException gone) {
+            return null;
+        }
+    }
+
+    /** Keeps the lock for another 120 s. Throws if the lock has been lost in the meantime. */
+    public void renew() throws IOException {
+        if (renewIfOurs() == null) {
+            throw new OperationException("cfs-lock '" + id + "' error: the lock has expired or was removed");
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            release();
+        } catch (IOException e) {
+            operator.advise(
+                    "cannot release the lock '" + id + "' now; it will be released later, or expire after 120 s: "
+                            + OperationException.of(e).text());
+        }
+    }
+}

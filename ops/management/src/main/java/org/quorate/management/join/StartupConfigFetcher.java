@@ -1,0 +1,159 @@
+package org.quorate.management.join;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.quorate.config.ClusterConfiguration;
+import org.quorate.host.StandardPaths;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.ParameterFormat;
+import org.quorate.management.ParameterSchema;
+import org.quorate.management.ValidatedParameters;
+import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.keys.ClusterCertificates;
+import org.quorate.management.keys.Secrets;
+import org.quorate.management.peer.ApiJson;
+import org.quorate.management.spi.FileAccess;
+
+/**
+ * Fetches a newer corosync.conf from the other nodes before corosync starts. With an outdated file, corosync would exit
+ * when it meets them (spec 50 §22.6), and a node that has been removed would get no answer at all. The local
+ * {@code /etc/pve} may be outdated or not mounted, so both sides authenticate with corosync's authkey.
+ */
+public final class StartupConfigFetcher {
+    public static final String PATH = "/quorate/corosync-conf";
+    public static final ParameterSchema PARAMETERS =
+            ParameterSchema.NONE.required("word", ParameterFormat.NODE).required("proof", ParameterFormat.TEXT);
+
+    /**
+     * How long to wait for an answer. A node that gives up too early stays out of the ring, and a booting machine can
+     * be slow. Nodes that are down cost only the 3 s connect timeout. corosync.service allows 45 s for the whole
+     * command.
+     */
+    private static final int PATIENCE_SECONDS = 30;
+
+    private static final Path REMOVED = StandardPaths.PMXCFS_STATE.resolve("removed");
+
+    private final ManagedHost managedHost;
+    private final FileAccess files;
+
+    public StartupConfigFetcher(ManagedHost managedHost) {
+        this.managedHost = managedHost;
+        this.files = managedHost.files();
+    }
+
+    /**
+     * Returns the corosync.conf that this node runs with, provided that it is quorate. The proof covers this node's
+     * certificate, so a man in the middle cannot relay it.
+     */
+    public JsonNode answer(ValidatedParameters parameters) throws IOException {
+        byte[] key = files.bytes(StandardPaths.AUTHKEY);
+        if (key.length == 0
+                || !Secrets.areEqual(
+                        parameters.text("proof"),
+                        Secrets.proof(
+                                key,
+                                "question",
+                                parameters.text("word")
+                                        + new ClusterCertificates(managedHost).fingerprint(managedHost.name())))) {
+            throw new OperationException(OperationException.Kind.NOT_LOGGED_IN, "authentication failure");
+        }
+        managedHost.etcPve().requireQuorum();
+        EditableCorosyncConf conf = machineConf();
+        if (conf.version() != managedHost.ring().version()) {
+            throw new OperationException("corosync.conf is being changed");
+        }
+        String text = ApiJson.asText(conf.toBytes());
+        return ApiJson.object()
+                .put("corosync_conf", text)
+                .put("proof", Secrets.proof(key, "answer", parameters.text("word") + text));
+    }
+
+    /**
+     * Installs a newer corosync.conf, or records that the cluster has removed this node. If no node answers, nothing
+     * changes.
+     */
+    public void run(OperatorConsole operator) throws IOException {
+        EditableCorosyncConf own = machineConf();
+        String name = managedHost.name();
+        byte[] key = files.bytes(StandardPaths.AUTHKEY);
+        EditableCorosyncConf newest = key.length == 0 || own.node(name).isEmpty() ? null : firstAnswer(own, name, key);
+        if (newest == null || newest.version() <= own.version()) {
+            return;
+        }
+        if (newest.node(name).isEmpty()) {
+            files.replace(
+                    REMOVED,
+                    "node '" + name + "' has been removed from cluster '" + newest.totem("cluster_name", "")
+                            + "': version " + newest.version()
+                            + " of corosync.conf does not list it. Run 'pvecm leave' here; then it can be added again",
+                    "rw-------");
+            return;
+        }
+        forgetRemoval();
+        ClusterConfiguration _ = managedHost.configuration(newest);
+        files.replace(StandardPaths.COROSYNC_CONF, newest.toBytes(), "rw-r--r--");
+        operator.print("fetched version " + newest.version() + " of corosync.conf from the cluster; this node had "
+                + own.version());
+    }
+
+    /**
+     * Returns the reason why corosync must not start, if the cluster has removed this node. A corosync.conf that was
+     * written after the removal overrides it.
+     */
+    public Optional<String> removal() throws IOException {
+        return files.exists(REMOVED)
+                        && files.exists(StandardPaths.COROSYNC_CONF)
+                        && files.status(REMOVED)
+                                        .mtime()
+                                        .compareTo(files.status(StandardPaths.COROSYNC_CONF)
+                                                .mtime())
+                                >= 0
+                ? Optional.of(files.text(REMOVED))
+                : Optional.empty();
+    }
+
+    public void forgetRemoval() throws IOException {
+        files.deleteIfExists(REMOVED);
+    }
+
+    private EditableCorosyncConf machineConf() throws IOException {
+        return EditableCorosyncConf.parse(
+                StandardPaths.COROSYNC_CONF.toString(), files.read(StandardPaths.COROSYNC_CONF));
+    }
+
+    private @Nullable EditableCorosyncConf firstAnswer(EditableCorosyncConf own, String name, byte[] key) {
+        List<Callable<EditableCorosyncConf>> questions = own.nodes().stream()
+                .filter(node -> !node.name().equals(name))
+                .flatMap(node -> node.addresses().values().stream())
+                .<Callable<EditableCorosyncConf>>map(host -> () -> ask(host, key, own.totem("cluster_name", "")))
+                .toList();
+        return managedHost.threads().firstResult(questions, PATIENCE_SECONDS).orElse(null);
+    }
+
+    private EditableCorosyncConf ask(String host, byte[] key, String cluster) throws IOException {
+        String word = Secrets.randomToken(managedHost.random());
+        String fingerprint = managedHost.https().fingerprintAt(host);
+        JsonNode answer = managedHost
+                .https()
+                .anonymous(host, fingerprint, PATIENCE_SECONDS)
+                .call("POST", PATH, Map.of("word", word, "proof", Secrets.proof(key, "question", word + fingerprint)));
+        if (!Secrets.areEqual(
+                answer.path("proof").asText(),
+                Secrets.proof(key, "answer", word + answer.path("corosync_conf").asText()))) {
+            throw new OperationException(host + " does not have the cluster's authkey");
+        }
+        EditableCorosyncConf conf = EditableCorosyncConf.parse(host, ApiJson.asBytes(answer.path("corosync_conf")));
+        if (!conf.totem("cluster_name", "").equals(cluster)) {
+            throw new OperationException(host + " belongs to another cluster");
+        }
+        return conf;
+    }
+}

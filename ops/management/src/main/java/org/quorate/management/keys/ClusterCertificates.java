@@ -1,0 +1,219 @@
+package org.quorate.management.keys;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.quorate.host.ApiClient;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.host.ClusterWideLock;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.LocalOperationLock;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.spi.FileAccess;
+import org.quorate.management.x509.CaSerialFile;
+import org.quorate.management.x509.CertificateIssuer;
+import org.quorate.management.x509.KeyPairSource;
+import org.quorate.management.x509.Pem;
+import org.quorate.management.x509.PrivateKeys;
+
+/**
+ * Manages the cluster CA, the node certificates and the keys that sign login tickets (spec 70 §1.9). The caller must
+ * hold the {@link LocalOperationLock}.
+ */
+public final class ClusterCertificates {
+    public static final Path TICKET_KEY = EtcPve.PRIVATE.resolve("authkey.key");
+    private static final Path TICKET_PUBLIC_KEY = EtcPve.ROOT.resolve("authkey.pub");
+    static final Path WWW_KEY = EtcPve.ROOT.resolve("pve-www.key");
+    static final Path CA_KEY = EtcPve.PRIVATE.resolve("pve-root-ca.key");
+    static final Path CA = EtcPve.ROOT.resolve("pve-root-ca.pem");
+    static final Path SERIAL = EtcPve.PRIVATE.resolve("pve-root-ca.srl");
+    private static final Path DAMAGED = EtcPve.PRIVATE.resolve("damaged");
+
+    /** The files that a node does not keep when it leaves the cluster. */
+    public static final List<Path> OF_THE_CLUSTER =
+            List.of(TICKET_KEY, TICKET_PUBLIC_KEY, WWW_KEY, CA_KEY, CA, SERIAL, DAMAGED);
+
+    /** The cluster-wide lock that protects all keys and certificates. */
+    static final String LOCK = "authkey";
+
+    static final int NODE_DAYS = 730;
+    private static final int LEAST_DAYS_LEFT = 14;
+
+    private final ManagedHost managedHost;
+    private final FileAccess files;
+
+    public ClusterCertificates(ManagedHost managedHost) {
+        this.managedHost = managedHost;
+        this.files = managedHost.files();
+    }
+
+    /**
+     * Returns the path of the certificate that a node presents on port 8006. An operator's custom certificate takes
+     * precedence. The key is in the same directory.
+     */
+    public Path served(String node) throws IOException {
+        Path own = EtcPve.NODES.resolve(node).resolve("pveproxy-ssl.pem");
+        return files.exists(own) ? own : nodeCertificate(node);
+    }
+
+    static Path nodeCertificate(String node) {
+        return EtcPve.NODES.resolve(node).resolve("pve-ssl.pem");
+    }
+
+    static boolean isIssuedByCluster(X509Certificate certificate) {
+        return certificate.getIssuerX500Principal().getName().contains("O=" + CertificateIssuer.CA_ORGANIZATION);
+    }
+
+    public static Path keyOf(Path certificate) {
+        return Path.of(certificate.toString().replaceFirst("\\.pem$", ".key"));
+    }
+
+    public String fingerprint(String node) throws IOException {
+        List<X509Certificate> chain = Pem.certificates(files.bytes(served(node)));
+        if (chain.isEmpty()) {
+            throw new OperationException(served(node) + " is missing or damaged; run 'pvecm updatecerts' on " + node);
+        }
+        return ApiClient.fingerprint(chain.getFirst());
+    }
+
+    /**
+     * Generates the keys and certificates that are missing or damaged, and renews this node's certificate if it expires
+     * soon.
+     *
+     * @param force whether to reissue this node's certificate in any case
+     */
+    public void update(boolean force, OperatorConsole operator) throws IOException {
+        String node = managedHost.name();
+        managedHost.etcPve().makeNodeDirectories(node);
+        try (ClusterWideLock _ = ClusterWideLock.take(managedHost, LOCK, operator)) {
+            ensureTicketKeys(operator);
+            ensureKey(WWW_KEY, KeyPairSource.Type.RSA_2048, operator);
+            KeyPair caKey = ensureKey(CA_KEY, KeyPairSource.Type.RSA_4096, operator);
+            X509Certificate authority = ensureAuthority(caKey, operator);
+            Path file = nodeCertificate(node);
+            KeyPair key = ensureKey(keyOf(file), KeyPairSource.Type.RSA_2048, operator);
+            X509Certificate present = fitting(file, key);
+            if (force || present == null || isStale(present, authority)) {
+                managedHost.etcPve().write(file, Pem.of(issue(node, key, authority, caKey)));
+            }
+        } catch (GeneralSecurityException e) {
+            throw new OperationException("cannot sign a certificate with " + CA_KEY + ": " + e.getMessage());
+        }
+    }
+
+    /** Replaces the ticket key. This invalidates all logins, and prevents a removed node from issuing new tickets. */
+    public void replaceTicketKey(OperatorConsole operator) throws IOException {
+        try (ClusterWideLock _ = ClusterWideLock.take(managedHost, LOCK, operator)) {
+            managedHost
+                    .etcPve()
+                    .write(
+                            TICKET_KEY,
+                            Pem.of(managedHost
+                                    .keys()
+                                    .generate(KeyPairSource.Type.RSA_2048)
+                                    .getPrivate()));
+            ensureTicketKeys(operator);
+        }
+    }
+
+    private void ensureTicketKeys(OperatorConsole operator) throws IOException {
+        byte[] half = Pem.of(
+                ensureKey(TICKET_KEY, KeyPairSource.Type.RSA_2048, operator).getPublic());
+        if (!Arrays.equals(half, files.bytes(TICKET_PUBLIC_KEY))) {
+            managedHost.etcPve().write(TICKET_PUBLIC_KEY, half);
+        }
+    }
+
+    private KeyPair ensureKey(Path file, KeyPairSource.Type type, OperatorConsole operator) throws IOException {
+        Optional<KeyPair> present = PrivateKeys.readPair(files.bytes(file));
+        if (present.isPresent()) {
+            return present.get();
+        }
+        KeyPair key = managedHost.keys().generate(type);
+        keepAside(file, "is empty or damaged", operator);
+        managedHost.etcPve().write(file, Pem.of(key.getPrivate()));
+        return key;
+    }
+
+    private X509Certificate ensureAuthority(KeyPair key, OperatorConsole operator)
+            throws IOException, GeneralSecurityException {
+        X509Certificate present = fitting(CA, key);
+        if (present != null) {
+            return present;
+        }
+        X509Certificate made = issuer().ca(key);
+        keepAside(CA, "does not match its key, so the other nodes also need 'pvecm updatecerts'", operator);
+        managedHost.etcPve().write(CA, Pem.of(made));
+        return made;
+    }
+
+    /** The issuer is created on demand, because that loads Bouncy Castle. */
+    private CertificateIssuer issuer() {
+        return new CertificateIssuer(managedHost.time(), managedHost.random()::nextLong);
+    }
+
+    private void keepAside(Path file, String fault, OperatorConsole operator) throws IOException {
+        if (files.exists(file)) {
+            Path kept = DAMAGED.resolve(
+                    file.getFileName() + "." + managedHost.time().instant().getEpochSecond());
+            managedHost.etcPve().write(kept, files.read(file));
+            operator.warn(file + " " + fault + "; generating a new one, and keeping the old one as " + kept);
+        }
+    }
+
+    private @Nullable X509Certificate fitting(Path certificate, KeyPair key) throws IOException {
+        List<X509Certificate> chain = Pem.certificates(files.bytes(certificate));
+        return !chain.isEmpty()
+                        && Arrays.equals(
+                                chain.getFirst().getPublicKey().getEncoded(),
+                                key.getPublic().getEncoded())
+                ? chain.getFirst()
+                : null;
+    }
+
+    /**
+     * Returns whether a node certificate was issued by an earlier cluster CA or expires soon. A certificate that the
+     * operator obtained from another CA is never stale.
+     */
+    private boolean isStale(X509Certificate present, X509Certificate authority) {
+        return isIssuedByCluster(present)
+                && (!present.getIssuerX500Principal().equals(authority.getSubjectX500Principal())
+                        || daysLeft(present) < LEAST_DAYS_LEFT);
+    }
+
+    private long daysLeft(X509Certificate certificate) {
+        return Duration.between(
+                        managedHost.time().instant(), certificate.getNotAfter().toInstant())
+                .toDays();
+    }
+
+    private X509Certificate issue(String node, KeyPair key, X509Certificate authority, KeyPair caKey)
+            throws IOException, GeneralSecurityException {
+        if (daysLeft(authority) < LEAST_DAYS_LEFT) {
+            throw new OperationException("CA expires in less than 2 weeks, unable to generate certificate.");
+        }
+        Matcher search = Pattern.compile("(?m)^(?:search|domain)[ \t]+([a-zA-Z0-9][a-zA-Z0-9.-]*[a-zA-Z0-9])")
+                .matcher(files.text(Path.of("/etc/resolv.conf")));
+        String full = search.find() ? node + '.' + search.group(1) : node;
+        BigInteger serial = CaSerialFile.next(files.text(SERIAL));
+        managedHost.etcPve().write(SERIAL, CaSerialFile.text(serial));
+        return issuer().node(
+                        new CertificateIssuer.NodeNames(node, full, managedHost.address()),
+                        key.getPublic(),
+                        serial,
+                        Duration.ofDays(Math.min(daysLeft(authority) - 2, NODE_DAYS)),
+                        authority,
+                        caKey.getPrivate());
+    }
+}

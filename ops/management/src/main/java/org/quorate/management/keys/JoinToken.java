@@ -1,0 +1,125 @@
+package org.quorate.management.keys;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+import org.quorate.base.IpAddress;
+import org.quorate.management.OperationException;
+import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.ManagedHost;
+
+/**
+ * A join token, which lets one node join for a limited time without root's password. {@code /etc/pve} stores only a
+ * hash of the secret, as the name of a file. That file holds the expiry time and, once the token is in use, the name of
+ * the node.
+ *
+ * @param host the address of a member
+ * @param fingerprint the fingerprint of that member's certificate
+ */
+public record JoinToken(String host, String fingerprint, String secret) {
+    public static final Path DIRECTORY = EtcPve.PRIVATE.resolve("invitations");
+
+    private static final String REALM = "@invitation";
+    private static final String PREFIX = "quorate1.";
+
+    /** Issues an invitation to join through this node. */
+    public static JoinToken issue(ManagedHost managedHost, Duration life) throws IOException {
+        EditableCorosyncConf _ = managedHost.etcPve().requireCluster();
+        managedHost.etcPve().requireQuorum();
+        if (managedHost.hasPveproxy()) {
+            throw new OperationException(
+                    "pveproxy serves port 8006 on this node and does not support invitations; use 'pvecm add "
+                            + managedHost.address() + "'");
+        }
+        for (Path old : managedHost.files().filesBelow(DIRECTORY)) {
+            if (!isOpen(managedHost, old.getFileName() + REALM)) {
+                managedHost.files().deleteIfExists(old);
+            }
+        }
+        JoinToken joinToken = new JoinToken(
+                managedHost.address().toString(),
+                new ClusterCertificates(managedHost).fingerprint(managedHost.name()),
+                Secrets.randomToken(managedHost.random()));
+        managedHost
+                .etcPve()
+                .write(
+                        file(userOf(joinToken.secret)),
+                        Long.toString(managedHost.time().instant().plus(life).getEpochSecond()));
+        return joinToken;
+    }
+
+    /** Returns the join token as one word that needs no shell quoting. */
+    public String text() {
+        byte[] address = IpAddress.of(host).toBytes();
+        byte[] fixed = HexFormat.of().parseHex(fingerprint.replace(":", "") + secret);
+        return PREFIX
+                + Base64.getUrlEncoder()
+                        .withoutPadding()
+                        .encodeToString(ByteBuffer.allocate(fixed.length + address.length)
+                                .put(fixed)
+                                .put(address)
+                                .array());
+    }
+
+    public static JoinToken parse(String text) throws OperationException {
+        // The token holds a 32-byte fingerprint, a 16-byte secret, and an address of 4 or 16 bytes.
+        if (!text.matches(Pattern.quote(PREFIX) + "([\\w-]{70}|[\\w-]{86})")) {
+            throw new OperationException(
+                    "this invitation is invalid or incomplete; copy the whole join token that 'pvecm invite' prints");
+        }
+        byte[] bytes = Base64.getUrlDecoder().decode(text.substring(PREFIX.length()));
+        return new JoinToken(
+                IpAddress.ofBytes(Arrays.copyOfRange(bytes, 48, bytes.length)).toString(),
+                HexFormat.ofDelimiter(":").withUpperCase().formatHex(bytes, 0, 32),
+                HexFormat.of().formatHex(bytes, 32, 48));
+    }
+
+    /** Returns the user name under which the holder of the secret logs in. */
+    public static String userOf(String secret) {
+        return Secrets.sha256(secret.getBytes(UTF_8)) + REALM;
+    }
+
+    public static boolean isUser(String user) {
+        return user.matches("[0-9a-f]{64}" + REALM);
+    }
+
+    /** Returns whether the invitation exists and has not expired. */
+    public static boolean isOpen(ManagedHost managedHost, String user) throws IOException {
+        String end = isUser(user) ? managedHost.files().text(file(user)).split(" ")[0] : "";
+        return end.matches("[0-9]{1,18}") && managedHost.time().instant().getEpochSecond() < Long.parseLong(end);
+    }
+
+    /**
+     * Binds the invitation to one node, which may retry with it. Does nothing if the user is not that of an invitation.
+     */
+    public static void claim(ManagedHost managedHost, String user, String node) throws IOException {
+        if (isUser(user)) {
+            String[] words = managedHost.files().text(file(user)).split(" ");
+            if (!isOpen(managedHost, user) || (words.length > 1 && !words[1].equals(node))) {
+                throw new OperationException(
+                        OperationException.Kind.FORBIDDEN,
+                        "the invitation has expired, or another node has used it; run 'pvecm invite' again");
+            }
+            managedHost.etcPve().write(file(user), words[0] + ' ' + node);
+        }
+    }
+
+    /** Deletes the invitation after the node has joined. */
+    public static void spend(ManagedHost managedHost, String user) throws IOException {
+        if (isUser(user)) {
+            managedHost.files().deleteIfExists(file(user));
+        }
+    }
+
+    private static Path file(String user) {
+        return DIRECTORY.resolve(user.replace(REALM, ""));
+    }
+}

@@ -1,0 +1,54 @@
+package org.quorate.tools.libqb;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.client.request.VotequorumRequests;
+import org.quorate.daemon.control.ClusterAccessException;
+import org.quorate.daemon.control.QuorumStatus.QdeviceFlag;
+import org.quorate.ipc.message.VotequorumMessages;
+import org.quorate.services.votequorum.NodeState;
+import org.quorate.services.votequorum.VotequorumInfo;
+
+/** Queries the daemon's votequorum service (spec 40 §13). */
+record VotequorumReader(VotequorumRequests<ClusterAccessException> requests) {
+    static final String PROVIDER = "corosync_votequorum";
+
+    private static final Map<QdeviceFlag, Integer> DEVICE_BITS = Map.of(
+            QdeviceFlag.REGISTERED, VotequorumInfo.QDEVICE_REGISTERED,
+            QdeviceFlag.ALIVE, VotequorumInfo.QDEVICE_ALIVE,
+            QdeviceFlag.CAST_VOTE, VotequorumInfo.QDEVICE_CAST_VOTE,
+            QdeviceFlag.MASTER_WINS, VotequorumInfo.QDEVICE_MASTER_WINS);
+
+    VotequorumInfo ofMember(int nodeId) throws ClusterAccessException {
+        VotequorumMessages.InfoResponse info = requests.info(nodeId);
+        return new VotequorumInfo(
+                nodeId,
+                NodeState.MEMBER,
+                info.votes(),
+                info.expectedVotes(),
+                info.highestExpected(),
+                info.totalVotes(),
+                info.quorum(),
+                info.flags(),
+                info.deviceVotes(),
+                info.deviceName());
+    }
+
+    static Set<QdeviceFlag> deviceFlags(VotequorumInfo info) {
+        Set<QdeviceFlag> flags = new HashSet<>();
+        DEVICE_BITS.forEach((flag, bit) -> {
+            if (info.has(bit)) {
+                flags.add(flag);
+            }
+        });
+        return flags;
+    }
+
+    void unregisterDevice(int localId) throws ClusterAccessException {
+        VotequorumInfo local = ofMember(localId);
+        if (local.has(VotequorumInfo.QDEVICE_REGISTERED)) {
+            requests.unregisterDevice(local.qdeviceName());
+        }
+    }
+}
