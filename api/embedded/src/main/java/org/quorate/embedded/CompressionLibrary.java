@@ -9,9 +9,9 @@ import org.quorate.config.cmap.Cmap;
  * libraries that it does not use. Messages that other nodes compressed with a missing library are dropped and logged.
  *
  * @param artifact the Maven artifact to depend on
- * @param witness a class whose presence shows that the library is available
+ * @param markerClass a class whose presence shows that the library is available
  */
-record CompressionLibrary(String artifact, String witness) {
+record CompressionLibrary(String artifact, String markerClass) {
     private static final CompressionLibrary AIRCOMPRESSOR =
             new CompressionLibrary("io.airlift:aircompressor", "io.airlift.compress.Compressor");
 
@@ -42,7 +42,7 @@ record CompressionLibrary(String artifact, String witness) {
 
     private boolean isThere() {
         try {
-            Class<?> _ = Class.forName(witness, false, CompressionLibrary.class.getClassLoader());
+            Class<?> _ = Class.forName(markerClass, false, CompressionLibrary.class.getClassLoader());
             return true;
         } catch (ClassNotFoundException e) {
             return false;

@@ -59,6 +59,31 @@ class ClusterLifeTest extends LiveDrills {
         assertOneCluster(one, two, three);
     }
 
+    /** The later steps restart and join nodes, which shows that the new keys are complete on disk. */
+    @Test
+    @Step(from = "threeNodes", to = "threeNodes")
+    @Order(19)
+    void theAuthkeyAndTheCaAreRotatedWithoutAMembershipChange() {
+        String ring = "corosync-quorumtool -s | grep 'Ring ID'";
+        String key = "sha256sum /etc/corosync/authkey";
+        String oldRing = one.output(ring);
+        String oldKey = one.output(key);
+        one.output("cp /etc/pve/pve-root-ca.pem /root/old-ca.pem");
+
+        two.output("pvecm rotate authkey && pvecm rotate ca");
+
+        assertThat(one.output(key))
+                .isNotEqualTo(oldKey)
+                .isEqualTo(two.output(key))
+                .isEqualTo(three.output(key));
+        String request = "curl -fsS -o /dev/null https://10.77.0.3:8006/openapi.json --cacert ";
+        one.await(request + "/etc/pve/pve-root-ca.pem");
+        assertThat(refused(one, request + "/root/old-ca.pem")).contains("certificate");
+        assertThat(one.output(ring)).isEqualTo(oldRing);
+        three.output("systemctl restart corosync");
+        assertOneCluster(one, two, three);
+    }
+
     @Test
     @Step(from = "threeNodes", to = "threeNodes")
     @Order(20)

@@ -110,7 +110,7 @@ final class OutputDigest {
         }
     }
 
-    /** If compression is not done anew, what was to be compressed counts. */
+    /** If the replay does not compress again, the digest covers the uncompressed data. */
     void compressing(byte[] message, int offset, int length) {
         sum.update(message, offset, length);
     }

@@ -1,0 +1,113 @@
+package org.quorate.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Keeps words out of the manual, the messages and the product's comments for which the field has its own term. */
+class WordingTest {
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+
+    /** Recordings of other programs are not our text. */
+    private static final Set<String> SKIPPED_FOLDERS = Set.of(".git", "target", "dist", "vectors");
+
+    private static final Pattern CHECKED_FILE =
+            Pattern.compile(".*\\.md|(?!tests/).*/src/main/.*\\.(java|js|html|json|txt|pl)|packaging/.*|quorate|check");
+
+    /** A phrase may continue on the next line of a paragraph or a comment, or in the next string literal. */
+    private static final String SPACE = "(?:\\s+(?:\\*|//|#|\"\\s*\\+\\s*\")?\\s*|\"\\s*\\+\\s*\" )";
+
+    private record Rule(Pattern avoided, String preferred) {
+        Rule(String avoided, String preferred) {
+            this(Pattern.compile("\\b(?:" + avoided.replace(" ", SPACE) + ")", Pattern.CASE_INSENSITIVE), preferred);
+        }
+    }
+
+    private static final List<Rule> RULES = List.of(
+            new Rule("data bases?\\b", "database"),
+            new Rule("name spaces?\\b", "namespace"),
+            new Rule("time lines?\\b", "timeline"),
+            new Rule("anew\\b", "again"),
+            new Rule("for ever\\b", "forever"),
+            new Rule("mend(s|ed|ing)?\\b", "fix"),
+            new Rule("ailing\\b", "degraded"),
+            new Rule("blanks\\b", "spaces"),
+            new Rule("parted\\b", "partitioned"),
+            new Rule("(stands?|stood|standing) still\\b", "stall"),
+            new Rule("(takes?|taken|took) back\\b", "roll back"),
+            new Rule("(gives?|gave) up (a|the|that) (node|peer|member)\\b", "evict"),
+            new Rule("(node|peer|member)s? (is|are|was|were) given up\\b", "evicted"),
+            new Rule("the original(s\\b|'s|[.,;:])", "corosync, pmxcfs or pvecm"),
+            new Rule("witness(es)?\\b", "QDevice or qnetd"),
+            new Rule("practice cluster|(a|the) playground\\b", "local cluster"),
+            new Rule("(java|the) virtual machine\\b", "JVM"),
+            new Rule("archive of loaded classes", "AOT cache"),
+            new Rule("(the|its|cluster's) authority's (key|certificate)", "CA"),
+            new Rule("has the turn\\b", "holds the lock"));
+
+    @Test
+    void theManualAndTheMessagesUseTheTermsOfTheField() throws IOException {
+        List<Path> files = checkedFiles();
+        List<String> findings = new ArrayList<>();
+        for (Path file : files) {
+            findings(Files.readString(ROOT.resolve(file))).forEach(finding -> findings.add(file + ":" + finding));
+        }
+        assertThat(files)
+                .contains(Path.of("README.md"), Path.of("docs/glossary.md"))
+                .anyMatch(file -> file.endsWith("Daemon.java"))
+                .anyMatch(file -> file.endsWith("panels.js"));
+        assertThat(findings).as("see docs/glossary.md").isEmpty();
+    }
+
+    @Test
+    void aPhraseIsFoundAcrossLinesAndLiteralsButNotInsideAnotherWord() {
+        assertThat(findings("/**\n * Opens the data\n * base. */ log(\"the ring stood \"\n + \"still\");"))
+                .containsExactly("2: write \"database\"", "3: write \"stall\"");
+        assertThat(findings("We recommend that the original bytes of the database are kept forever."))
+                .isEmpty();
+    }
+
+    private static List<String> findings(String text) {
+        return RULES.stream()
+                .flatMap(rule -> rule.avoided
+                        .matcher(text)
+                        .results()
+                        .map(found ->
+                                text.substring(0, found.start() + 1).lines().count() + ": write \"" + rule.preferred
+                                        + '"'))
+                .toList();
+    }
+
+    private static List<Path> checkedFiles() throws IOException {
+        List<Path> files = new ArrayList<>();
+        Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                return SKIPPED_FOLDERS.contains(directory.getFileName().toString())
+                        ? FileVisitResult.SKIP_SUBTREE
+                        : FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                Path relative = ROOT.relativize(file);
+                if (attributes.isRegularFile()
+                        && CHECKED_FILE.matcher(relative.toString()).matches()) {
+                    files.add(relative);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return files;
+    }
+}
