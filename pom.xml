@@ -77,14 +77,14 @@
     <jgroups.version>5.5.7.Final</jgroups.version>
     <jmh.version>1.37</jmh.version>
 
-    <!-- The long tests run only if this is cleared, as ./check does to choose by tags itself. -->
+    <!-- The long tests run only if this property is empty. ./check clears it, and selects tests by their tags itself. -->
     <excludedTestGroups>soak</excludedTestGroups>
     <spotless.goal>check</spotless.goal>
-    <!-- false in modules whose packages applications use -->
+    <!-- Modules whose packages are used by applications set this to false. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The JVM of most modules' tests lives for seconds, in which the optimizing compiler costs more than it saves. -->
     <surefire.compiler>-XX:TieredStopAtLevel=1</surefire.compiler>
-    <!-- Modules whose tests compute for long use that compiler, but later and with less inlining, which saves a quarter of their CPU time. -->
+    <!-- Modules with long CPU-bound tests use that compiler, but later and with less inlining, which saves a quarter of their CPU time. -->
     <surefire.optimizing>-XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=40000
       -XX:MaxInlineLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:LoopOptsCount=5</surefire.optimizing>
     <surefire.argLine>-Xms300m -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages ${surefire.compiler}
@@ -240,9 +240,10 @@
   </build>
 
   <profiles>
-    <!-- For a first look, and for those who want the artifacts: no tests, formatter or lint, but jars of sources and Javadoc. It builds in
-         folders of its own, so that a checked build compiles everything itself. .mvn/jvm.config turns it off, and opens the compiler for
-         the formatter. A build inside another project does not read that file, and so is unchecked. -->
+    <!-- This profile is for a first build, and for users who only want the artifacts. It skips the tests, the formatter and lint, and
+         adds jars of sources and Javadoc. It builds in separate directories, so that a checked build compiles everything itself.
+         .mvn/jvm.config turns the profile off, and opens the compiler's packages to the formatter. A build inside another project does
+         not read that file, and so is unchecked. -->
     <profile>
       <id>unchecked</id>
       <activation><property><name>unchecked</name><value>!false</value></property></activation>

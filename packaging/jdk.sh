@@ -1,16 +1,16 @@
 # shellcheck shell=sh
 # Sourced by the scripts of the source tree: sets JAVA_HOME to a Java 25 or newer, or explains what to install and returns 1.
-# Looks at JAVA_HOME, at java on the PATH, then at /usr/lib/jvm, newest first.
+# It tries JAVA_HOME, then java on the PATH, and then the newest Java in /usr/lib/jvm.
 
 jdk_required=25
 
-# Prints the feature release of the Java home $1 (25 for 25.0.1), nothing if there is none.
+# Prints the feature release of the Java home $1 (25 for 25.0.1), or nothing if there is none.
 jdk_release() {
     [ -x "$1/bin/java" ] && [ -r "$1/release" ] || return 0
     sed -n 's/^JAVA_VERSION="\(1\.\)\{0,1\}\([0-9][0-9]*\).*/\2/p' "$1/release"
 }
 
-# Succeeds if $1 is a Java home of the release needed.
+# Succeeds if $1 is a Java home of the required release or newer.
 jdk_fits() {
     jdk_found=$(jdk_release "$1")
     [ -n "$jdk_found" ] && [ "$jdk_found" -ge "$jdk_required" ]

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-base</artifactId>
   <name>Quorate base</name>
-  <description>Identifiers, codec conventions, timers, log events as data.</description>
+  <description>Identifiers, codec conventions, timers and log events.</description>
   <properties>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-clusterfs</artifactId>
   <name>Quorate cluster file system</name>
-  <description>The replicated tree of configuration files.</description>
+  <description>The logic of the cluster file system: the files of /etc/pve and their replication.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-engine</artifactId>
   <name>Quorate engine</name>
-  <description>Node: knet, totem and services composed into one deterministic object.</description>
+  <description>Combines knet, totem and the services into one deterministic node.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-config</artifactId></dependency>

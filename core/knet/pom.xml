@@ -15,7 +15,7 @@
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-config</artifactId></dependency>
-    <!-- for all but zlib; who runs a node that may meet them brings them along -->
+    <!-- Every compression model except zlib needs these libraries. A program whose node may use such a model must provide them. -->
     <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><optional>true</optional></dependency>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-services</artifactId>
   <name>Quorate services</name>
-  <description>sync, cpg, quorum, votequorum, cfg and cmap between nodes.</description>
+  <description>The node-to-node part of corosync's services: sync, cpg, quorum, votequorum, cfg and cmap.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-config</artifactId></dependency>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-simulation</artifactId>
   <name>Quorate simulation</name>
-  <description>Virtual network, clock and faults for many nodes; invariants.</description>
+  <description>Simulates a cluster with a virtual network and clock, injects faults, and checks invariants.</description>
   <properties>
     <surefire.compiler>${surefire.optimizing}</surefire.compiler>
   </properties>

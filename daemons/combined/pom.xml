@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-combined</artifactId>
   <name>Quorate combined daemon</name>
-  <description>The ring daemon and the cluster file system in one process.</description>
+  <description>The cluster daemon and the cluster file system in one process.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-daemon</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-pmxcfs</artifactId></dependency>

@@ -40,7 +40,7 @@
 
   <build>
     <plugins>
-      <!-- All jars side by side in target/dist/lib: the module path of the launcher. -->
+      <!-- All jars are copied into target/dist/lib, which is the launcher's module path. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

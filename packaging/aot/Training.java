@@ -18,8 +18,8 @@ import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 
 /**
- * The work from which the launcher's archive for the daemon learns what a busy node executes: waits for the ring, sends single
- * messages and floods, through the given control socket and as a client of libcpg, then shuts the node down.
+ * Generates the load for recording the daemon's AOT cache. It waits for the ring to form, sends single messages and
+ * floods through the given control socket and as a libcpg client, and then shuts the node down.
  */
 final class Training {
     private static final int NODES = 2;
@@ -45,12 +45,12 @@ final class Training {
         }
     }
 
-    /** A client such as libcpg makes, in a group of its own. */
+    /** A client that connects through libqb, as libcpg does, and joins a process group. */
     private static final class LibraryClient implements AutoCloseable {
         private final IpcClient ipc;
         private final byte[] buffer = new byte[IpcSettings.CLIENT_BUFFER_BYTES];
 
-        /** @param sockets directory of the node's own, for the machine's names are not the training's */
+        /** Connects through the node's private socket directory. The training does not use the machine's socket names. */
         LibraryClient(Path sockets) throws PosixException {
             ipc = IpcClient.connect("cpg", IpcSettings.CLIENT_BUFFER_BYTES, sockets.toString());
             byte[] join =
@@ -58,7 +58,7 @@ final class Training {
             demand(ipc.call(join, join.length, buffer));
         }
 
-        /** Sends messages, with so many of them at most sent and not yet delivered. */
+        /** Sends messages, with at most {@code window} of them sent but not yet delivered. */
         void send(int count, int bytes, int window) throws InterruptedException {
             byte[] message = CpgDataMessages.Multicast.encode(0, new byte[bytes]);
             int sent = 0;
@@ -137,7 +137,7 @@ final class Training {
                 }
                 access.close();
             } catch (ClusterAccessException notYet) {
-                // it starts
+                // The daemon is still starting.
             }
             Thread.sleep(100);
         }

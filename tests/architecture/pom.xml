@@ -11,7 +11,7 @@
   </parent>
   <artifactId>quorate-architecture</artifactId>
   <name>Quorate architecture</name>
-  <description>Tests of the rules that hold between all modules; nothing that ships.</description>
+  <description>Tests of the architecture rules that apply to all modules. This module is not shipped.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-bench</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-testkit</artifactId><scope>test</scope></dependency>

@@ -11,12 +11,12 @@
   </parent>
   <artifactId>quorate-bench</artifactId>
   <name>Quorate bench</name>
-  <description>Benchmarks against the real programs; nothing that ships.</description>
+  <description>Benchmarks against the real programs. This module is not shipped.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-system</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId><version>${jgroups.version}</version></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
-    <!-- Run by tests/bench/run, not by the build: what it generates does not pass the checkers. -->
+    <!-- tests/bench/run runs this annotation processor. The build does not, because the generated code does not pass its checks. -->
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version><scope>runtime</scope></dependency>
   </dependencies>
   <build>

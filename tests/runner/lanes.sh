@@ -1,23 +1,23 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # check and its parts share their variables
-# Sourced by check: builds once, and then runs the selected tests in lanes, side by side.
+# Sourced by check: builds once, and then runs the selected tests in parallel lanes.
 #
-# Tests of real processes mostly wait, and need the CPU at once when they need it. Pure tests only compute, and do not care when. So
-# the first get a high priority and the second a low one, and together they keep the CPUs busy.
+# Tests of real processes mostly wait, but are sensitive to scheduling delays. Pure tests are CPU-bound, and do not depend on timing. So
+# the former get a high priority and the latter a low one, and together they keep the CPUs busy.
 
 logs=$root/target/check
 failed_steps=()
 
-# A command that runs a lane's Maven, if any.
+# An optional wrapper command under which each lane runs Maven.
 around=()
 
-# Maven's own JVM lives for minutes and has the CPUs to share, so the optimizing compiler would cost more than it saves.
+# Maven's own JVM lives for minutes and shares the CPUs with the tests, so the optimizing compiler would cost more than it saves.
 export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xms256m --sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}"
 
 say() {
     printf 'check: %d:%02d %s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$*"
 }
 
-# Runs a command with its output in the log $1, and shows which test classes it has finished, and what it has cost.
+# Runs a command with its output in the log $1, and shows which test classes it has finished, and its CPU time.
 logged() {
     local name=$1 line TIMEFORMAT=$'\n''%0U+%0S s of CPU time'
     shift
@@ -63,12 +63,13 @@ lane() {
     done
     [ ${#own[@]} -gt 0 ] || return 0
     # A test that fails must not keep the modules after it from being tested; the report reads the results.
-    # jar:jar leaves the jars as they are, and only tells Maven where they lie. The order starts the longest story, ThreeMachinesTest, first.
+    # jar:jar leaves the jars as they are, and only tells Maven where they are.
+    # The run order starts the longest test, ThreeMachinesTest, first.
     logged "$name" "${around[@]}" nice -n "$niceness" mvn "${maven_options[@]}" -pl "$(joined "${own[@]}")" -am jar:jar surefire:test \
         "-Dtest=$(joined "${patterns[@]}")" "-Dgroups=($tags)$lane_tags" -DexcludedTestGroups= "-DforkCount=$forks" \
         "-DtempDir=surefire-$name" -Dsurefire.runOrder=reversealphabetical \
         -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore=true || return
-    # Maven ignores a JVM that has crashed, too, and then no report tells of it.
+    # Maven also ignores a crashed JVM, and no test report shows the crash, so search the log for it.
     ! grep -qE 'SurefireBooterForkException|There was an error in the forked process' "$logs/$name.log"
 }
 
@@ -80,13 +81,13 @@ prepare_machine() {
     fi
 }
 
-# Makes the package once, and lets the system tests run its programs: they are what ships, and start from their AOT caches.
+# Builds the package once, and lets the system tests run its programs, because those are what ships, and start from their AOT caches.
 use_package() {
     local out=$logs/package
     logged package nice -n -15 packaging/make --no-tarball ops/cli/target/dist/lib "$out" || return
     rm -rf "$out/files" && dpkg-deb -x "$out"/quorate_*.deb "$out/files" || return
     maven_options+=("-Dinterop.package=$(echo "$out"/quorate_*.deb)" -Dinterop.quorate=/usr/lib/quorate/quorate)
-    # With a private /dev/shm, the shared memory of killed daemons goes when the lane ends.
+    # With a private /dev/shm, the shared memory of killed daemons is freed when the lane ends.
     around=(packaging/mounted "$out/files" sh -ec 'mount -t tmpfs shm /dev/shm; exec "$@"' -)
 }
 
@@ -94,10 +95,10 @@ run_lanes() {
     local core_jvms=1 ring_jvms=2
     [ -z "$soak" ] || core_jvms=2 ring_jvms=3
     start unit lane unit -10 1 '' '^(platform|api|daemons|ops)/|^tests/bench$'
-    # Each further JVM would compile the simulation again. This lane has more to do than the next, so it gets a larger share.
+    # Each additional JVM would JIT-compile the simulation again. This lane has more work than the next, so it gets a higher priority.
     start core lane core 17 "$core_jvms" '' '^core/'
     start architecture lane architecture 19 1 '' '^tests/architecture$'
-    # A single class is quicker without the package, or makes it itself.
+    # A single test class runs faster without the package, or builds the package itself.
     if [ -n "${selected[tests/system]:-}" ] && [ "$mode" != test ] && command -v dpkg-deb >/dev/null; then
         use_package || failed_steps+=(package)
     fi
@@ -106,7 +107,7 @@ run_lanes() {
         start rings lane rings -10 "$ring_jvms" '&!machines&!timed' '^tests/system$'
     fi
     finish_steps
-    # These long tests measure a bound that is a matter of safety, and other tests would distort it.
+    # These long tests measure a safety-critical time limit. They run alone, because other tests would distort the measurement.
     if [ "$tags" != '!soak' ] && [[ " ${failed_steps[*]} " != *' package '* ]]; then
         start timed lane timed -10 2 '&timed' '^tests/system$'
         finish_steps

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by check: installs what the tests need of the machine.
+# Sourced by check: installs the Debian packages that the tests need.
 
 packages=(
     corosync libcpg-dev libcmap-dev libcfg-dev libquorum-dev libvotequorum-dev libsam-dev corosync-notifyd corosync-qdevice corosync-qnetd
@@ -18,7 +18,7 @@ missing_packages() {
     done
 }
 
-# It waits for the lock of dpkg, because a machine that has just booted often installs its updates.
+# Installs packages. It waits for dpkg's lock, because a machine that has just booted often installs its updates.
 apt_install() {
     DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=600 install -y --no-install-recommends "$@"
 }
@@ -31,6 +31,6 @@ install_packages() {
         return
     fi
     mapfile -t missing < <(missing_packages)
-    # The first try spares the update if the package lists are there already.
+    # The first attempt avoids 'apt-get update' if the package lists are already present.
     [ ${#missing[@]} -eq 0 ] || apt_install "${missing[@]}" || { apt-get update && apt_install "${missing[@]}"; }
 }

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # check and its parts share their variables
-# Sourced by check: tells what came of the run, from surefire's reports.
+# Sourced by check: summarizes the results of the run from surefire's reports.
 
 SLOWEST_CLASSES=20
 
@@ -22,7 +22,7 @@ show_failures() {
         cat ./*/*/target/surefire-reports/"$name".txt | cut -c 1-400 | head -n 150
     done
     for name in "${failed_steps[@]}"; do
-        echo "check: the step '$name' has failed; the whole log is ${logs#"$root"/}/$name.log"
+        echo "check: the step '$name' has failed; the full log is ${logs#"$root"/}/$name.log"
         { grep -m 60 -E '^\[(ERROR|WARNING)\] [^*]' "$logs/$name.log" || tail -n 20 "$logs/$name.log"; } | cut -c 1-400
     done
 }
@@ -39,7 +39,7 @@ summarize_failures() {
     done
 }
 
-# Prints the failures, the slowest classes and one last line. It fails if a test or a step has failed, or if no test has run.
+# Prints the failures, the slowest classes and a summary line. It fails if a test or a step has failed, or if no test has run.
 report() {
     local results passed failed skipped last
     results=$(class_results)

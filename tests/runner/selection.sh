@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # check and its parts share their variables
 # Sourced by check: decides which tests run.
 
-# The folders of all modules, in the order of the build.
+# The directories of all modules, in build order.
 mapfile -t modules < <(sed -n 's|.*<module>\(.*\)</module>.*|\1|p' pom.xml)
 
 # For each module that has tests to run, surefire's patterns for them.
@@ -10,7 +10,7 @@ declare -A selected=()
 # JUnit's tag expression for the tests to run.
 tags='!soak'
 
-# What the last line of the report names as left out.
+# The descriptions of the tests that were left out, for the last line of the report.
 left_out=()
 
 select_modules() {
@@ -42,7 +42,7 @@ select_test() {
     local method=${1#"$class"}
     while read -r source; do
         select_class "$source" "$method"
-        # A long test runs if it is asked for by name.
+        # A long test runs if it is selected by name.
         if [ -n "$method$soak" ] || grep -q '^@Tag("soak")' "$source"; then
             tags='soak|!soak'
         fi
@@ -62,7 +62,7 @@ select_dependents() {
     done
 }
 
-# Selects the modules whose tests or POM name the file $1 or one of its folders by a path from the root.
+# Selects the modules whose tests or POM name the file $1 or one of its parent directories by a path from the repository root.
 select_readers() {
     local path=$1 reader
     while [[ $path == */* ]]; do
@@ -73,7 +73,7 @@ select_readers() {
     done
 }
 
-# Selects the tests that search all modules for files of the kind of $1.
+# Selects the tests that scan all modules for files of the same type as $1.
 select_scanners() {
     local test
     if [[ $1 == */src/main/*.java ]]; then

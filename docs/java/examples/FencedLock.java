@@ -5,10 +5,11 @@ import org.quorate.client.ClusterTimeoutException;
 import org.quorate.client.replicated.ClusterLock;
 
 /**
- * A lock that one member has at a time, with a fencing token for each grant. A member that is gone, or in a part of the cluster without
- * quorum, has lost it; what it does with it after a long pause is for the resource to refuse, by the token (FencingGate).
+ * Demonstrates a cluster-wide lock with a fencing token for each grant. A member loses the lock when it fails or is in
+ * a partition without quorum. A member that was paused may not know that yet, so the protected resource must reject
+ * stale tokens (see {@code FencingGate}).
  *
- * <p>Lines of the standard input: {@code lock}, {@code unlock}.
+ * <p>The program reads the commands {@code lock} and {@code unlock} from standard input.
  *
  * <pre>
  * docs/java/examples/run FencedLock

@@ -2,8 +2,9 @@ import java.util.Scanner;
 import org.quorate.client.Cluster;
 
 /**
- * One member leads. It stays the leader until it is gone; then another one becomes it, in the part of the cluster that has quorum. Each
- * leadership has a fencing token, so that what the leader acts on can refuse one that does not know yet that it is none.
+ * Demonstrates leader election. A member stays the leader until it fails or leaves, and then a member in the partition
+ * with quorum takes over. Each term has a fencing token, with which a resource can reject a former leader that does not
+ * know yet that it has been replaced.
  *
  * <pre>
  * docs/java/examples/run LeaderElection
@@ -12,7 +13,7 @@ import org.quorate.client.Cluster;
 final class LeaderElection {
     private LeaderElection() {}
 
-    private static void tell(org.quorate.client.replicated.LeaderElection.Leadership now) {
+    private static void print(org.quorate.client.replicated.LeaderElection.Leadership now) {
         if (now.isOwn()) {
             System.out.println("I lead, term " + now.term());
         } else if (now.leader().isPresent()) {
@@ -25,7 +26,7 @@ final class LeaderElection {
     public static void main(String[] arguments) {
         try (Cluster cluster = Cluster.connect();
                 var _ = org.quorate.client.replicated.LeaderElection.join(
-                        cluster, "example-leader", LeaderElection::tell);
+                        cluster, "example-leader", LeaderElection::print);
                 Scanner input = new Scanner(System.in)) {
             while (input.hasNextLine()) {
                 input.nextLine();

@@ -7,7 +7,8 @@ import org.quorate.client.ClusterTimeoutException;
 import org.quorate.client.replicated.ReplicatedMap;
 
 /**
- * A number that every member has alike. Lines of the standard input are added to it; each change is printed by all members.
+ * Demonstrates a counter that is replicated to all members. Each line of standard input is a number to add, and every
+ * member prints each new value.
  *
  * <pre>
  * docs/java/examples/run ReplicatedCounter
@@ -15,18 +16,18 @@ import org.quorate.client.replicated.ReplicatedMap;
  */
 final class ReplicatedCounter {
     private static final String KEY = "count";
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private ReplicatedCounter() {}
 
-    /** Of several members that add at once one is the first; the others try again with what it left. */
+    /** Adds with compare-and-set. If several members add at once, one succeeds and the others retry. */
     private static void add(ReplicatedMap map, long number) {
         boolean done = false;
         while (!done) {
             byte[] now = map.get(KEY).orElse(null);
             byte[] next = Long.toString((now == null ? 0 : Long.parseLong(new String(now, UTF_8))) + number)
                     .getBytes(UTF_8);
-            done = now == null ? map.putIfAbsent(KEY, next, PATIENCE) : map.replace(KEY, now, next, PATIENCE);
+            done = now == null ? map.putIfAbsent(KEY, next, TIMEOUT) : map.replace(KEY, now, next, TIMEOUT);
         }
     }
 
