@@ -72,7 +72,7 @@ final class MissingMemberReporter {
         log.log(
                 LogSubsystem.TOTEM,
                 Level.WARNING,
-                "node %s (%s) has not been in the ring for %d s: it is down or cut off, or a firewall drops UDP port %d%s",
+                "node %s (%s) has not been in the ring for %d s: it is down or unreachable, or a firewall drops UDP port %d%s",
                 Integer.toUnsignedString(member.nodeId()),
                 member.address(0).map(Object::toString).orElse("no address"),
                 CHECK_INTERVAL_NANOS / 1_000_000_000L,

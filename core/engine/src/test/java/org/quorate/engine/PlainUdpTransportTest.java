@@ -104,7 +104,7 @@ final class PlainUdpTransportTest {
                 .singleElement()
                 .asString()
                 .startsWith(
-                        "[TOTEM] node 3 (10.0.0.3) has not been in the ring for 30 s: it is down or cut off, or a firewall"
+                        "[TOTEM] node 3 (10.0.0.3) has not been in the ring for 30 s: it is down or unreachable, or a firewall"
                                 + " drops UDP port 5405" + cause);
     }
 

@@ -313,7 +313,7 @@ final class ReloadTest {
         assertThat(inMemoryNodeNetwork.station(1).lines)
                 .anySatisfy(line -> assertThat(line)
                         .contains("node 3 (10.0.0.3 link 0)")
-                        .contains("packets that fail authentication: its authkey differs, or crypto is off there"));
+                        .contains("packets that fail authentication: the sender has a different authkey, or has crypto disabled"));
     }
 
     @Test

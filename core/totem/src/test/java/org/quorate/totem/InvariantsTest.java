@@ -30,7 +30,7 @@ class InvariantsTest {
                         "members [1,2,3]",
                         "released 0, delivered ffffffff")
                 .satisfies(broken ->
-                        assertThat(broken.getStackTrace()[0].getFileName()).isEqualTo("Ordering.java"));
+                        assertThat(broken.getStackTrace()[0].getFileName()).isEqualTo("TotalOrderBuffer.java"));
     }
 
     @Test

@@ -125,18 +125,18 @@ final class FsBackupTest {
             put("a", "1");
             byte[] before = Files.readAllBytes(InProcessPmxcfs.database(state));
             assertThat(fs("backup", InProcessPmxcfs.database(state).toString())).isEqualTo(ExitCode.ERROR);
-            assertThat(console.err()).contains("is the data base of a pmxcfs: choose another name");
+            assertThat(console.err()).contains("is pmxcfs's own database: choose another name");
             assertThat(Files.readAllBytes(InProcessPmxcfs.database(state))).isEqualTo(before);
             assertThat(fs("backup", backups.resolve("none/b.db").toString())).isEqualTo(ExitCode.ERROR);
-            assertThat(console.err()).contains("none is no directory");
+            assertThat(console.err()).contains("none is not a directory");
             assertThat(fs("backup", backups.toString())).isEqualTo(ExitCode.ERROR);
-            assertThat(console.err()).contains("is no file");
+            assertThat(console.err()).contains("is not a regular file");
         }
         Path empty = Files.createFile(backups.resolve("empty.db"));
         console.clear();
         assertThat(Main.execute("fs", "backup", "--database", empty.toString(), backups + "/b.db"))
                 .isEqualTo(ExitCode.ERROR);
-        assertThat(console.err()).contains("holds no tree");
+        assertThat(console.err()).contains("is empty: nothing was ever stored in it");
         assertThat(names(backups)).containsExactly("empty.db");
     }
 
@@ -144,10 +144,10 @@ final class FsBackupTest {
     void aRestoreShowsWhatItWouldDoAndDoesIt() throws Exception {
         Path backup = backedUp();
         String lines = """
-                changes  a, 7 bytes to 9 bytes
-                goes     new, 1 byte
-                comes    priv/key, 6 bytes
-                version 8, 4 entries, 15 bytes would take the place of version 15, 4 entries, 8 bytes
+                changed  a, 7 bytes to 9 bytes
+                removed  new, 1 byte
+                added    priv/key, 6 bytes
+                version 8, 4 entries, 15 bytes would replace version 15, 4 entries, 8 bytes
                 """;
         assertThat(offline("restore", "--dry-run", backup.toString())).isZero();
         assertThat(console.out()).isEqualTo(lines);
@@ -160,10 +160,10 @@ final class FsBackupTest {
                             "" + backup))
                     .isZero();
             assertThat(console.out())
-                    .isEqualTo(lines + "A pmxcfs runs on " + InProcessPmxcfs.database(state)
+                    .isEqualTo(lines + "pmxcfs is using " + InProcessPmxcfs.database(state)
                             + ": stop it before the restore.\n");
             assertThat(offline("restore", backup.toString())).isEqualTo(ExitCode.ERROR);
-            assertThat(console.err()).contains("a pmxcfs runs on ").contains("stop it first");
+            assertThat(console.err()).contains("pmxcfs is using ").contains("stop it first");
         }
         JsonNode before = verified(InProcessPmxcfs.database(state));
         // The files that a killed process leaves next to its database would be mistaken for those of the restored one.
@@ -174,8 +174,8 @@ final class FsBackupTest {
         String[] said = console.out().split("\n");
         assertThat(said).hasSize(2);
         assertThat(said[0]).startsWith("restored version 8, 4 entries, 15 bytes, checksum ");
-        assertThat(said[1]).startsWith("what was there is kept: " + state + "/config.db.before-restore-");
-        Path kept = Path.of(said[1].substring("what was there is kept: ".length()));
+        assertThat(said[1]).startsWith("the previous database is saved as " + state + "/config.db.before-restore-");
+        Path kept = Path.of(said[1].substring("the previous database is saved as ".length()));
         String mark = kept.getFileName().toString().substring("config.db".length());
         assertThat(names(state))
                 .containsExactly(
@@ -206,18 +206,18 @@ final class FsBackupTest {
                 assertThat(console.err())
                         .containsAnyOf(
                                 bad + " is damaged: ",
-                                bad + " holds no tree: ",
-                                bad + " is not there or may not be read");
+                                bad + " is empty: ",
+                                bad + " does not exist or is not readable");
             }
         }
         assertThat(offline("restore", damaged.toString())).isEqualTo(ExitCode.ERROR);
-        assertThat(console.err()).endsWith("\nThe way out: take another backup. Nothing was changed.\n");
+        assertThat(console.err()).endsWith("\nTo fix: use a different backup. Nothing was changed.\n");
         assertThat(Files.readAllBytes(InProcessPmxcfs.database(state))).isEqualTo(present);
         assertThat(names(state)).containsExactly(".pmxcfs.lockfile", "changes", "config.db");
 
         Files.write(InProcessPmxcfs.database(state), Arrays.copyOf(whole, whole.length / 2));
         assertThat(offline("restore", "--dry-run", backup.toString())).isZero();
-        assertThat(console.out()).startsWith("The present one cannot be compared: ");
+        assertThat(console.out()).startsWith("Cannot compare with the current database: ");
         assertThat(offline("restore", backup.toString())).as(console.err()).isZero();
         assertThat(verified(InProcessPmxcfs.database(state)).get("checksum"))
                 .isEqualTo(verified(backup).get("checksum"));
@@ -260,7 +260,7 @@ final class FsBackupTest {
         String said = backupRestorer
                 .run(backup, LocalDateTime.of(2026, 1, 2, 3, 4, 5))
                 .getLast();
-        assertThat(verified(Path.of(said.substring("what was there is kept: ".length())))
+        assertThat(verified(Path.of(said.substring("the previous database is saved as ".length())))
                         .get("checksum"))
                 .isEqualTo(running.get("checksum"));
         assertThat(verified(InProcessPmxcfs.database(killed)).get("checksum"))
@@ -289,13 +289,13 @@ final class FsBackupTest {
         }
         assertThat(offline("restore", backup.toString())).as(console.err()).isZero();
         assertThat(console.out())
-                .contains("If a node that runs has a tree of a version above 4, this node takes that one");
+                .contains("If a running node has a database version above 4, this node copies that database");
         assertThat(offline("restore", "--newer-than", "1000", backup.toString()))
                 .as(console.err())
                 .isZero();
         assertThat(console.out())
                 .startsWith("restored version 1001, ")
-                .contains("Nodes whose trees have versions below 1001 take this tree when it joins");
+                .contains("Nodes with a database version below 1001 copy the restored files when this node joins");
         assertThat(verified(InProcessPmxcfs.database(state)).get("tree_version").asInt())
                 .isEqualTo(1001);
         assertThat(offline("restore", "--newer-than", "2", backup.toString())).isZero();

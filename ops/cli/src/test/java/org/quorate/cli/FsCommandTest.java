@@ -102,9 +102,9 @@ final class FsCommandTest {
         assertThat(newest.get("tree_version").asInt()).isEqualTo(11);
 
         assertThat(fs("show", guest + "@11")).isEqualTo(1);
-        assertThat(console.err()).contains("was deleted in version 11; before, it was '" + guest + "@10'");
+        assertThat(console.err()).contains("was deleted in version 11; the previous version is '" + guest + "@10'");
         assertThat(fs("show", guest + "@6")).isEqualTo(1);
-        assertThat(console.err()).contains("its oldest version that is kept is 7");
+        assertThat(console.err()).contains("the oldest retained version is 7");
         assertThat(fs("show", guest)).isEqualTo(ExitCode.USAGE);
         assertThat(fs("show", guest + "@7")).isZero();
         assertThat(console.out()).startsWith("cores: 2\n");
@@ -149,7 +149,7 @@ final class FsCommandTest {
         assertThat(document.get("entries").get(0).get("size").asInt()).isEqualTo(4);
         assertThat(fs("rm", "c.cfg")).isZero();
         assertThat(fs("rm", "c.cfg")).isEqualTo(ExitCode.ERROR);
-        assertThat(console.err()).isEqualTo("quorate: 'c.cfg': not there\n");
+        assertThat(console.err()).isEqualTo("quorate: 'c.cfg': no such file or directory\n");
         assertThat(fs("rm", "priv")).isEqualTo(ExitCode.ERROR);
         assertThat(console.err()).isEqualTo("quorate: 'priv': not empty\n");
     }
@@ -178,7 +178,7 @@ final class FsCommandTest {
         assertThat(console.out()).isEqualTo("2 files copied to " + copy + "\n");
         assertThat(copy.resolve("nodes/a")).hasContent("1");
         assertThat(fs("export", copy.toString())).isEqualTo(ExitCode.ERROR);
-        assertThat(console.err()).contains("is there already");
+        assertThat(console.err()).contains("already exists");
         Files.writeString(copy.resolve("nodes/a"), "changed");
         Files.createDirectory(copy.resolve("more"));
         assertThat(fs("import", "--dry-run", copy.toString())).isZero();
@@ -240,7 +240,7 @@ final class FsCommandTest {
         console.clear();
         assertThat(Main.execute("fs", "verify", "--database", damaged.toString()))
                 .isEqualTo(ExitCode.ERROR);
-        assertThat(console.err()).contains("is damaged: ").contains("The way out: ");
+        assertThat(console.err()).contains("is damaged: ").contains("To fix: ");
     }
 
     @Test

@@ -306,7 +306,7 @@ final class FsConflictsTest {
                 tree -> tree.move(ON_A, ON_B).replace(ON_B, "loser").delete("nodes/a/qemu-server"),
                 tree -> tree.mkdir("other"));
         assertThat(conflicts("--restore", ON_A)).isEqualTo(ExitCode.ERROR);
-        assertThat(console.err()).contains("the kept tree has this guest at '" + ON_B + "'");
+        assertThat(console.err()).contains("the saved copy has this guest at '" + ON_B + "'");
 
         restore();
 
@@ -365,7 +365,7 @@ final class FsConflictsTest {
 
         assertThat(conflicts("--restore", "mine", "min")).isEqualTo(ExitCode.ERROR);
 
-        assertThat(console.err()).contains("'min': the trees do not differ there");
+        assertThat(console.err()).contains("'min': the saved copy does not differ at this path");
         assertThat(files()).containsOnlyKeys("theirs");
     }
 
@@ -374,11 +374,11 @@ final class FsConflictsTest {
         Path first = mergeOneFileEach();
         Path second = Files.copy(first, Path.of(first.toString().replace(".conflict-1-", ".conflict-2-")));
         assertThat(conflicts()).isZero();
-        assertThat(console.out()).startsWith("Kept tree 2,").contains("(--tree 1)");
+        assertThat(console.out()).startsWith("Saved copy 2,").contains("(--tree 1)");
 
         assertThat(conflicts("--discard")).isEqualTo(ExitCode.USAGE);
         assertThat(conflicts("--discard", "--tree", "3")).isEqualTo(ExitCode.ERROR);
-        assertThat(console.err()).contains("no kept tree has the number 3; this node has 1, 2");
+        assertThat(console.err()).contains("no saved copy has the number 3; this node has 1, 2");
         assertThat(conflicts("--discard", "--tree", "1")).isZero();
         assertThat(first).doesNotExist();
         assertThat(second).exists();

@@ -105,7 +105,7 @@ class NonUtf8FileNamesTest {
                 .as(console.err())
                 .isZero();
         assertThat(fs("cat", PLUNDER)).isEqualTo(1);
-        assertThat(console.err()).contains("'" + PLUNDER + "': not there");
+        assertThat(console.err()).contains("'" + PLUNDER + "': no such file or directory");
     }
 
     @Test

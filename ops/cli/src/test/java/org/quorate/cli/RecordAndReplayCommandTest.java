@@ -220,7 +220,7 @@ final class RecordAndReplayCommandTest {
                     .isEqualTo(ExitCode.ERROR);
             assertThat(console.err())
                     .startsWith("quorate: nothing was recorded: ")
-                    .contains("nothing is recorded, because of quorate.recording: off");
+                    .contains("the flight recorder is disabled by quorate.recording: off");
             assertThat(inStateDirectory(silent)).isEmpty();
         }
     }
@@ -298,7 +298,7 @@ final class RecordAndReplayCommandTest {
         assertThat(Main.execute("replay", other.toString())).isEqualTo(ExitCode.ERROR);
         assertThat(console.out())
                 .containsPattern(
-                        "\nDifferent from input \\d+ on \\(.*\\): what the node put out is not what it put out then\n$");
+                        "\nDifferent from input \\d+ on \\(.*\\): the node's output differs from the recording\n$");
         console.clear();
         assertThat(Main.execute("replay", other.toString(), "--json")).isEqualTo(ExitCode.ERROR);
         assertThat(new ObjectMapper().readTree(console.out()).get("outcome").asText())
@@ -307,8 +307,8 @@ final class RecordAndReplayCommandTest {
         assertThat(Main.execute("replay", other.toString(), "--without-payloads", file("copy")))
                 .isEqualTo(ExitCode.ERROR);
         assertThat(console.err())
-                .startsWith("quorate: no copy of " + other + " without payloads can be made: already with payloads the"
-                        + " node does not do what it did, from input ");
+                .startsWith("quorate: no copy of " + other + " without payloads can be made: even with payloads, the"
+                        + " replay differs from the recording at input ");
         assertThat(Path.of(file("copy"))).doesNotExist();
     }
 
@@ -328,7 +328,7 @@ final class RecordAndReplayCommandTest {
         console.clear();
         assertThat(Main.execute("replay", copy.toString(), "--without-payloads", file("again.rec")))
                 .isEqualTo(ExitCode.ERROR);
-        assertRefused("no copy of " + copy + " without payloads can be made: it is without payloads already");
+        assertRefused("no copy of " + copy + " without payloads can be made: its payloads have already been removed");
     }
 
     @Test
@@ -337,7 +337,7 @@ final class RecordAndReplayCommandTest {
         Path bad = Path.of(file("bad.rec"));
 
         Files.write(bad, Arrays.copyOf(whole, whole.length - 1000));
-        assertRefusedFile(bad, "the recording is cut off: it ends after " + (whole.length - 1000) + " bytes; ");
+        assertRefusedFile(bad, "the recording is truncated: it ends after " + (whole.length - 1000) + " bytes; ");
 
         byte[] flipped = whole.clone();
         flipped[whole.length / 2] ^= 4;
@@ -352,9 +352,9 @@ final class RecordAndReplayCommandTest {
                 "this is a recording of layout 8, and this program reads layouts 1 to 7: use the program that wrote it");
 
         Files.writeString(bad, "totem {\n  version: 2\n}\n");
-        assertRefusedFile(bad, "this is not a recording of quorate");
+        assertRefusedFile(bad, "this is not a Quorate recording");
         Files.write(bad, new byte[0]);
-        assertRefusedFile(bad, "this is not a recording of quorate");
+        assertRefusedFile(bad, "this is not a Quorate recording");
     }
 
     private void assertRefusedFile(Path file, String message) {
@@ -392,14 +392,14 @@ final class RecordAndReplayCommandTest {
             assertThat(Main.execute("record", "--socket", small.controlSocket().toString(), file))
                     .isEqualTo(ExitCode.OK);
         }
-        assertThat(console.out()).contains("the start of the node is not held any more");
+        assertThat(console.out()).contains("without the node's start");
         console.clear();
 
         assertThat(Main.execute("replay", file)).isEqualTo(ExitCode.DEGRADED);
         assertThat(console.out())
                 .containsPattern(
-                        "\nNot replayed: the recording begins with input \\d+: a node can only be run again from"
-                                + " its start, which is no longer held\n$");
+                        "\nNot replayed: the recording begins with input \\d+: a replay must begin at the node's"
+                                + " start, which is no longer in the recording\n$");
         console.clear();
 
         assertThat(Main.execute("replay", file, "--json", "--step")).isEqualTo(ExitCode.DEGRADED);

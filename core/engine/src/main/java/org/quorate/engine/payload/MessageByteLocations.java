@@ -8,9 +8,9 @@ import java.util.List;
  * range of the message zeroes it in all those locations, including ones that are added later.
  */
 final class MessageByteLocations {
-    private record Extent(int begin, int end, RedactedRanges blanks, int shift) {
+    private record Extent(int begin, int end, RedactedRanges redacted, int shift) {
         void blank(int from, int to) {
-            blanks.add(Math.max(begin, from) + shift, Math.min(end, to) + shift);
+            redacted.add(Math.max(begin, from) + shift, Math.min(end, to) + shift);
         }
     }
 
@@ -36,7 +36,7 @@ final class MessageByteLocations {
     /** Calls {@link #add} for every location of a part of the message. */
     void addAll(int at, MessageByteLocations part) {
         for (Extent extent : part.extents) {
-            add(at + extent.begin(), extent.end() - extent.begin(), extent.blanks(), extent.begin() + extent.shift());
+            add(at + extent.begin(), extent.end() - extent.begin(), extent.redacted(), extent.begin() + extent.shift());
         }
     }
 

@@ -19,7 +19,7 @@ final class CausalOrder extends Invariant {
         }
         Integer highest = sent.get(process);
         if (highest != null && packet.seq() <= highest) {
-            return; // This is a retransmission, which NoCreation compares with the original.
+            return; // This is a retransmission, which NoCreation compares with the first copy.
         }
         sent.put(process, packet.seq());
         Integer delivered = known.get(process);

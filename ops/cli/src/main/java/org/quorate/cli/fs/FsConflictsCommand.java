@@ -24,15 +24,15 @@ import picocli.CommandLine.Parameters;
         name = "conflicts",
         description = {
             "List and restore the changes that this node lost when the cluster's files replaced its own.",
-            "A node keeps a copy of its files (a kept tree) before that happens,"
+            "A node saves a copy of its files before that happens,"
                     + " for example after local mode or a split brain. This command"
-                    + " compares the kept tree with the current one, and shows which side changed each path."
+                    + " compares the saved copy with the current files, and shows which side changed each path."
         })
 final class FsConflictsCommand implements Callable<Integer> {
     @Mixin
     private final PmxcfsTargetOptions target = new PmxcfsTargetOptions();
 
-    @Option(names = "--tree", paramLabel = "N", description = "Number of the kept tree (default: the newest).")
+    @Option(names = "--tree", paramLabel = "N", description = "Number of the saved copy (default: the newest).")
     private @Nullable Integer number;
 
     @Option(names = "--json", description = "Print the list as one JSON document.")
@@ -41,11 +41,11 @@ final class FsConflictsCommand implements Callable<Integer> {
     @Option(
             names = "--restore",
             description =
-                    "Write the kept tree's changes into the cluster. Without a PATH, restores what only the losing side"
+                    "Write the saved copy's changes into the cluster. Without a PATH, restores what only the losing side"
                             + " changed, except corosync.conf. Needs quorum.")
     private boolean restore;
 
-    @Option(names = "--discard", description = "Delete the kept tree. If several are kept, --tree is required.")
+    @Option(names = "--discard", description = "Delete the saved copy. If there are several, --tree is required.")
     private boolean discard;
 
     @Parameters(
@@ -91,7 +91,7 @@ final class FsConflictsCommand implements Callable<Integer> {
         return all.stream()
                 .filter(file -> file.number() == wanted)
                 .findFirst()
-                .orElseThrow(() -> new CommandFailure("no kept tree has the number " + wanted + "; " + numbers(all)));
+                .orElseThrow(() -> new CommandFailure("no saved copy has the number " + wanted + "; " + numbers(all)));
     }
 
     private static String noTree(Path database) {

@@ -22,10 +22,10 @@ public final class FsConflictsFormatter {
 
     private FsConflictsFormatter() {}
 
-    /** Formats the differences as a table, followed by the next steps and the other kept trees. */
+    /** Formats the differences as a table, followed by the next steps and the other saved copys. */
     public static String table(ConflictReview review, List<ConflictFile> all) {
         StringBuilder text = new StringBuilder(
-                "Kept %s%n%s%n%n".formatted(title(review.file()), review.file().path()));
+                "Saved %s%n%s%n%n".formatted(title(review.file()), review.file().path()));
         List<MergeConflict> conflicts = review.conflicts();
         if (conflicts.isEmpty()) {
             text.append("It does not differ from the current tree.\n");
@@ -44,7 +44,7 @@ public final class FsConflictsFormatter {
             text.append("%n--restore restores %d of %d. --restore PATH restores a path whichever side changed it.%n"
                     .formatted(byDefault, conflicts.size()));
         }
-        text.append("--discard deletes the kept tree when you are done.\n");
+        text.append("--discard deletes the saved copy when you are done.\n");
         for (ConflictFile other : all.reversed()) {
             if (!other.equals(review.file())) {
                 text.append("Also kept: %s (--tree %d)%n".formatted(title(other), other.number()));
@@ -54,7 +54,7 @@ public final class FsConflictsFormatter {
     }
 
     private static String title(ConflictFile file) {
-        return "tree %d, replaced at %s; common version %s"
+        return "copy %d, replaced at %s; common version %s"
                 .formatted(file.number(), TIME.format(file.time()), Long.toUnsignedString(file.commonVersion()));
     }
 

@@ -8,13 +8,13 @@ import org.quorate.cli.playground.LocalClusterSnapshot;
 import picocli.CommandLine.Option;
 
 /**
- * Waits for the running nodes to react to a command. They need up to 8 s to detect a lost node and agree on a new
+ * Waits for the running nodes to react to a command. They need about 8 s to detect a lost node and agree on a new
  * membership, and until then they report the old one.
  */
 final class MembershipWait {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    @Option(names = "--no-wait", description = "Return immediately, without waiting up to 8 s for the new membership.")
+    @Option(names = "--no-wait", description = "Return immediately, without waiting up to 30 s for the new membership.")
     private boolean noWait;
 
     /**
