@@ -22,7 +22,7 @@ public final class FsConflictsFormatter {
 
     private FsConflictsFormatter() {}
 
-    /** Formats the differences as a table, followed by the next steps and the other saved copys. */
+    /** Formats the differences as a table, followed by the next steps and the other saved copies. */
     public static String table(ConflictReview review, List<ConflictFile> all) {
         StringBuilder text = new StringBuilder(
                 "Saved %s%n%s%n%n".formatted(title(review.file()), review.file().path()));
@@ -47,7 +47,7 @@ public final class FsConflictsFormatter {
         text.append("--discard deletes the saved copy when you are done.\n");
         for (ConflictFile other : all.reversed()) {
             if (!other.equals(review.file())) {
-                text.append("Also kept: %s (--tree %d)%n".formatted(title(other), other.number()));
+                text.append("Also saved: %s (--tree %d)%n".formatted(title(other), other.number()));
             }
         }
         return text.toString();
