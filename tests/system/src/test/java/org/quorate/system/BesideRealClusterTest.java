@@ -113,7 +113,7 @@ class BesideRealClusterTest extends LocalClusterTest {
         Deadline.seconds(LIMIT_SECONDS)
                 .await(
                         "the file system to look for corosync",
-                        () -> read(log).indexOf("waiting for the cluster engine", logged) >= 0,
+                        () -> read(log).indexOf("waiting for corosync", logged) >= 0,
                         () -> read(log));
         assertThat(in("corosync-quorumtool", "-s").stdout()).isEmpty();
         assertThat(tree().exit()).isEqualTo(2);

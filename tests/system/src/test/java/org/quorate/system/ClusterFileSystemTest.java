@@ -174,7 +174,7 @@ class ClusterFileSystemTest extends InteropTest {
         await("node 1 to write without node 3", files, files.getFirst()::isWritable);
         Files.writeString(files.getFirst().path("since"), "the backup");
         String said = fs("restore", "--database", database, "--newer-than", "100000", backup.toString());
-        assertThat(said).startsWith("restored version 100001, ").contains("take this tree when it joins");
+        assertThat(said).startsWith("restored version 100001, ").contains("copy the restored files when this node joins");
         last.start(CONF);
         awaitWritable(last, files);
         for (PmxcfsNode each : files) {

@@ -38,9 +38,9 @@ class ClusterLifeTest extends LiveDrills {
                     () -> assertThat(refused(two, signalled(add(two), step, "KILL")))
                             .contains(step));
         }
-        assertRefused(two, signalled(add(two), "link 1 to pvhp1", "INT"), "this node is as it was");
+        assertRefused(two, signalled(add(two), "link 1 to pvhp1", "INT"), "this node is back in its previous state");
         one.network().setMtu(1, 1400);
-        assertRefused(two, add(two), "link 1 to pvhp1: 1500 bytes, the MTU here, do not arrive");
+        assertRefused(two, add(two), "link 1 to pvhp1: 1500 bytes (this node's MTU) do not arrive");
         one.network().setMtu(1, 1500);
     }
 
@@ -52,9 +52,9 @@ class ClusterLifeTest extends LiveDrills {
         MachineRoom.inParallel(
                 List.of(two, three),
                 machine -> assertThat(machine.run(
-                                        machine.equals(two) ? add(two) : signalled(add(three), "gets its vote", "KILL"))
+                                        machine.equals(two) ? add(two) : signalled(add(three), "enabling its vote", "KILL"))
                                 .stdout())
-                        .contains("gets its vote"));
+                        .contains("enabling its vote"));
         three.await("! test -e /var/lib/pve-cluster/join.json");
         assertOneCluster(one, two, three);
     }
@@ -66,7 +66,7 @@ class ClusterLifeTest extends LiveDrills {
         String ring = "corosync-quorumtool -s | grep 'Ring ID'";
         String before = one.output(ring);
         one.output("pvecm address remove 1");
-        assertThat(refused(one, "pvecm address remove 0")).contains("the only one");
+        assertThat(refused(one, "pvecm address remove 0")).contains("is the only link of the cluster");
         two.output("ip address add 10.77.0.22/24 dev eth0");
         one.output("pvecm address change 0 pvhp2=10.77.0.22 && corosync-cfgtool -n | grep 10.77.0.22");
         one.output("pvecm address add 1 pvhp1=10.77.1.1 pvhp2=10.77.1.2 pvhp3=10.77.1.3");
@@ -81,7 +81,7 @@ class ClusterLifeTest extends LiveDrills {
         String ring = "corosync-quorumtool -s | grep 'Ring ID'";
         String before = one.output(ring);
         assertThat(refused(one, "pvecm address change 0 pvhp2=10.77.0.23"))
-                .contains("pvhp1 does not reach pvhp2", "taken away again");
+                .contains("pvhp1 cannot reach pvhp2", "has been removed again");
         assertThat(one.output(ring)).isEqualTo(before);
         assertOneCluster(one, two, three);
     }
@@ -155,8 +155,8 @@ class ClusterLifeTest extends LiveDrills {
     @Order(26)
     void aJoinThatIsKilledAsAMemberIsFinished() {
         two.output("rm -f /etc/pve/qemu-server/100.conf; pvecm leave --yes");
-        assertThat(two.run(signalled(add(two), "gets its vote", "KILL")).stdout())
-                .contains("gets its vote");
+        assertThat(two.run(signalled(add(two), "enabling its vote", "KILL")).stdout())
+                .contains("enabling its vote");
         two.await("! test -e /var/lib/pve-cluster/join.json");
         assertOneCluster(one, two, three);
     }

@@ -212,8 +212,8 @@ class ConfigurationChangeTest extends InteropTest {
                     LIMIT,
                     files,
                     () -> each.log()
-                            .contains("[dcdb] crit: corosync.conf of version 3 is not taken, '" + each.corosyncConf()
-                                    + "' stays as it is: parse error in config: The token timeout parameter (5 ms) may not"
+                            .contains("[dcdb] crit: corosync.conf version 3 was not installed, and '" + each.corosyncConf()
+                                    + "' is unchanged: parse error in config: The token timeout parameter (5 ms) may not"
                                     + " be less than (30 ms)."));
         }
         // longer than whoever made the change waits for the others
@@ -238,8 +238,8 @@ class ConfigurationChangeTest extends InteropTest {
                     .replaceFirst("keyfile: .*", "keyfile: " + key);
             change(files.getLast(), encrypted);
             for (PmxcfsNode each : files) {
-                String reason = "Could not open " + key + ": No such file or directory (the way out: ";
-                String said = each == files.getFirst() ? "stays as it is: " : "node1 refuses it: ";
+                String reason = "Could not open " + key + ": No such file or directory (to fix: ";
+                String said = each == files.getFirst() ? "is unchanged: " : "node1 rejected it: ";
                 await(
                         each + " not to take version 5",
                         LIMIT,
@@ -272,7 +272,7 @@ class ConfigurationChangeTest extends InteropTest {
                     each + " to take version 6 back",
                     REVERTED,
                     files,
-                    () -> each.log().contains("[dcdb] crit: quorum was lost with corosync.conf of version 6"));
+                    () -> each.log().contains("[dcdb] crit: quorum was lost with corosync.conf version 6"));
             await(each + " to have version 4 again", LIMIT, files, () -> holds(each.corosyncConf(), before));
             assertThat(beside(each, ".taken-back")).hasContent(breaking);
         }

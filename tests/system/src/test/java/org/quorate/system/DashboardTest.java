@@ -92,17 +92,17 @@ class DashboardTest {
         browser.await("#quorate[data-level=ok]", "3 of 3 votes");
         browser.await("#members[data-level=ok]", "All 3 nodes");
         browser.await("#links[data-level=ok]", "None");
-        browser.await("#changed", "read corosync.conf again");
+        browser.await("#changed", "reloaded corosync.conf");
         browser.await("#next", "the loss of any 1 node");
         assertFitsEachScreen("healthy");
 
         cluster.set(new ImaginedCluster(3, true, "pve"));
-        browser.await("#members[data-level=failure]", "pve3 is out: the engine does not run");
+        browser.await("#members[data-level=failure]", "pve3 is missing: corosync is not running");
         browser.await("#quorate", "2 of 3 votes");
         browser.await("#links[data-level=failure]", "Links 0 and 1 to pve3 are down");
-        browser.await("#changed", "went on without pve3");
-        browser.await("#next[data-level=warning]", "One more node lost means no quorum");
-        browser.await("[data-node='2']", "the file system of pve2");
+        browser.await("#changed", "continued without pve3");
+        browser.await("#next[data-level=warning]", "Losing one more node means no quorum");
+        browser.await("[data-node='2']", "pmxcfs on pve2");
         browser.await("#matrix [data-level=warning]", "24% lost");
         browser.await("[data-code] .command", "corosync");
         browser.click("[data-code] [data-copy]");
@@ -158,7 +158,7 @@ class DashboardTest {
     void withoutItsNodeThePageKnowsNothing() throws IOException {
         show(new ImaginedCluster(3, false, "pve"));
         servers.removeLast().close();
-        browser.await("#outage", "What stands below is from");
+        browser.await("#outage", "The data below is from");
         assertThat(browser.evaluate("document.querySelectorAll('.answers > [data-level=unknown]').length")
                         .asInt())
                 .isEqualTo(5);

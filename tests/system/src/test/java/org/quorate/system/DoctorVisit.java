@@ -88,7 +88,7 @@ record DoctorVisit(JsonNode report, JsonNode facts) {
     boolean hasSeenAll() {
         return report.path("unknown")
                 .valueStream()
-                .allMatch(what -> what.asText().startsWith("the engine's"));
+                .allMatch(what -> what.asText().startsWith("the corosync "));
     }
 
     boolean isComplete() {

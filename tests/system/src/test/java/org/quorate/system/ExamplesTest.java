@@ -35,8 +35,8 @@ class ExamplesTest extends InteropTest {
                 second.tell("2");
                 first.await("17");
                 third.await(
-                        "not now: 1000 (map 'example-counter': given up before all members confirmed the operation; "
-                                + "this part of the cluster has no quorum)");
+                        "not now: 1000 (map 'example-counter': timed out before all members confirmed the operation; "
+                                + "this partition has no quorum)");
                 cluster.healAndAwaitRingOfAll(CHANGE);
                 third.await("17");
 

@@ -181,7 +181,7 @@ class ExitNoticeTest extends InteropTest {
             node.pause();
             assertThat(sendNow(node, file).stderr()).isEmpty();
             Path unlocked = Files.writeString(file.resolveSibling("copy.exit"), notice);
-            assertThat(sendNow(node, unlocked).stderr()).contains("not sent (a daemon has the port)");
+            assertThat(sendNow(node, unlocked).stderr()).contains("not sent (a running daemon is using the port)");
             node.resume();
             assertThat(new Command(node.daemonCommand()).run().succeeded()).isFalse();
             assertThat(node.log().linesWith("Another Corosync instance is already running"))
@@ -206,7 +206,7 @@ class ExitNoticeTest extends InteropTest {
                     .await(
                             "a warning",
                             () -> node.log()
-                                            .linesWith("The exit watcher has ended")
+                                            .linesWith("The exit watcher has exited")
                                             .count()
                                     == 1);
             node.kill();

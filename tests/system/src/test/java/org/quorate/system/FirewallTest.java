@@ -29,7 +29,7 @@ class FirewallTest extends InteropTest {
                     .isEqualTo(103);
             assertThat(rules(guarded)).isEmpty();
             Deadline.in(CHANGE).await("the links are seen to stay up", () -> appliesAndWatches(guarded));
-            assertThat(firewall(guarded, "--confirm").stdout()).contains("The rules stay");
+            assertThat(firewall(guarded, "--confirm").stdout()).contains("The rules are confirmed");
 
             assertThat(rules(guarded)).contains("counter packets 0 ");
             Deadline.in(CHANGE).await("the stranger's datagram is dropped", () -> {

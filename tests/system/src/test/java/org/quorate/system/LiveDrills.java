@@ -59,7 +59,7 @@ abstract class LiveDrills extends DoctorStory {
         }
         awaitHealth(one);
         two.await(
-                "quorate history | grep -cE 'The engine was stopped on pvhp3|went on without pvhp3' | grep -v '^[01]$'");
+                "quorate history | grep -cE 'corosync was stopped on pvhp3|continued without pvhp3' | grep -v '^[01]$'");
     }
 
     @Test
@@ -104,7 +104,7 @@ abstract class LiveDrills extends DoctorStory {
             return history.path("entries")
                     .valueStream()
                     .anyMatch(entry -> entry.path("time_ms").asLong() >= sinceMs
-                            && entry.path("text").asText().matches("The engine started on .*pvhp2.*"));
+                            && entry.path("text").asText().matches("corosync started on .*pvhp2.*"));
         } catch (IOException e) {
             throw new AssertionError("quorate history did not print valid JSON", e);
         }

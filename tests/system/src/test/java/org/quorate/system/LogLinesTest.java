@@ -34,7 +34,7 @@ class LogLinesTest extends InteropTest {
         BAD_PACKETS_WITH_CAUSE(
                 QUORATE, "KNET", "node \\d+ \\(.* link \\d+\\): \\d+ packets that fail authentication: .*"),
         /** The original does not tell a refused from a lost packet. */
-        NOBODY_LISTENS(QUORATE, "KNET", "node \\d+ \\(.* link \\d+\\): \\d+ refused: nobody listens .*"),
+        NOBODY_LISTENS(QUORATE, "KNET", "node \\d+ \\(.* link \\d+\\): \\d+ packets refused: nobody listens .*"),
         RECORDING(QUORATE, "MAIN", "The last \\d+ inputs of this node are recorded in .*"),
         /** Link 0 carries the data: if they come before the last answer, either kind takes it as up without this line. */
         UP_BEFORE_DATA(null, "KNET", "rx: host: \\d+ link: 0 is up"),

@@ -62,7 +62,7 @@ class ManyNodesTest extends InteropTest {
         Deadline.seconds(90).await("the doctor to see the ring", () -> {
             JsonNode report = doctor(node);
             assertNoFinding(report);
-            return !report.path("unknown").toString().contains("engine's state");
+            return !report.path("unknown").toString().contains("the corosync state");
         });
     }
 

@@ -59,7 +59,7 @@ class OneProcessTest extends InteropTest {
         await(
                 "node 2 to say so",
                 files,
-                () -> second.log().contains("the ring goes on without the cluster file system"));
+                () -> second.log().contains("corosync continues without the cluster file system"));
         assertThat(second.log()).contains("mnt was unmounted");
         Path meanwhile = files.getFirst().path("c");
         await("node 1 to write meanwhile", files, () -> written(meanwhile, "without node 2"));
@@ -75,7 +75,7 @@ class OneProcessTest extends InteropTest {
         cluster.node(2).start();
         await("node 2 to refuse it", files, () -> second.log().contains("memdb_open failed"));
         int refusal = second.log().indexOf("memdb_open failed");
-        String goesOn = "the ring goes on without the cluster file system; restart the daemon to have it again";
+        String goesOn = "corosync continues without the cluster file system; restart the daemon to start it again";
         await("node 2 to go on without it", files, () -> second.log().indexOf(goesOn, refusal) >= 0);
         await("node 2 to be quorate", files, () -> cluster.node(2).isQuorate());
 

@@ -24,7 +24,7 @@ class ThreeMachinesTest extends MachineStory {
         three.output("printf '127.0.0.1 localhost\\n127.0.1.1 pvhp3\\n' >/etc/hosts");
         MachineRoom.inParallel(room.all(), MachineRoom::install);
         assertThat(refused(three, "pvecm create lab"))
-                .contains("In line 2 of /etc/hosts replace 127.0.1.1 by this machine's address, such as 10.77.0.3");
+                .contains("In line 2 of /etc/hosts replace 127.0.1.1 with this machine's address, such as 10.77.0.3");
         three.output("sed -i s/127.0.1.1/10.77.0.3/ /etc/hosts; systemctl enable --now pve-cluster");
 
         one.output(
@@ -115,7 +115,7 @@ class ThreeMachinesTest extends MachineStory {
     @Step(from = "oneNode", to = "oneNode")
     @Order(5)
     void aJoinThatMustFailNamesTheCauseAndChangesNothing() {
-        assertRefused(two, typed("wrong") + "pvecm add 10.77.0.1" + links(two), "not root's password");
+        assertRefused(two, typed("wrong") + "pvecm add 10.77.0.1" + links(two), "wrong root password");
         assertThat(one.journal()).contains("authentication failure; rhost=10.77.0.2 user=root@pam");
         assertRefused(two, add(two) + " --fingerprint " + "AB:".repeat(31) + "AB", "Fingerprint not verified");
         assertRefused(two, add(two) + " --nodeid 1", "nodeid 1 already used by node 'pvhp1'");
@@ -144,7 +144,7 @@ class ThreeMachinesTest extends MachineStory {
         assertRefused(two, add(two), "link 1 from pvhp1: nothing arrives");
         two.network().filterInput(List.of());
         two.network().setMtu(0, 1400);
-        assertRefused(two, add(two), "link 0 from pvhp1: 1500 bytes, its MTU, do not arrive");
+        assertRefused(two, add(two), "link 0 from pvhp1: 1500 bytes (that node's MTU) do not arrive");
         two.network().setMtu(0, 1500);
         one.network().filterInput(List.of("udp dport 5406 drop"));
         assertRefused(two, add(two), "link 1 to pvhp1: no answer from UDP port 5406");
@@ -269,7 +269,7 @@ class ThreeMachinesTest extends MachineStory {
         one.await("grep -q '\"quorate\": 0' /etc/pve/.members");
         assertThat(refused(one, "touch /etc/pve/alone")).contains("Permission denied");
         assertThat(refused(one, "pvecm delnode pvhp3")).contains("run 'pvecm expected 1'");
-        assertThat(refused(one, "pvecm expected 1")).contains("could split the cluster");
+        assertThat(refused(one, "pvecm expected 1")).contains("could cause a split brain");
         assertInTheManual(one.output("echo yes | pvecm expected 1 && touch /etc/pve/alone"));
         // the third machine misses this version, and would end with its old one
         one.output(
@@ -283,7 +283,7 @@ class ThreeMachinesTest extends MachineStory {
         three.powerOn();
         three.awaitBoot();
         assertOneCluster(one, two, three);
-        three.output("test -e /etc/pve/alone && journalctl -u corosync | grep 'took version'");
+        three.output("test -e /etc/pve/alone && journalctl -u corosync | grep 'fetched version'");
     }
 
     @Test

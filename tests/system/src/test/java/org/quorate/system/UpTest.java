@@ -47,7 +47,7 @@ class UpTest extends LocalClusterTest {
     void aLoopbackInterfaceThatIsDownIsNamed() {
         assertThat(in("ip", "address", "flush", "dev", "lo").succeeded()).isTrue();
         assertThat(in("ip", "link", "set", "lo", "down").succeeded()).isTrue();
-        assertThat(quorate("up", "--no-follow").stderr()).contains("127.0.0.1 is no address of this machine");
+        assertThat(quorate("up", "--no-follow").stderr()).contains("127.0.0.1 is not an address of this machine");
     }
 
     @Test
@@ -159,7 +159,7 @@ class UpTest extends LocalClusterTest {
                 () -> quorate("doctor"),
                 outcome -> outcome.exit() == 2
                         && outcome.stdout()
-                                .startsWith("FAILURE  the engine of node2 (node 2) does not run [QR-SVC-001]")
+                                .startsWith("FAILURE  corosync is not running on node2 (node 2) [QR-SVC-001]")
                         && outcome.stdout().contains(" quorate start 3 --dir " + cluster + '\n'));
         await(
                 "the history to tell it",

@@ -40,11 +40,11 @@ class ZeroCopyTest extends InteropTest {
                     a request cut short: INVALID_PARAM
                     """);
             assertThat(victim).hasContent("of somebody else");
-            node.log().awaitLine("Refusing zero copy to the client of cpg");
-            assertThat(node.log().linesWith("Refusing zero copy to the client of cpg"))
+            node.log().awaitLine("Rejected a zero-copy request from the cpg client");
+            assertThat(node.log().linesWith("Rejected a zero-copy request from the cpg client"))
                     .singleElement()
                     .asString()
-                    .contains("'" + victim + "' is no name that libcpg gives to a file for zero copy");
+                    .contains("'" + victim + "' is not the name of a libcpg zero-copy file");
             others.forEach(client -> client.send(100, List.of(100), 0));
             Streams.awaitDelivered(others, 100, Duration.ofSeconds(10));
         }
