@@ -1,6 +1,6 @@
 /*
  * A client of libcfg that is asked whether its node may shut down: cfg-tracker yes|no|nothing. Prints "tracking", then a line for
- * each question, and ends when the node does.
+ * each shutdown request, and exits when the node does.
  */
 #include <poll.h>
 #include <stdio.h>

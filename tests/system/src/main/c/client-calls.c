@@ -1,6 +1,6 @@
 /*
- * Calls the functions of one client library of corosync one after the other and prints what each returns and tells:
- * client-calls cpg|zcb|cmap|cfg|quorum|votequorum|sam. Prints nothing that two equal rings would not share.
+ * Calls the functions of one client library of corosync in sequence and prints their results and callbacks:
+ * client-calls cpg|zcb|cmap|cfg|quorum|votequorum|sam. Prints nothing that could differ between two equal rings.
  */
 #include <inttypes.h>
 #include <poll.h>
@@ -18,7 +18,7 @@
 #include <corosync/sam.h>
 #include <corosync/votequorum.h>
 
-/* A synchronisation may be under way: its end is waited for. */
+/* Retries the call while a synchronization is in progress. */
 #define CALL(call)                                                                                                     \
 	do {                                                                                                           \
 		int result_, tries_ = 0;                                                                               \
@@ -27,7 +27,7 @@
 		printf("%s = %d\n", #call, result_);                                                                   \
 	} while (0)
 
-/* Dispatches what arrives until nothing has for half a second. */
+/* Dispatches events until none has arrived for half a second. */
 #define DISPATCH(library, handle)                                                                                      \
 	do {                                                                                                           \
 		struct pollfd poll_ = {.events = POLLIN};                                                              \
@@ -148,7 +148,7 @@ static void cpg(void)
 	CALL(cpg_local_get(handle, &node));
 }
 
-/* What the library lays out in files that the server is to read. */
+/* Tests zero-copy buffers, which the library puts in files for the server to read. */
 static void zcb(void)
 {
 	cpg_model_v1_data_t model = {CPG_MODEL_V1, delivered, changed, ring_changed, 0};
@@ -173,7 +173,7 @@ static void zcb(void)
 	CALL(cpg_zcb_mcast_joined(handle, CPG_TYPE_AGREED, large, 1000000));
 	DISPATCH(cpg, handle);
 	CALL(cpg_zcb_mcast_joined(handle, CPG_TYPE_AGREED, large, 1047552));
-	/* the original takes some more than its limit of an atomic message here, and delivers not all it takes */
+	/* corosync accepts slightly more than its limit for an atomic message here, but does not deliver all that it accepts. */
 	DISPATCH(cpg, handle);
 	CALL(cpg_zcb_mcast_joined(handle, CPG_TYPE_AGREED, large, 1048577));
 	for (int i = 0; i < 20; i++) {
@@ -349,7 +349,7 @@ static void cfg(void)
 	CALL(corosync_cfg_trackstart(handle, 0));
 	CALL(corosync_cfg_trackstart(handle, 0));
 	if (fork() == 0) {
-		/* Asks while the parent objects; its own answer is printed when it is known. */
+		/* The child requests the shutdown while the parent objects. Its result is printed when it is known. */
 		int result;
 
 		if (corosync_cfg_initialize(&asking, NULL) != CS_OK)
@@ -461,13 +461,13 @@ static void vote_quorum(void)
 	for (unsigned int id = 0; id <= 3; id++) {
 		memset(&info, 0, sizeof info);
 		CALL(votequorum_getinfo(handle, id, &info));
-		/* There is no node 3. With that error the original sends what was on its stack. */
+		/* There is no node 3. With that error corosync sends uninitialized stack contents. */
 		if (id == 3)
 			continue;
 		printf("%u: node %u state %u votes %u expected %u highest %u total %u quorum %u flags %u qdevice %u \"%s\"\n", id,
 		       info.node_id, info.node_state, info.node_votes, info.node_expected_votes, info.highest_expected,
 		       info.total_votes, info.quorum, info.flags, info.qdevice_votes,
-		       /* Not set by the original unless a device is registered. */
+		       /* corosync sets the name only if a QDevice is registered. */
 		       info.flags & VOTEQUORUM_INFO_QDEVICE_REGISTERED ? info.qdevice_name : "");
 	}
 	CALL(votequorum_trackstop(handle));
@@ -492,7 +492,7 @@ static void vote_quorum(void)
 	CALL(votequorum_qdevice_poll(handle, "device", 1, ring));
 	CALL(votequorum_qdevice_master_wins(handle, "device", 1));
 	CALL(votequorum_qdevice_update(handle, "device", "other"));
-	/* Takes effect when it has been round the ring. */
+	/* The change takes effect when it has gone around the ring. */
 	DISPATCH(votequorum, handle);
 	CALL(votequorum_qdevice_unregister(handle, "device"));
 	CALL(votequorum_qdevice_unregister(handle, "other"));

@@ -2,12 +2,12 @@
  * A client of libcpg driven by lines on stdin, reporting JSON lines on stdout.
  *
  *   join GROUP               join, answers {"event":"joined",...}
- *   send COUNT SIZES RATE    COUNT messages whose sizes cycle through the comma separated list, RATE a second (0: flat out)
- *   flood MILLISECONDS SIZE  flat out for that long
+ *   send COUNT SIZES RATE    COUNT messages whose sizes cycle through the comma separated list, RATE per second (0: unlimited)
+ *   flood MILLISECONDS SIZE  send as fast as possible for that long
  *   ping COUNT SIZE          one message at a time, the next when the last came back
- *   expect SIZE              from now on verify instead of hashing: one sender's messages of that size, one after the other
- *   cost MILLISECONDS SIZE   send and take by turns for that long, and tell the processor time of each
- *   work MICROSECONDS        take so long for each message that is delivered
+ *   expect SIZE              from now on verify instead of hashing: one sender's messages of that size, in sequence
+ *   cost MILLISECONDS SIZE   alternate between sending and receiving for that long, and report the CPU time of each
+ *   work MICROSECONDS        spend that time on each delivered message
  *   report                   what was delivered so far
  *   reset                    forget what was delivered so far
  *   leave, quit
@@ -39,7 +39,7 @@
 #define PATTERN_SPAN 4096
 #define MAX_SIZES 64
 #define PATTERN_SHIFT 7
-/* few enough for the daemon to queue all their events while nobody reads */
+/* A burst is small enough for the daemon to queue all its events while nobody reads. */
 #define COST_BURST 128
 
 static cpg_handle_t handle;
@@ -94,11 +94,11 @@ static uint64_t fnv(uint64_t hash, const void *data, size_t length)
 
 static useconds_t work;
 
-/* 0 while deliveries are hashed; flat out benchmarks must measure the ring, not that hash */
+/* This is 0 while deliveries are hashed. Throughput benchmarks set it, because they must measure the ring, not the hash. */
 static size_t expected_size;
 static uint64_t expected_seq;
 static int knows_seq;
-/* the first thing that was wrong with a delivery */
+/* The first error that was found in a delivery. */
 static char damage[128];
 
 static uint8_t *pattern_of(uint64_t seq)
@@ -198,7 +198,7 @@ static void die(const char *what, cs_error_t error)
 	exit(3);
 }
 
-/* 1 sent, 0 try again */
+/* Returns 1 if the message was sent, or 0 if the caller must try again. */
 static int multicast(size_t size)
 {
 	uint8_t *start = pattern_of(send_seq);
@@ -240,7 +240,7 @@ static void finish_sending(void)
 		now_ns() - send_started_ns);
 }
 
-/* sends what is due; answers how long to wait at most, in ms */
+/* Sends the messages that are due, and returns the longest time to wait for the next, in ms. */
 static int send_due(void)
 {
 	int burst = 64;
@@ -297,7 +297,7 @@ static void dispatch(void)
 		die("dispatch", error);
 }
 
-/* libqb's server writes a byte to the socket for each event; one that holds some back is not waited for long */
+/* libqb's server writes a byte to the socket for each event. The wait is short, because a server may hold some back. */
 static void await_queued(int events)
 {
 	uint64_t until = now_ns() + 20000000;
@@ -306,7 +306,7 @@ static void await_queued(int events)
 		usleep(200);
 }
 
-/* By turns, so that sending reads no echo and taking never waits: the least that each can cost. */
+/* Alternates between sending and receiving, so that sending reads nothing and receiving never waits. That gives the lowest cost of each. */
 static void measure_cost(uint64_t milliseconds, size_t size)
 {
 	uint64_t until = now_ns() + milliseconds * 1000000, count = 0, sending_ns = 0, taking_ns = 0;

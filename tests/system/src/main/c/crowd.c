@@ -1,8 +1,8 @@
 /*
- * Many clients of a node: crowd once N     N clients one after the other, of all libraries in turn
+ * Many clients of a node: crowd once N     N clients in sequence, using each library in turn
  *                         crowd together N N clients at the same time
  *                         crowd killed N   N clients that are killed in the middle of requests
- * Prints how many did what they should, and what went wrong otherwise.
+ * Prints how many clients succeeded, and the errors of the others.
  */
 #include <signal.h>
 #include <stdio.h>
@@ -134,7 +134,7 @@ static void ignore_change(cpg_handle_t handle, const struct cpg_name *group, con
 {
 }
 
-/* Joins, sends, asks and sets until it is killed; tells by a byte that it has begun. */
+/* Joins, sends, queries and sets until it is killed. Writes one byte to signal that it has begun. */
 static void work_until_killed(int number, int begun)
 {
 	static char content[60000];

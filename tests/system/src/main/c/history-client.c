@@ -1,15 +1,15 @@
 /*
- * Writes down on stdout what a client of libcpg, libquorum and libvotequorum sees of a ring, one line each; obeys lines on stdin:
+ * Records on stdout what a client of libcpg, libquorum and libvotequorum observes, one line per event. Reads commands from stdin:
  *
  *   phase N                       writes "phase N" after everything that has arrived
  *   join, leave                   the group "differential"
  *   send PREFIX COUNT GAP SIZES   messages PREFIX0, PREFIX1, ..., one each GAP microseconds, sizes cycled through;
- *                                 writes "sent ..." for each the node took, or may have taken before it was gone, and
+ *                                 writes "sent ..." for each that the node accepted, or may have accepted before it exited, and
  *                                 "done PREFIX" after the last. A message under 8 bytes, too short for that id, counts
  *                                 those of its length; its id is NODE/PID: and its bytes in hexadecimal
- *   votes                         what the own node says of its votes
+ *   votes                         writes the votes that the local node reports
  *
- * Starts with "ready PID"; ends, with "end", when stdin ends or the node does not serve it any more.
+ * Starts with "ready PID"; writes "end" and exits when stdin ends or the connection to the node is lost.
  */
 #include <corosync/corotypes.h>
 #include <corosync/cpg.h>
@@ -157,11 +157,11 @@ static void dispatch(void)
 	demand(quorum_dispatch(quorum, CS_DISPATCH_ALL));
 }
 
-/* makes the message that is due; answers its size */
+/* Builds the next message, and returns its size. */
 static size_t make_message(char *id, size_t size)
 {
 	if (size < COUNTER_LIMIT && counters[size] >> (8 * size))
-		size++; /* no number of this length is left */
+		size++; /* All counter values for this length are used up. */
 	if (size < COUNTER_LIMIT) {
 		for (size_t i = 0; i < size; i++)
 			payload[i] = (char)(counters[size] >> (8 * i));
@@ -178,7 +178,7 @@ static size_t make_message(char *id, size_t size)
 	return size;
 }
 
-/* sends what is due; answers how long to wait at most, in ms */
+/* Sends the messages that are due, and returns the longest time to wait for the next, in ms. */
 static int send_due(void)
 {
 	while (sent < to_send) {
@@ -192,7 +192,7 @@ static int send_due(void)
 		if (error == CS_ERR_TRY_AGAIN)
 			return 2;
 		printf("sent %s %zu %016" PRIx64 "\n", id, size, fnv(payload, size));
-		fflush(stdout); /* whoever ends this process must not hide that the node has the message */
+		fflush(stdout); /* The line is written first, so that an exit of this process cannot hide that the node has the message. */
 		demand(error);
 		if (size < COUNTER_LIMIT)
 			counters[size]++;
@@ -266,7 +266,7 @@ static void read_commands(void)
 	}
 }
 
-/* Until the node takes clients. */
+/* Retries the connection until the node accepts clients. */
 static void patiently(cs_error_t (*connect)(void), const char *what)
 {
 	cs_error_t error;
@@ -326,7 +326,7 @@ int main(void)
 		poll(fds, 3, wait);
 		if (fds[0].revents) {
 			read_commands();
-			/* not before its first phase has begun */
+			/* Tracking starts only when the first phase has begun. */
 			if (!tracking) {
 				patiently(track_quorum, "quorum_trackstart");
 				tracking = 1;

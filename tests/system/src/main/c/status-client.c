@@ -1,10 +1,10 @@
 /*
- * A client of pmxcfs's service over libqb, as it is installed.
+ * A client of pmxcfs's service that uses the installed libqb.
  *
  *   status-client SERVICE FILE    sends each line of FILE, a whole request in hexadecimal digits, and prints one line
- *                                 for each: what qb_ipcc_sendv_recv returned, a blank, the response in digits
+ *                                 for each: what qb_ipcc_sendv_recv returned, a space, and the response in hexadecimal
  *
- * Exit status 3 if there is no connection, with the reason on stderr.
+ * Exits with status 3 if there is no connection, with the reason on stderr.
  */
 #include <errno.h>
 #include <qb/qbipcc.h>

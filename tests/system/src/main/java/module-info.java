@@ -1,4 +1,6 @@
-/** Rings of real corosync and Quorate nodes in network namespaces, for tests and benchmarks; nothing that ships. */
+/**
+ * Runs rings of corosync and Quorate nodes in network namespaces, for tests and benchmarks. This module is not shipped.
+ */
 module org.quorate.system {
     requires static transitive org.jspecify;
     requires com.fasterxml.jackson.databind;

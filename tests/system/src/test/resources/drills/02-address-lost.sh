@@ -1,4 +1,4 @@
-# The lease of an address has ended.
+# The DHCP lease of an address has expired.
 # machine: 3
 # finding: QR-LINK-002
 # recorded: quorate

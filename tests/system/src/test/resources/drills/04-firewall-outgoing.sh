@@ -1,4 +1,4 @@
-# A rule drops what goes to one node, so the link works one way.
+# A rule drops the packets to one node, so the link works in one direction only.
 # machine: 3
 # finding: QR-LINK-003
 # recorded: quorate

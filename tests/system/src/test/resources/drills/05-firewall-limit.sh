@@ -1,4 +1,4 @@
-# A rule that was meant for a test loses a fifth of the packets.
+# A rule that was meant for a test drops a fifth of the packets.
 # machine: 2
 # finding: QR-LINK-003
 # recorded: quorate

@@ -1,4 +1,4 @@
-# A limit for backups is on the interface of the ring.
+# A rate limit that was meant for backups applies to a corosync interface.
 # machine: 3
 # finding: QR-LINK-005
 # recorded: quorate

@@ -1,4 +1,4 @@
-# A route swallows what goes to one node.
+# A blackhole route drops the packets to one node.
 # machine: 2
 # finding: QR-LINK-011
 # recorded: quorate

@@ -1,4 +1,4 @@
-# Somebody has limited the service.
+# Somebody has set a CPU quota on the corosync service.
 # machine: 3
 # finding: QR-NODE-003
 # recorded: quorate

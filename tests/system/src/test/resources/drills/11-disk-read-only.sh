@@ -1,4 +1,4 @@
-# The disk of the engine's state has become read-only.
+# The disk with corosync's state directory has become read-only.
 # machine: 2
 # finding: QR-DISK-002
 # recorded: quorate

@@ -1,4 +1,4 @@
-# The file was changed on all nodes, and nobody had it read.
+# corosync.conf was changed on all nodes, but nobody reloaded it.
 # machine: 2
 # finding: QR-CONF-011
 # recorded: quorate

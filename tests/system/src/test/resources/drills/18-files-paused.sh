@@ -1,7 +1,7 @@
-# The file system's process was stopped by a signal.
+# pmxcfs was suspended by a signal.
 # machine: 3
 # finding: QR-FS-001
-# asked: there, for from another node ssh needs root's password while the keys cannot be read
+# asked: there, because ssh from another node needs root's password while the keys cannot be read
 # recorded: quorate
 
 harm() {

@@ -1,4 +1,4 @@
-# A firewall was switched on that knows only TCP and ping.
+# A firewall was switched on that allows only TCP and ping.
 # machine: 3
 # finding: QR-LINK-003
 # recorded: quorate

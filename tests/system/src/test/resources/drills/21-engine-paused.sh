@@ -1,4 +1,4 @@
-# The engine was stopped by a signal.
+# corosync was suspended by a signal.
 # machine: 2
 # finding: QR-NODE-002
 # recorded: quorate

@@ -1,4 +1,4 @@
-# A node that was only cut off has been told to expect one vote.
+# The expected votes were set to 1 on a node that was only partitioned.
 # machine: 3
 # finding: QR-QUORUM-001
 # recorded: quorate

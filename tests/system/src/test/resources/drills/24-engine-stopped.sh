@@ -1,4 +1,4 @@
-# The engine was stopped for maintenance, and forgotten.
+# corosync was stopped for maintenance and not started again.
 # machine: 2
 # finding: QR-SVC-001
 # recorded: quorate corosync

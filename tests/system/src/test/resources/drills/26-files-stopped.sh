@@ -1,4 +1,4 @@
-# The file system was stopped.
+# pmxcfs was stopped.
 # machine: 3
 # finding: QR-SVC-002
 # recorded: quorate

@@ -1,4 +1,4 @@
-# The file system was left in local mode after a repair.
+# pmxcfs was left in local mode after a repair.
 # machine: 2
 # finding: QR-FS-002
 # recorded: quorate

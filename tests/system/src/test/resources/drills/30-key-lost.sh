@@ -1,4 +1,4 @@
-# The key was cleaned away.
+# The authkey was deleted during a cleanup.
 # machine: 3
 # finding: QR-CONF-003
 # recorded: quorate

@@ -1,4 +1,4 @@
-# One node's file has an old address of another.
+# One node's corosync.conf has an outdated address for another node.
 # machine: 2
 # finding: QR-CONF-009
 # recorded: quorate

@@ -1,4 +1,4 @@
-# An entry was copied with its id.
+# A nodelist entry was copied without changing its node id.
 # machine: 3
 # finding: QR-CONF-001
 # recorded: quorate

@@ -1,4 +1,4 @@
-# A file was put back by hand from a backup.
+# An old corosync.conf was restored by hand from a backup.
 # machine: 3
 # finding: QR-CONF-010
 # recorded: quorate

@@ -1,4 +1,4 @@
-# The node list has a name, and one machine has another address for it.
+# The nodelist uses a host name, which one machine resolves to a different address.
 # machine: 2
 # finding: QR-CONF-002
 # recorded: quorate

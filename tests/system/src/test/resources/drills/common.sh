@@ -1,5 +1,5 @@
-# What every drill can use. A drill is run by root on its machine: first harm(); then the doctor's command is pasted; then by_hand() does
-# what no command can; then tidy() leaves the cluster as the next drill expects it.
+# Functions that every drill can use. A drill runs as root on its machine. First harm() injects the fault, and the test runs the command
+# that the doctor suggests. Then by_hand() does what no command can, and tidy() leaves the cluster as the next drill expects it.
 #
 # A drill starts with these header lines, of which the last two are optional:
 #   machine    the number of the machine that it runs on
@@ -19,7 +19,7 @@ on_all() {
     done
 }
 
-# Changes the cluster's corosync.conf by an expression of sed.
+# Changes the cluster's corosync.conf with a sed expression.
 publish() {
     version=$(sed -n 's/ *config_version: //p' /etc/pve/corosync.conf)
     sed -e "$1" -e "s/config_version: .*/config_version: $((version + 1))/" /etc/pve/corosync.conf >/etc/pve/corosync.conf.new

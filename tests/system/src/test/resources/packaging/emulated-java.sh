@@ -4,7 +4,7 @@
 # can write, too.
 record=/dev/shm/jvms/$$
 echo "$*" >"$record.arguments"
-# The launcher turns logging off, so the options for these files go behind its own, in front of the module path.
+# The launcher turns logging off, so the options for these files go after its own, before the module path.
 for word; do
     shift
     [ "$word" != -p ] || set -- "$@" "-Xlog:os+cpu,aot:file=$record.log" "-XX:ErrorFile=$record.crash"

@@ -12,7 +12,10 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Debian with systemd in a container: an overlay of the image, in a network namespace. Machine 2 is {@code pvhp2}, as in the recorded runs. */
+/**
+ * A container that boots Debian with systemd from an overlay of the image, in its own network namespace. Machine 2 is
+ * named {@code pvhp2}, as in the recorded pvecm runs.
+ */
 final class BootedMachine implements AutoCloseable {
     static final String PASSWORD = "pässword & more";
 
@@ -38,12 +41,14 @@ final class BootedMachine implements AutoCloseable {
         return namespace;
     }
 
-    /** Returns at once; {@link #awaitBoot} waits. The disk is as the last life has left it. */
+    /**
+     * Starts the machine and returns at once; {@link #awaitBoot} waits for the boot. The disk keeps its contents from
+     * the previous boot.
+     */
     void powerOn() throws IOException {
         Files.createDirectories(directory);
-        // The mounts are the container's alone, and go with it. Without control groups of its own, one machine's
-        // systemd would take
-        // another's processes for its services.
+        // The mounts are private to the container and disappear with it. Each machine needs its own control groups, or
+        // its systemd would mistake another machine's processes for its own services.
         String script = """
                 mkdir -p upper work root
                 mount -t overlay -o "lowerdir=$1,upperdir=upper,workdir=work" overlay root
@@ -85,7 +90,10 @@ final class BootedMachine implements AutoCloseable {
                 .start();
     }
 
-    /** Below this process's own, in the hierarchies by which systemd knows its services. */
+    /**
+     * Returns the machine's control groups. They lie below those of this process, in the hierarchies that systemd uses
+     * to track services.
+     */
     private List<Path> controlGroups() throws IOException {
         Path unified = Path.of(
                 Files.isDirectory(Path.of("/sys/fs/cgroup/unified")) ? "/sys/fs/cgroup/unified" : "/sys/fs/cgroup");
@@ -140,15 +148,15 @@ final class BootedMachine implements AutoCloseable {
         return leader != null;
     }
 
-    /** A line of root's shell. */
+    /** Runs a command line in a root shell on the machine. */
     Command.Outcome run(String line) {
-        // Java would spoil what is not ASCII in an argument
+        // The line is encoded because Java would corrupt non-ASCII characters in an argument.
         String encoded = Base64.getEncoder().encodeToString(line.getBytes(UTF_8));
         return Command.of(
                         "nsenter",
                         "-t",
-                        Long.toString(
-                                Objects.requireNonNull(leader, "it is off").pid()),
+                        Long.toString(Objects.requireNonNull(leader, "the machine is powered off")
+                                .pid()),
                         "-a",
                         "env",
                         "-i",
@@ -162,19 +170,19 @@ final class BootedMachine implements AutoCloseable {
                 .run(COMMAND_SECONDS);
     }
 
-    /** What it prints, if it succeeds. */
+    /** Runs a command line that must succeed, and returns its standard output. */
     String output(String line) {
         Command.Outcome outcome = run(line);
         if (!outcome.succeeded()) {
-            throw new AssertionError(this + "# " + line + '\n' + outcome.stdout() + outcome.stderr() + "ended with "
-                    + outcome.exit() + '\n' + journal());
+            throw new AssertionError(this + "# " + line + '\n' + outcome.stdout() + outcome.stderr()
+                    + "exited with status " + outcome.exit() + '\n' + journal());
         }
         return outcome.stdout();
     }
 
-    /** Until the line succeeds. */
+    /** Repeats a command line until it succeeds. */
     void await(String line) {
-        // Most lines start a JVM, and asking more often would take the CPU from what is waited for.
+        // Most command lines start a JVM, so polling more often would take CPU time from the awaited work.
         Deadline.seconds(45)
                 .await(
                         this + "# " + line,
@@ -187,7 +195,7 @@ final class BootedMachine implements AutoCloseable {
                 .stdout();
     }
 
-    /** Switches it off, and wipes its disk. */
+    /** Powers the machine off and wipes its disk. */
     @Override
     public void close() throws IOException {
         pullThePlug();

@@ -17,14 +17,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Headless Chromium, driven by WebDriver. It accepts any certificate, and resolves no name. The driver is spoken to by curl behind the same
- * prefix as it was started with, so both may be in a network namespace.
+ * Drives headless Chromium through WebDriver. The browser accepts any certificate and resolves no host names. Requests
+ * reach the driver through curl, which runs with the same command prefix as the driver, so both can be in a network
+ * namespace.
  */
 final class Browser implements AutoCloseable {
-    /** The first screen, in CSS pixels. */
+    /** The size of the viewport, in CSS pixels. */
     enum Screen {
         WIDE(1366, 700),
-        /** Of a small one, less the browser's own bars. */
+        /** A small phone, without the browser's own bars. */
         PHONE(375, 600);
 
         final int width;
@@ -43,7 +44,7 @@ final class Browser implements AutoCloseable {
     private static final Pattern STARTED = Pattern.compile("started successfully on port (\\d+)\\.");
     private static final List<String> ARGUMENTS = List.of(
             "--headless",
-            // root has none
+            // Chromium's sandbox does not work for root.
             "--no-sandbox",
             "--disable-gpu",
             "--hide-scrollbars",
@@ -58,7 +59,7 @@ final class Browser implements AutoCloseable {
     private final Process driver;
     private String session = "";
 
-    /** Why none can be started; empty if one can. */
+    /** Returns why no browser can be started, or nothing if one can. */
     static Optional<String> missing() {
         return Stream.of("chromium", "chromedriver", "curl")
                 .filter(name ->
@@ -67,7 +68,11 @@ final class Browser implements AutoCloseable {
                 .map(name -> "it needs " + name);
     }
 
-    /** @param prefix such as {@code ip netns exec NAME}; may be empty */
+    /**
+     * Starts the driver and the browser.
+     *
+     * @param prefix a command prefix such as {@code ip netns exec NAME}; may be empty
+     */
     Browser(List<String> prefix) throws IOException {
         this.prefix = prefix;
         ProcessBuilder builder = new ProcessBuilder(prefixed("chromedriver", "--port=0"))
@@ -104,7 +109,10 @@ final class Browser implements AutoCloseable {
         resize(Screen.WIDE);
     }
 
-    /** Loads the page, and again if the browser has dropped a request, as it does whenever another test changes this machine's interfaces. */
+    /**
+     * Loads a page. Retries if the browser has dropped a request, which happens whenever another test changes this
+     * machine's interfaces.
+     */
     void open(String url) {
         Deadline.seconds(PATIENCE_SECONDS).await(url + " to load while no interface changes", () -> loads(url));
     }
@@ -137,25 +145,25 @@ final class Browser implements AutoCloseable {
                         screen == Screen.PHONE));
     }
 
-    /** As the viewer's system would say it. */
+    /** Emulates the color scheme that the viewer's operating system prefers. */
     void preferDark(boolean dark) {
         devTools(
                 "Emulation.setEmulatedMedia",
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
     }
 
-    /** The value of a JavaScript expression in the page. */
+    /** Evaluates a JavaScript expression in the page. */
     JsonNode evaluate(String expression) {
         return post("/execute/sync", Map.of("script", "return " + expression, "args", List.of()));
     }
 
-    /** Of the first element that fits, as it is shown; empty if there is none. */
+    /** Returns the rendered text of the first matching element, or an empty string if no element matches. */
     String text(String selector) {
         return evaluate("document.querySelector(" + JSON.valueToTree(selector) + ")?.innerText ?? ''")
                 .asText();
     }
 
-    /** Until an element fits, and has this in its text. */
+    /** Waits until a visible element matches the selector and contains the text. */
     void await(String selector, String text) {
         String condition = "[...document.querySelectorAll(" + JSON.valueToTree(selector)
                 + ")].some(each => each.checkVisibility() && each.innerText.includes(" + JSON.valueToTree(text) + "))";
@@ -170,7 +178,7 @@ final class Browser implements AutoCloseable {
         post(element(selector) + "/click", Map.of());
     }
 
-    /** Gives the element the focus first. WebDriver's codes stand for special keys, such as U+E007 for Enter. */
+    /** Focuses an element and types into it. WebDriver's codes stand for special keys, such as U+E007 for Enter. */
     void type(String selector, String keys) {
         post(element(selector) + "/value", Map.of("text", keys));
     }
@@ -183,7 +191,7 @@ final class Browser implements AutoCloseable {
                         .asText();
     }
 
-    /** Of the whole page, as PNG. */
+    /** Saves a PNG image of the whole page. */
     void screenshot(Path file) throws IOException {
         JsonNode size = devTools("Page.getLayoutMetrics", Map.of()).path("cssContentSize");
         Map<String, Object> clip =
@@ -195,7 +203,7 @@ final class Browser implements AutoCloseable {
         Files.write(file, Base64.getDecoder().decode(image.path("data").asText()));
     }
 
-    /** The URLs that pages have asked a network for since the last call, also in vain. */
+    /** Returns the URLs that pages have requested from the network since the last call, including failed requests. */
     List<String> requests() {
         return log("performance").stream()
                 .map(entry -> parse(entry).path("message"))
@@ -205,7 +213,10 @@ final class Browser implements AutoCloseable {
                 .toList();
     }
 
-    /** Warnings and errors of the console since the last call; what a page's policy has blocked is among them. */
+    /**
+     * Returns the console's warnings and errors since the last call. They include violations of a page's content
+     * security policy.
+     */
     List<String> complaints() {
         List<String> all =
                 Stream.concat(complaints.stream(), log("browser").stream()).toList();
@@ -222,7 +233,7 @@ final class Browser implements AutoCloseable {
     }
 
     private JsonNode post(String path, Map<String, ?> body) {
-        // Java would spoil what is not ASCII in an argument
+        // The JSON is escaped because Java would corrupt non-ASCII characters in an argument.
         String json = Pattern.compile("[^\\x00-\\x7e]")
                 .matcher(JSON.valueToTree(body).toString())
                 .replaceAll(found ->
@@ -263,10 +274,10 @@ final class Browser implements AutoCloseable {
         List<ProcessHandle> processes = Stream.concat(driver.descendants(), Stream.of(driver.toHandle()))
                 .toList();
         processes.forEach(ProcessHandle::destroyForcibly);
-        // one that is not dead yet may still write
+        // The removal is retried because a process that has not exited yet may still write files.
         Deadline.seconds(PATIENCE_SECONDS)
                 .await(
-                        "the browser's files to go",
+                        "the browser's files to be deleted",
                         () -> Command.of("rm", "-rf", directory.toString())
                                 .run()
                                 .succeeded());

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A program of ours in C, compiled once a run. */
+/** The C programs of the tests. Each is compiled once per test run. */
 enum CProgram {
     CPG_CLIENT("cpg-client", "-lcpg"),
     CLIENT_CALLS("client-calls", "-lcpg", "-lcmap", "-lcfg", "-lquorum", "-lvotequorum", "-lsam"),

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The datagrams that pass one link of one node, by tcpdump; the file stays for reading. */
+/** Captures the datagrams on one link of one node with tcpdump. The capture file is kept for later inspection. */
 public final class Capture implements AutoCloseable {
     private static final int FILE_HEADER = 24;
     private static final int RECORD_HEADER = 16;
@@ -55,7 +55,7 @@ public final class Capture implements AutoCloseable {
         }
     }
 
-    /** Payloads of the datagrams seen so far that came in one piece. */
+    /** Returns the payloads of the unfragmented datagrams captured so far. */
     public List<byte[]> payloads() {
         try {
             ByteBuffer all = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);

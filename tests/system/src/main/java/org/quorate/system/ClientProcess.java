@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
-/** A client beside a node, which ends with this program at the latest. */
+/** A client process on a node's machine. It is killed when this JVM exits, at the latest. */
 record ClientProcess(Process process) implements AutoCloseable {
     static ClientProcess start(ProcessBuilder builder) {
         try {
@@ -17,13 +17,13 @@ record ClientProcess(Process process) implements AutoCloseable {
         }
     }
 
-    /** What is done with a line of output; one that cannot be understood ends the reading. */
+    /** Handles one line of output. An exception for an unparsable line stops the reading. */
     @FunctionalInterface
     interface LineConsumer {
         void accept(String line) throws IOException;
     }
 
-    /** Reads the output to its end, in a thread of its own. */
+    /** Reads the output to its end in a separate thread. */
     void collect(LineConsumer lines, Consumer<IOException> failed) {
         Thread.ofVirtual().start(() -> {
             try (BufferedReader reader = process.inputReader()) {
@@ -40,7 +40,7 @@ record ClientProcess(Process process) implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** kill -9. */
+    /** Kills the process with SIGKILL. */
     @Override
     public void close() {
         process.destroyForcibly();

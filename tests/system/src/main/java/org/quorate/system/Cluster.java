@@ -21,15 +21,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A ring of nodes of either kind, numbered from 1, in namespaces of their own. Nothing runs before {@link #startAll}.
- * Everything is gone after {@link #close}; the files stay for reading below the work directory.
+ * A ring of corosync and Quorate nodes, numbered from 1, each in its own network namespace. Nothing runs before
+ * {@link #startAll}. {@link #close} removes all processes and namespaces, but keeps the files below the work directory
+ * for inspection.
  */
 public final class Cluster implements AutoCloseable {
     private static final Duration USUAL_MERGE = Duration.ofSeconds(10);
-    /** Longer than a link of a ring with short timeouts takes to be down. */
+    /** This is longer than a link takes to go down in a ring with short timeouts. */
     private static final Duration LINK_DOWN = Duration.ofSeconds(3);
 
-    /** Every node runs the real program: tells a wrong expectation from a wrong node. */
+    /**
+     * Whether every node runs corosync. This helps to distinguish a wrong expectation in a test from a bug in Quorate.
+     */
     private static final boolean ORACLE_ONLY = Boolean.getBoolean("interop.oracleOnly");
 
     private static final Map<String, Integer> USES = new ConcurrentHashMap<>();
@@ -47,7 +50,7 @@ public final class Cluster implements AutoCloseable {
         this.settings = settings;
     }
 
-    /** Prepares a ring; {@code name} is the directory its files go to. */
+    /** Prepares a ring whose files go to the directory {@code name}. */
     public static Cluster of(String name, RingSettings settings, Kind... kinds) {
         Network network = Network.withLinks(settings.links());
         Cluster cluster = new Cluster(network, settings);
@@ -60,7 +63,10 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** A second ring of one name must not wipe the logs of the first, which may have failed. The last ten of a name are kept. */
+    /**
+     * Returns a unique directory name, so that a second ring does not wipe the logs of a first one that may have
+     * failed. The last ten directories of each name are kept.
+     */
     private static String unique(String name) {
         int use = USES.merge(name, 1, (last, _) -> last % 10 + 1);
         return use == 1 ? name : name + '-' + use;
@@ -93,13 +99,13 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Gives one node, not running, a configuration of its own. */
+    /** Gives one stopped node a configuration that differs from that of the others. */
     public void rewriteConfig(int id, RingSettings own) {
         ClusterNode node = node(id);
         node.writeFiles(own.text(List.copyOf(nodes.keySet()), node.directory().toString()), authkey(1));
     }
 
-    /** Gives these nodes, running or not, a nodelist of themselves alone. */
+    /** Gives these nodes, running or not, a nodelist that contains only them. */
     public void list(List<Integer> ids, RingSettings shared) {
         for (int id : ids) {
             node(id).writeFiles(shared.text(ids, node(id).directory().toString()), authkey(1));
@@ -114,7 +120,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** A key that differs with {@code variant}. */
+    /** Returns an authkey, which is different for each {@code variant}. */
     public static byte[] authkey(int variant) {
         byte[] key = new byte[256];
         for (int i = 0; i < key.length; i++) {
@@ -123,12 +129,12 @@ public final class Cluster implements AutoCloseable {
         return key;
     }
 
-    /** Starts the arbiter of the ring's quorum devices, on a machine of its own. */
+    /** Starts corosync-qnetd for the ring's QDevices, on a separate machine. */
     public Qnetd startQnetd() {
         return startQnetd(Kind.REAL);
     }
 
-    /** As {@link #startQnetd()}, with the program of the given kind. */
+    /** Works like {@link #startQnetd()}, but with the given implementation. */
     public Qnetd startQnetd(Kind kind) {
         return startQnetd(kind, Qnetd.MACHINE, "-s off");
     }
@@ -142,12 +148,12 @@ public final class Cluster implements AutoCloseable {
         return arbiter;
     }
 
-    /** Starts the quorum device of a running node that is in a ring. */
+    /** Starts the QDevice of a running node that is in a ring. */
     public Qdevice startQdevice(int id) {
         return startQdevice(Kind.REAL, id);
     }
 
-    /** As {@link #startQdevice(int)}, with the program of the given kind. */
+    /** Works like {@link #startQdevice(int)}, but with the given implementation. */
     public Qdevice startQdevice(Kind kind, int id) {
         return startQdevice(kind, id, "");
     }
@@ -192,8 +198,9 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Starts every node and waits until all are in one ring; returns the time from when the last node had its links to
-     * the ring, by their logs: what a process needs to get that far is no property of the protocol.
+     * Starts every node and waits until all are in one ring. Returns the time from the moment the last node had
+     * configured its links until the ring formed, according to the logs. The startup time of the processes is excluded
+     * because it is not a property of the protocol.
      */
     public Duration form() {
         startAll();
@@ -210,7 +217,7 @@ public final class Cluster implements AutoCloseable {
         return nodes.keySet().stream().mapToInt(Integer::intValue).toArray();
     }
 
-    /** Waits until exactly these nodes, and each of them, say that they form one ring; returns that membership. */
+    /** Waits until each of these nodes reports a ring of exactly these nodes, and returns that membership. */
     public Membership awaitRing(Duration limit, int... ids) {
         List<Integer> members = Arrays.stream(ids).boxed().toList();
         Deadline.in(limit)
@@ -227,7 +234,8 @@ public final class Cluster implements AutoCloseable {
     private void demandRunning(List<Integer> ids) {
         for (int id : ids) {
             if (!node(id).isRunning()) {
-                throw new AssertionError(node(id) + " does not run: " + node(id).standardOutput() + "\n" + describe());
+                throw new AssertionError(
+                        node(id) + " is not running: " + node(id).standardOutput() + "\n" + describe());
             }
         }
     }
@@ -237,9 +245,9 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Ends all faults and waits until all nodes are one ring. Links of two hosts that come up at a real node in the same moment can leave
-     * it without an active link to one of them for good ({@link NodeLog#isBlindTo}): such a path is cut once more, whereupon both come up
-     * again.
+     * Removes all faults and waits until all nodes are in one ring. If the links to two hosts come up at the same
+     * moment, corosync can be left permanently without an active link to one of them ({@link NodeLog#isBlindTo}). Such
+     * a path is cut once more, which makes it come up properly.
      */
     public Membership healAndAwaitRingOfAll(Duration limit) {
         faults().heal();
@@ -253,8 +261,9 @@ public final class Cluster implements AutoCloseable {
     private void cutBlindPathsOnceMore() {
         Map<Faults.Route, Double> blind = blindPaths();
         if (!blind.isEmpty()) {
-            System.out.println("[interop] a real node has a link that is up and no active link to its host; cut again: "
-                    + blind.keySet());
+            System.out.println(
+                    "[interop] a corosync node has no active link to a host although a link is up; cutting again: "
+                            + blind.keySet());
             faults().lose(blind);
             Deadline.in(LINK_DOWN).elapse();
             faults().heal();
@@ -276,7 +285,7 @@ public final class Cluster implements AutoCloseable {
         return blind;
     }
 
-    /** Waits until each node says that exactly these links to each other node are connected. */
+    /** Waits until each node reports exactly these links as connected to every other node. */
     public void awaitLinks(Duration limit, List<Integer> links) {
         for (ClusterNode node : nodes()) {
             for (ClusterNode peer : nodes()) {
@@ -301,17 +310,20 @@ public final class Cluster implements AutoCloseable {
                 });
     }
 
-    /** Opens a client on each of these nodes, lets all join the group and waits until everyone sees everyone. */
+    /** Opens a client on each of these nodes, joins all of them to the group, and waits until each sees all members. */
     public List<CpgClient> joinGroup(String group, int... ids) {
         return joinGroup(group, ids, node -> node.openCpg(group));
     }
 
-    /** As {@link #joinGroup}, with the same C program on libcpg on every node. */
+    /** Works like {@link #joinGroup}, but uses the same libcpg C program on every node. */
     public List<CpgClient> joinGroupByLibcpg(String group, int... ids) {
         return joinGroup(group, ids, node -> node.openLibcpg(group));
     }
 
-    /** As {@link #joinGroup}, with the clients that {@code opening} makes; they join in the order of {@code ids}. */
+    /**
+     * Works like {@link #joinGroup}, with the clients that {@code opening} creates. They join in the order of
+     * {@code ids}.
+     */
     public List<CpgClient> joinGroup(String group, int[] ids, Function<ClusterNode, CpgClient> opening) {
         List<CpgClient> joined = new ArrayList<>();
         for (int id : ids) {
@@ -331,7 +343,7 @@ public final class Cluster implements AutoCloseable {
         return joined;
     }
 
-    /** What a reader of a failed test needs. */
+    /** Returns the memberships and the end of the log of each node, for the message of a failed test. */
     public String describe() {
         return nodes.values().stream()
                 .map(node -> node + (node.isRunning() ? "" : " (not running)") + ": "

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One node of a ring, of either kind: a process in its namespace with its own files. */
+/** A corosync or Quorate node of a test ring: a process with its own network namespace and files. */
 public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
     private static final int STOP_SECONDS = 20 * Deadline.BUSY_MACHINE_FACTOR;
 
@@ -27,13 +27,13 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         this.directory = directory;
     }
 
-    /** The command that runs the daemon in the foreground, as the process whose pid is signalled. */
+    /** Returns the command that runs the daemon in the foreground. Signals are sent to the process of this command. */
     abstract List<String> daemonCommand();
 
     /** Opens a client of the process group service; the node must be running. */
     public abstract CpgClient openCpg(String traceName);
 
-    /** Opens a client that is the C program on libcpg, whatever the kind of the node. */
+    /** Opens a client that is the libcpg C program, whether the node runs corosync or Quorate. */
     public final NativeCpgClient openLibcpg(String traceName) {
         return new NativeCpgClient(
                 this,
@@ -41,23 +41,27 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
                         CProgram.CPG_CLIENT.path().toString(), trace(traceName).toString())));
     }
 
-    /** Starts a Java program on this node's machine that speaks as the C program does, and needs no daemon. */
+    /**
+     * Starts a Java program on this node's machine that speaks the line protocol of the C program and needs no daemon.
+     */
     public final CpgClient openApplication(Class<?> program, String... arguments) {
         return new NativeCpgClient(
                 this, namespace.inside(JavaCommand.of(List.of("-Xmx512m"), program.getName(), arguments)));
     }
 
-    /** Waits until the node takes clients, and opens one that keeps a history. */
+    /** Waits until the node accepts clients, and opens one that records a history. */
     public final HistoryClient openHistory(Consumer<String> lines) {
         awaitTakesClients();
         return new HistoryClient(this, lines);
     }
 
-    /** Waits until the node has been in a ring since its last start; its log tells of earlier ones, too. */
+    /**
+     * Waits until the node has been in a ring since its last start. The log also contains the rings of earlier starts.
+     */
     public final void awaitTakesClients() {
         Deadline.seconds(60)
                 .await(
-                        this + " to take clients",
+                        this + " to accept clients",
                         () -> synchronizations() > synchronizationsBeforeStart || !isRunning(),
                         () -> log().toString());
     }
@@ -70,21 +74,24 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         return directory.resolve(name + ".trace");
     }
 
-    /** One number of the statistics map, e.g. {@code stats.knet.node2.link0.mtu}; -1 if there is none. */
+    /**
+     * Returns a value of the statistics map, such as {@code stats.knet.node2.link0.mtu}, or -1 if the key does not
+     * exist.
+     */
     public abstract long statistic(String key);
 
-    /** Whether the node says that its partition has quorum. */
+    /** Returns whether the node reports that its partition has quorum. */
     public abstract boolean isQuorate();
 
-    /** The command that runs {@code words} where this node's local clients run. */
+    /** Returns the command that runs {@code words} in the namespaces of this node's local clients. */
     abstract List<String> beside(List<String> words);
 
-    /** Runs a program as a local client of this node, one of corosync's tools for example. */
+    /** Runs a program, such as one of corosync's tools, as a local client of this node. */
     final Command.Outcome run(String... words) {
         return new Command(beside(List.of(words))).run();
     }
 
-    /** {@code corosync-quorumtool -e}. */
+    /** Sets the expected votes with {@code corosync-quorumtool -e}. */
     public final void setExpectedVotes(int votes) {
         Command.Outcome outcome = run("corosync-quorumtool", "-e", Integer.toString(votes));
         if (!outcome.succeeded()) {
@@ -92,7 +99,7 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         }
     }
 
-    /** Leaves the ring in order. */
+    /** Shuts the node down cleanly, so that it leaves the ring. */
     public abstract void shutDown();
 
     public final int id() {
@@ -107,7 +114,7 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         return namespace;
     }
 
-    /** On the first link. */
+    /** Returns the node's address on link 0. */
     public final String address() {
         return namespace.address(0);
     }
@@ -140,7 +147,7 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
 
     public void start() {
         if (isRunning()) {
-            throw new IllegalStateException(this + " runs already");
+            throw new IllegalStateException(this + " is already running");
         }
         synchronizationsBeforeStart = synchronizations();
         try {
@@ -157,7 +164,7 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         }
     }
 
-    /** What the process printed, errors included. */
+    /** Returns the standard output and standard error of the process. */
     final String standardOutput() {
         try {
             return Files.readString(directory.resolve("stdout"));
@@ -181,13 +188,13 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         return process;
     }
 
-    /** kill -9. */
+    /** Kills the daemon with SIGKILL. */
     public final void kill() {
         running().destroyForcibly();
         awaitEnd();
     }
 
-    /** kill -9 of the process that would send the exit notice, if the node has one. */
+    /** Sends SIGKILL to the process that would send the exit notice, if the node has one. */
     public final void killWatcher() {
         running().children().forEach(ProcessHandle::destroyForcibly);
     }
@@ -204,12 +211,12 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         Command.of("kill", "-" + name, Long.toString(pid())).output();
     }
 
-    /** Waits for the end of the process after it was asked to end; returns its exit code. */
+    /** Waits for the process to exit after it was told to, and returns its exit status. */
     final int awaitEnd() {
         try {
             Process ending = running();
             if (!ending.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-                throw new AssertionError(this + " did not end within " + STOP_SECONDS + " s");
+                throw new AssertionError(this + " did not exit within " + STOP_SECONDS + " s");
             }
             return ending.exitValue();
         } catch (InterruptedException e) {
@@ -218,7 +225,9 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         }
     }
 
-    /** What a reinstalled machine lacks: the ring id and everything else the daemon persisted. */
+    /**
+     * Deletes the ring id and all other state that the daemon has persisted, as a reinstallation of the machine would.
+     */
     public final void loseState() {
         try (Stream<Path> files = Files.list(directory.resolve("state"))) {
             for (Path file : files.toList()) {
@@ -229,7 +238,7 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         }
     }
 
-    /** Numbers of the links to a peer that this node reports as connected, ascending. */
+    /** Returns the numbers of the links to a peer that this node reports as connected, in ascending order. */
     public final List<Integer> connectedLinks(int peer) {
         return IntStream.range(0, namespace.links())
                 .filter(link -> statistic(linkKey(peer, link) + "connected") == 1)
@@ -237,12 +246,12 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
                 .toList();
     }
 
-    /** Data bytes of one datagram to a peer on a link, as discovered. */
+    /** Returns the discovered data MTU of a link to a peer, in bytes. */
     public final long pathMtu(int peer, int link) {
         return statistic(linkKey(peer, link) + "mtu");
     }
 
-    /** Ring packets sent to a peer on a link so far, heartbeats not counted. */
+    /** Returns how many data packets were sent to a peer on a link so far. Heartbeats are not counted. */
     public final long dataPacketsSent(int peer, int link) {
         return statistic(linkKey(peer, link) + "tx_data_packets");
     }
@@ -251,17 +260,17 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         return "stats.knet.node" + Integer.toUnsignedString(peer) + ".link" + link + ".";
     }
 
-    /** CPU time used since the start, in seconds. */
+    /** Returns the CPU time used since the start, in seconds. */
     public final double cpuSeconds() {
         return new ProcessUsage(pid()).cpuSeconds();
     }
 
-    /** Resident memory in MiB, shared pages included. */
+    /** Returns the resident memory in MiB, including shared pages. */
     public final double residentMebibytes() {
         return new ProcessUsage(pid()).residentMebibytes();
     }
 
-    /** Resident memory that belongs to no file, in MiB. */
+    /** Returns the resident memory that is not backed by a file, in MiB. */
     public final double anonymousMebibytes() {
         return new ProcessUsage(pid()).anonymousMebibytes();
     }

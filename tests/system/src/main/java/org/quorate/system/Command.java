@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** One external command run to its end. */
+/** An external command that is run to completion. */
 record Command(List<String> words) {
     private static final int LIMIT_SECONDS = 30 * Deadline.BUSY_MACHINE_FACTOR;
 
-    /** What a command answered; {@code exit} is -1 when it did not end in time and was killed. */
+    /** The result of a command. {@code exit} is -1 if the command timed out and was killed. */
     record Outcome(int exit, String stdout, String stderr) {
         boolean succeeded() {
             return exit == 0;
@@ -68,11 +68,11 @@ record Command(List<String> words) {
         }
     }
 
-    /** Runs the command and demands exit code 0. */
+    /** Runs the command and returns its standard output. Fails unless the exit status is 0. */
     String output() {
         Outcome outcome = run();
         if (!outcome.succeeded()) {
-            throw new IllegalStateException(String.join(" ", words) + " ended with " + outcome.exit() + ": "
+            throw new IllegalStateException(String.join(" ", words) + " exited with status " + outcome.exit() + ": "
                     + outcome.stdout() + outcome.stderr());
         }
         return outcome.stdout();

@@ -19,7 +19,7 @@ import org.quorate.daemon.control.CpgConnection;
 import org.quorate.daemon.control.CpgListener;
 import org.quorate.daemon.control.CpgMember;
 
-/** A group member through Quorate's control socket, keeping the same account as the libcpg program. */
+/** A group member that uses Quorate's control socket, and keeps the same delivery statistics as the libcpg program. */
 final class ControlCpgClient implements CpgClient {
     private static final int MAX_SIZE = 1 << 20;
 

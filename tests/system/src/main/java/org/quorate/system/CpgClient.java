@@ -7,24 +7,24 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A client of a node's process group service that joins one group, sends patterned messages and keeps an account of
- * what it was delivered. Both kinds keep the same account, so that equal accounts mean equal streams.
+ * A CPG client that joins one group, sends patterned messages and keeps statistics of what is delivered to it. Both
+ * implementations compute the same statistics, so equal statistics mean equal message streams.
  */
 public sealed interface CpgClient extends AutoCloseable permits NativeCpgClient, ControlCpgClient {
 
-    /** A member of the group: node id and process id. */
+    /** A member of the group, identified by node id and process id. */
     record Member(int node, int pid) {}
 
     /**
-     * What was delivered so far.
+     * A summary of the messages delivered so far.
      *
-     * @param hash        FNV-1a 64 over node id, pid, length and bytes of every message in order, hexadecimal
-     * @param firstNanos  monotonic time of the first delivery, as {@link System#nanoTime}
-     * @param lastNanos   monotonic time of the last delivery
+     * @param hash FNV-1a 64 over the node id, pid, length and bytes of every message in order, in hexadecimal
+     * @param firstNanos the monotonic time of the first delivery, as in {@link System#nanoTime}
+     * @param lastNanos the monotonic time of the last delivery
      */
     record Account(long count, long bytes, String hash, long firstNanos, long lastNanos) {}
 
-    /** Times from sending a message to its own delivery, ns. */
+    /** The times from sending a message until it is delivered to its sender, in ns. */
     record RoundTrip(long count, long min, long p50, long p90, long p99, long max) {}
 
     ClusterNode node();
@@ -33,22 +33,25 @@ public sealed interface CpgClient extends AutoCloseable permits NativeCpgClient,
 
     void leave();
 
-    /** Members of the group as last announced; empty before the first announcement. */
+    /** Returns the members of the last configuration change, or an empty list before the first. */
     List<Member> members();
 
-    /** All membership lists of the group as they were announced. */
+    /** Returns the member lists of all configuration changes, in order. */
     List<List<Member>> membershipHistory();
 
-    /** Starts to send; sizes are cycled through; rate in messages a second, 0 for flat out. */
+    /**
+     * Starts to send messages, cycling through the sizes. The rate is in messages per second; 0 means as fast as
+     * possible.
+     */
     void send(long count, List<Integer> sizes, double rate);
 
-    /** Starts to send flat out for this long. */
+    /** Starts to send as fast as possible for the given time. */
     void flood(long millis, int size);
 
-    /** True when the last {@link #send} or {@link #flood} has handed everything to the node. */
+    /** Returns whether the last {@link #send} or {@link #flood} has handed all messages to the node. */
     boolean sentAll();
 
-    /** Number of messages the last finished {@link #send} or {@link #flood} handed to the node. */
+    /** Returns how many messages the last finished {@link #send} or {@link #flood} handed to the node. */
     long sentCount();
 
     Account account();
@@ -58,14 +61,14 @@ public sealed interface CpgClient extends AutoCloseable permits NativeCpgClient,
     RoundTrip ping(long count, int size);
 
     /**
-     * From now on deliveries are not hashed, which would be most of what a benchmark measures, but held to a {@link FloodCheck} for this
-     * size. {@link #account} fails after one that does not pass.
+     * Verifies further deliveries with a {@link FloodCheck} for this size instead of hashing them, because hashing
+     * would dominate a benchmark. {@link #account} fails after a delivery that does not pass the check.
      */
     void expect(int size);
 
     boolean isAlive();
 
-    /** One line a delivery or configuration change, written by {@link #account} at the latest. */
+    /** Returns the trace file, which has one line per delivery or configuration change. {@link #account} flushes it. */
     Path trace();
 
     default List<String> traceLines() {

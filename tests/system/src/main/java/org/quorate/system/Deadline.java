@@ -4,12 +4,15 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waiting for something observable, never for a guessed time. */
+/** Waits for an observable condition, so that tests need not sleep for a guessed time. */
 public final class Deadline {
     private static final long SHORTEST_POLL_MILLIS = 20;
     private static final long LONGEST_POLL_MILLIS = 150;
 
-    /** A test states what is ample on an idle machine. Other tests run beside it, so it fails only after so many times that. */
+    /**
+     * A test states a limit that is ample on an idle machine. Other tests run at the same time, so the limit is
+     * multiplied by this factor.
+     */
     static final int BUSY_MACHINE_FACTOR = 4;
 
     private final long endNanos;
@@ -26,7 +29,10 @@ public final class Deadline {
         return new Deadline(limit, LONGEST_POLL_MILLIS);
     }
 
-    /** For a wait whose length is measured: it notices its condition within 20 ms, however long it lasts. */
+    /**
+     * Returns a deadline for a wait whose length is measured. It notices its condition within 20 ms, however long the
+     * wait lasts.
+     */
     public static Deadline measuredIn(Duration limit) {
         return new Deadline(limit, SHORTEST_POLL_MILLIS);
     }
@@ -40,20 +46,20 @@ public final class Deadline {
     }
 
     /**
-     * Waits until the condition holds, and fails with the description and what is there instead. The limit only ends a test that hangs; it is no
-     * claim about speed.
+     * Waits until the condition holds, or fails with the description and the actual state. The limit only ends a test
+     * that hangs; it is not an assertion about speed.
      */
     public void await(String what, BooleanSupplier condition, Supplier<String> actual) {
         Duration grace = limit.multipliedBy(BUSY_MACHINE_FACTOR - 1);
         if (!isMetBy(condition) && !new Deadline(grace, longestPollMillis).isMetBy(condition)) {
-            throw new AssertionError(
-                    "not within " + limit.plus(grace).toSeconds() + " s: " + what + "\nbut: " + actual.get());
+            throw new AssertionError("timed out after " + limit.plus(grace).toSeconds() + " s waiting for: " + what
+                    + "\nactual: " + actual.get());
         }
     }
 
-    /** Waits until the condition holds; false if the time passes before. */
+    /** Waits until the condition holds, and returns false if the deadline passes first. */
     public boolean isMetBy(BooleanSupplier condition) {
-        // Many conditions start a program or read a log, so a long wait asks less often.
+        // Many conditions start a program or read a log, so a long wait polls less often.
         long pollMillis = SHORTEST_POLL_MILLIS;
         while (!condition.getAsBoolean()) {
             if (passed()) {
@@ -66,10 +72,10 @@ public final class Deadline {
     }
 
     public void await(String what, BooleanSupplier condition) {
-        await(what, condition, () -> "still not so");
+        await(what, condition, () -> "the condition is still false");
     }
 
-    /** Lets the time pass: for tests that watch that nothing happens. */
+    /** Sleeps until the deadline. This is for tests that check that nothing happens. */
     public void elapse() {
         while (!passed()) {
             pause(SHORTEST_POLL_MILLIS);

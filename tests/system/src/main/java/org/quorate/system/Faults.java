@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** What goes wrong between and around nodes. */
+/** Injects network faults into a cluster. */
 public final class Faults {
     private static final int KNET_PORT = 5405;
 
@@ -23,7 +23,7 @@ public final class Faults {
         this.cluster = cluster;
     }
 
-    /** Every node drops this share of its incoming datagrams. */
+    /** Makes every node drop this percentage of its incoming datagrams. */
     public void losePercent(int percent) {
         for (ClusterNode node : cluster.nodes()) {
             node.namespace()
@@ -34,7 +34,7 @@ public final class Faults {
         }
     }
 
-    /** Nodes of different groups no longer hear each other, on any link. */
+    /** Partitions the network, so that nodes in different groups cannot reach each other on any link. */
     public void partition(List<List<Integer>> groups) {
         for (List<Integer> group : groups) {
             for (int id : group) {
@@ -51,10 +51,10 @@ public final class Faults {
         }
     }
 
-    /** The way of datagrams from one node to another over one link. */
+    /** The one-way path from one node to another over one link. */
     public record Route(int from, int to, int link) {}
 
-    /** Each path loses this share of its datagrams, 0..1; paths that are not named lose none. */
+    /** Makes each path lose the given fraction of its datagrams, from 0 to 1. Paths that are not listed lose none. */
     public void lose(Map<Route, Double> losses) {
         for (ClusterNode node : cluster.nodes()) {
             List<String> rules = new ArrayList<>();
@@ -69,22 +69,23 @@ public final class Faults {
         }
     }
 
-    /** Nobody hears anybody on this link, though carrier stays. */
+    /** Drops all packets on this link, while the carrier stays up. */
     public void silenceLink(int link) {
         for (ClusterNode node : cluster.nodes()) {
             node.namespace().filterInput(List.of("iifname \"eth" + link + "\" drop"));
         }
     }
 
-    /** A node's firewall answers what comes on this link with "port unreachable". */
+    /** Makes a node's firewall answer UDP packets on this link with "port unreachable". */
     public void refuseLink(int id, int link) {
         node(id).filterInput(List.of("iifname \"eth" + link + "\" meta l4proto udp reject"));
     }
 
     /**
-     * The firewalls of these nodes reject UDP for so long, all at the same time; returns when that is over.
+     * Makes the firewalls of these nodes reject UDP for the given time, all at once, and returns when that time is
+     * over.
      *
-     * @param hooks of nftables: with {@code input} the peers get ICMP errors, with {@code output} sending fails
+     * @param hooks nftables hooks: with {@code input} the peers get ICMP errors, with {@code output} sending fails
      * @param icmp the error as nftables names it, for example {@code port-unreachable}
      */
     public void reject(List<Integer> ids, List<String> hooks, String icmp, Duration duration) {
@@ -103,8 +104,8 @@ public final class Faults {
     }
 
     /**
-     * Datagrams travel one by one, as on a wire. Else what a node hands to its kernel in one piece stays so up to the receiver, and is lost
-     * or arrives as a whole.
+     * Makes datagrams travel one by one, as on a wire. Otherwise a batch that a node hands to its kernel stays in one
+     * piece up to the receiver, and is lost or arrives as a whole.
      */
     public void separateDatagrams() {
         for (ClusterNode node : cluster.nodes()) {
@@ -116,7 +117,7 @@ public final class Faults {
         }
     }
 
-    /** Ends loss, partitions and silence. */
+    /** Removes all packet loss, partitions and link filters. */
     public void heal() {
         for (ClusterNode node : cluster.nodes()) {
             node.namespace().filterInput(List.of());
@@ -131,7 +132,7 @@ public final class Faults {
         network.plug(node(id), link);
     }
 
-    /** A node's interface is taken away and made anew. */
+    /** Deletes a node's interface and creates it again. */
     public void replaceInterface(int id, int link) {
         network.replaceInterface(node(id), link);
     }
@@ -148,7 +149,7 @@ public final class Faults {
         node(id).setMtu(link, bytes);
     }
 
-    /** Sends these datagrams to a node's link 0 from the address of another; returns how many left. */
+    /** Sends datagrams to a node's link 0 from the address of another node, and returns how many were sent. */
     public long inject(int from, int to, List<byte[]> datagrams) {
         try {
             Path file = Files.createTempFile("quorate-interop", ".hex");

@@ -3,11 +3,11 @@ package org.quorate.system;
 import org.quorate.base.wire.Endian;
 
 /**
- * Holds deliveries to the {@link MessagePattern} of one sender, as cpg-client.c does: none left out, doubled or swapped, each of the size
- * and content that was sent. For one thread at a time.
+ * Verifies deliveries against the {@link MessagePattern} of one sender, as cpg-client.c does: no message is missing,
+ * duplicated or reordered, and each has the size and content that was sent. This class is not thread-safe.
  */
 public final class FloodCheck {
-    /** Of a message. */
+    /** The maximum size of a message, in bytes. */
     public static final int MAX_SIZE = 1 << 20;
 
     private final MessagePattern pattern = new MessagePattern(MAX_SIZE);
@@ -16,7 +16,7 @@ public final class FloodCheck {
     private boolean knowsNext;
     private String damage = "";
 
-    /** The size of the messages from now on; their numbers go on. */
+    /** Sets the size of the following messages. Their sequence numbers continue. */
     public void expect(int bytes) {
         if (bytes < MessagePattern.STAMP_BYTES || bytes > MAX_SIZE) {
             throw new IllegalArgumentException("messages of " + bytes + " bytes cannot be checked");
@@ -42,7 +42,7 @@ public final class FloodCheck {
         knowsNext = true;
     }
 
-    /** The first thing that was wrong with a delivery; empty if nothing was. */
+    /** Returns the first error found in a delivery, or an empty string if there was none. */
     public String damage() {
         return damage;
     }

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Comparing the memberships that the nodes of a cluster announced. */
+/** Compares the memberships that the nodes of a cluster have logged. */
 public final class Histories {
     private Histories() {}
 
@@ -33,7 +33,7 @@ public final class Histories {
         }
     }
 
-    /** The memberships a node announced after it had announced this one. */
+    /** Returns the memberships that a node logged after the given one. */
     public static List<Membership> after(ClusterNode node, Membership start) {
         List<Membership> later = new ArrayList<>();
         for (Membership membership : node.log().memberships()) {

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The C program that writes down what a client of a node sees, and the process it runs in. */
+/** Runs history-client.c, which records what a client of a node observes. */
 public final class HistoryClient implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
 
@@ -16,7 +16,9 @@ public final class HistoryClient implements AutoCloseable {
     private volatile int pid;
 
     /**
-     * @param lines gets each line it writes down, in a thread of its own
+     * Starts the client.
+     *
+     * @param lines receives each line that the client records, in a separate thread
      */
     HistoryClient(ClusterNode node, Consumer<String> lines) {
         this.node = node;
@@ -41,7 +43,7 @@ public final class HistoryClient implements AutoCloseable {
         }
     }
 
-    /** The process id the other members of its group see. */
+    /** Returns the process id that the other members of the group see. */
     public int pid() {
         return pid;
     }
@@ -50,7 +52,7 @@ public final class HistoryClient implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Gives it a line to obey; it does not when it has ended. */
+    /** Sends a command line to the client. Does nothing if the client has exited. */
     public void tell(String command) {
         if (!process.isAlive()) {
             return;
@@ -59,11 +61,11 @@ public final class HistoryClient implements AutoCloseable {
             commands.write(command + "\n");
             commands.flush();
         } catch (IOException e) {
-            Deadline.seconds(5).await("the end of the client of " + node, () -> !process.isAlive());
+            Deadline.seconds(5).await("the client of " + node + " to exit", () -> !process.isAlive());
         }
     }
 
-    /** kill -9. */
+    /** Kills the client with SIGKILL. */
     @Override
     public void close() {
         process.close();

@@ -75,9 +75,9 @@ final class JavaCommand {
     }
 
     /**
-     * Runs the daemon. The caller appends its arguments.
+     * Returns the command that runs the daemon. The caller appends the arguments.
      *
-     * @param withFiles whether these include {@code --clusterfs}
+     * @param withFiles whether the arguments include {@code --clusterfs}
      */
     static List<String> daemon(boolean withFiles) {
         if (LAUNCHER.isPresent()) {

@@ -1,6 +1,6 @@
 package org.quorate.system;
 
-/** Which program a node runs. */
+/** The implementation that a node runs: {@code REAL} is corosync. */
 public enum Kind {
     REAL,
     QUORATE

@@ -11,7 +11,10 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Bare machines with two networks between them. Each finds the package of this build as {@code /media/quorate.deb}. */
+/**
+ * A set of freshly booted Debian machines, connected by two networks. Each machine finds the package of this build at
+ * {@code /media/quorate.deb}.
+ */
 final class MachineRoom implements AutoCloseable {
     private static final int BUILD_SECONDS = 1200;
 
@@ -32,7 +35,10 @@ final class MachineRoom implements AutoCloseable {
         machines.forEach(BootedMachine::awaitBoot);
     }
 
-    /** Of the jars that this build has made, once; {@code -Dinterop.package} names another. */
+    /**
+     * Returns the Debian package, which is built once from the jars of this build. {@code -Dinterop.package} names
+     * another package.
+     */
     static synchronized Path debianPackage() {
         if (built == null) {
             String named = System.getProperty("interop.package");
@@ -59,12 +65,12 @@ final class MachineRoom implements AutoCloseable {
         return outcome.stdout();
     }
 
-    /** The directory that every machine sees, read-only, as {@code /media}. */
+    /** Returns the directory that every machine sees, read-only, as {@code /media}. */
     Path media() {
         return directory.resolve("media");
     }
 
-    /** From 1. */
+    /** Returns a machine by its number, starting from 1. */
     BootedMachine machine(int number) {
         return machines.get(number - 1);
     }
@@ -73,7 +79,7 @@ final class MachineRoom implements AutoCloseable {
         return List.copyOf(machines);
     }
 
-    /** On all at once. */
+    /** Runs the work on all given machines at the same time. */
     static void inParallel(List<BootedMachine> some, Consumer<BootedMachine> work) {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             some.stream()

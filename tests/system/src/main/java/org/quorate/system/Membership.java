@@ -3,21 +3,21 @@ package org.quorate.system;
 import java.util.List;
 
 /**
- * A membership a node announced in its log.
+ * A membership that a node has logged.
  *
- * @param representative  node id in the ring id
- * @param seq             sequence in the ring id
- * @param members         node ids in the order printed
- * @param formedMillis    local wall clock when the ring was formed
+ * @param representative the node id in the ring id
+ * @param seq the sequence number in the ring id
+ * @param members the node ids, in the order in which they were logged
+ * @param formedMillis the local wall-clock time at which the ring formed
  */
 public record Membership(int representative, long seq, List<Integer> members, long formedMillis) {
 
-    /** The ring id as the programs print it. */
+    /** Returns the ring id as corosync prints it. */
     public String ringId() {
         return Integer.toHexString(representative) + "." + Long.toHexString(seq);
     }
 
-    /** The same ring with the same members, whenever it was formed. */
+    /** Returns whether both have the same ring id and members, regardless of when the ring formed. */
     public boolean isSameRing(Membership other) {
         return representative == other.representative && seq == other.seq && members.equals(other.members);
     }

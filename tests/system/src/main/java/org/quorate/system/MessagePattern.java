@@ -3,9 +3,9 @@ package org.quorate.system;
 import java.util.Arrays;
 import org.quorate.base.wire.Endian;
 
-/** What the n-th message of a client contains: the program in C and the client in Java make the same. */
+/** Generates the content of a client's n-th message. The C program and the Java client generate the same bytes. */
 public final class MessagePattern {
-    /** The number of a message is at its beginning. */
+    /** Each message starts with a stamp of this size, which holds its sequence number. */
     public static final int STAMP_BYTES = 8;
 
     private static final int SPAN = 4096;
@@ -13,7 +13,11 @@ public final class MessagePattern {
 
     private final byte[] bytes;
 
-    /** @param maxSize of a message */
+    /**
+     * Creates the pattern.
+     *
+     * @param maxSize the maximum size of a message, in bytes
+     */
     public MessagePattern(int maxSize) {
         bytes = new byte[maxSize + SPAN];
         long random = 88172645463325252L;
@@ -29,24 +33,30 @@ public final class MessagePattern {
         return Math.floorMod(sequence * SHIFT, SPAN);
     }
 
-    /** Makes {@code message}, which has room for the stamp, message number {@code sequence}. */
+    /**
+     * Fills {@code message} with the content of message number {@code sequence}. The array must be large enough for the
+     * stamp.
+     */
     public void fill(long sequence, byte[] message) {
         System.arraycopy(bytes, start(sequence), message, 0, message.length);
         Endian.LITTLE.putLong(message, 0, sequence);
     }
 
-    /** Whether the message at {@code offset} has the bytes of number {@code sequence} in a range behind its stamp. */
+    /**
+     * Returns whether the message at {@code offset} has the bytes of message number {@code sequence}, in a range after
+     * its stamp.
+     */
     boolean matches(long sequence, byte[] buffer, int offset, int from, int to) {
         int start = start(sequence);
         return Arrays.equals(buffer, offset + from, offset + to, bytes, start + from, start + to);
     }
 
-    /** What is done with a message; its bytes are valid only meanwhile. */
+    /** Consumes a message. The bytes are valid only during the call. */
     interface Use<E extends Exception> {
         void of(byte[] buffer, int offset, int length) throws E;
     }
 
-    /** Makes message number {@code sequence}, counted from 0. */
+    /** Generates message number {@code sequence}, counted from 0, and passes it to the consumer. */
     <E extends Exception> void use(long sequence, int size, Use<E> use) throws E {
         int start = start(sequence);
         byte[] keep = new byte[STAMP_BYTES];
@@ -61,7 +71,7 @@ public final class MessagePattern {
         }
     }
 
-    /** Hash of message number {@code sequence} as traces have it. */
+    /** Returns the hash of message number {@code sequence}, as it appears in trace files. */
     String hash(long sequence, int size) {
         String[] hash = {""};
         use(

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One network namespace: the host of one node. Interface {@code ethL} is link L. */
+/** The network namespace that serves as the host of one node. Interface {@code ethL} is link L. */
 final class Namespace {
     private final String name;
     private final int number;
@@ -30,8 +30,8 @@ final class Namespace {
     }
 
     /**
-     * Link-local, the kind that needs most: a socket must know the interface, too. corosync takes it for the machine's second, which that of
-     * link 0 is.
+     * Returns a link-local address. This is the most demanding kind, because a socket must also know the interface.
+     * corosync assumes the machine's second interface, which here is that of link 0.
      */
     static String ipv6Address(int number, int link) {
         return "fe80::77:" + link + ":" + Integer.toHexString(number);
@@ -56,7 +56,7 @@ final class Namespace {
 
     void attach(int link, String hostSide, String bridge) {
         String device = "eth" + link;
-        // what passes is for the nodes' ends alone to say
+        // The host side has a large MTU, so that only the nodes' ends of the link limit the packet size.
         String whole = "link add " + hostSide + " mtu 9000 type veth peer name " + device + " mtu 1500 netns " + name;
         Command.of(Stream.concat(Stream.of("ip"), Stream.of(whole.split(" "))).toArray(String[]::new))
                 .output();
@@ -94,7 +94,7 @@ final class Namespace {
                 .output();
     }
 
-    /** Replaces the filter of incoming packets by these nft rules; none lets everything through. */
+    /** Replaces the filter for incoming packets with these nft rules. An empty list lets everything through. */
     void filterInput(List<String> rules) {
         Command.Outcome gone =
                 command("nft", "delete", "table", "inet", "faults").run();

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The C program against libcpg, or an application that speaks as it does, driven by its stdin and stdout. */
+/**
+ * Drives the libcpg C program, or an application with the same line protocol, through its standard input and output.
+ */
 public final class NativeCpgClient implements CpgClient {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(20);
@@ -62,7 +64,7 @@ public final class NativeCpgClient implements CpgClient {
                         () -> events.toString());
         List<JsonNode> found = events(name);
         if (found.size() <= already) {
-            throw new AssertionError("the client of " + node + " ended: " + events("error"));
+            throw new AssertionError("the client of " + node + " has exited: " + events("error"));
         }
         return found.getLast();
     }
@@ -72,7 +74,7 @@ public final class NativeCpgClient implements CpgClient {
             commands.write(line + "\n");
             commands.flush();
         } catch (IOException e) {
-            throw new UncheckedIOException("the client of " + node + " is gone: " + events("error"), e);
+            throw new UncheckedIOException("the client of " + node + " has exited: " + events("error"), e);
         }
     }
 
@@ -135,7 +137,7 @@ public final class NativeCpgClient implements CpgClient {
     @Override
     public boolean sentAll() {
         if (!process.isAlive()) {
-            throw new AssertionError("the client of " + node + " ended: " + events("error"));
+            throw new AssertionError("the client of " + node + " has exited: " + events("error"));
         }
         return events("sent").size() >= sendsStarted;
     }
@@ -165,7 +167,7 @@ public final class NativeCpgClient implements CpgClient {
                 report.path("last_ns").asLong());
     }
 
-    /** Has it take so long for each message that is delivered. */
+    /** Makes the client spend this time on each delivered message. */
     public void work(int micros) {
         ask("work " + micros, "work", ANSWER_LIMIT);
     }
@@ -192,10 +194,13 @@ public final class NativeCpgClient implements CpgClient {
         ask("expect " + size, "expect", ANSWER_LIMIT);
     }
 
-    /** The client's own processor time for one message, in ns. */
+    /** The client's own CPU time per message, in ns. */
     public record Cost(double sendingNanos, double takingNanos) {}
 
-    /** Has it send bursts and take their echo by turns for so long. */
+    /**
+     * Makes the client alternate between sending a burst and receiving it for the given time, and returns the CPU time
+     * of each.
+     */
     public Cost cost(long millis, int size) {
         JsonNode cost = ask("cost " + millis + " " + size, "cost", ANSWER_LIMIT.plusMillis(millis));
         double count = cost.path("count").asDouble();
@@ -204,7 +209,7 @@ public final class NativeCpgClient implements CpgClient {
                 cost.path("taking_ns").asDouble() / count);
     }
 
-    /** Stops reading and everything else until {@link #resume}. */
+    /** Suspends the client with SIGSTOP until {@link #resume}. */
     void pause() {
         signal("STOP");
     }

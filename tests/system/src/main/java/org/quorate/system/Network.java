@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The links of one cluster: a bridge each, without an address on the host. Every name carries the pid of this process,
- * so that runs do not meet and what a dead run left behind is recognised and removed, and a letter, so that clusters of one
- * run do not meet either.
+ * The links of one cluster. Each link is a bridge without an address on the host. Every name contains the pid of this
+ * process, so that test runs do not collide and the leftovers of a crashed run can be recognized and removed. It also
+ * contains a letter, so that the clusters of one run do not collide either.
  */
 final class Network implements AutoCloseable {
     static final String NAMESPACE_PREFIX = "qit";
@@ -40,7 +40,9 @@ final class Network implements AutoCloseable {
         return bridges.size();
     }
 
-    /** The namespace of node {@code number} with one interface a link, 10.77.link.number/24. */
+    /**
+     * Creates the namespace of node {@code number}, with one interface per link and the addresses 10.77.link.number/24.
+     */
     Namespace addNamespace(int number) {
         Namespace namespace = new Namespace(NAMESPACE_PREFIX + owner + number, number, links());
         namespaces.add(namespace);
@@ -55,7 +57,10 @@ final class Network implements AutoCloseable {
         return VETH_PREFIX + owner + number + "l" + link;
     }
 
-    /** Stops a link for one node on the bridge side, as a pulled cable does: carrier is lost in the namespace. */
+    /**
+     * Takes a node's link down on the bridge side, like a pulled cable: the interface in the namespace loses its
+     * carrier.
+     */
     void unplug(Namespace namespace, int link) {
         Command.of("ip", "link", "set", vethName(namespace.number(), link), "down")
                 .output();
@@ -66,7 +71,10 @@ final class Network implements AutoCloseable {
                 .output();
     }
 
-    /** Another interface with the same name and addresses, as after the network of a machine was restarted. */
+    /**
+     * Replaces an interface with a new one that has the same name and addresses, as a restart of the machine's network
+     * does.
+     */
     void replaceInterface(Namespace namespace, int link) {
         String veth = vethName(namespace.number(), link);
         String hardwareAddress = namespace.hardwareAddress(link);
@@ -91,7 +99,7 @@ final class Network implements AutoCloseable {
         bridges.clear();
     }
 
-    /** Ends what runs in namespaces whose owner is gone, and removes their interfaces. */
+    /** Kills the processes in namespaces whose owner has exited, and removes those namespaces and their interfaces. */
     private static void removeLeftovers() {
         for (String line : Command.of("ip", "netns", "list").output().lines().toList()) {
             String name = line.split(" ")[0];

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A node's log file: both kinds of node write the same lines, so one reading serves both. */
+/** Reads a node's log file. corosync and Quorate write the same lines, so one parser serves both. */
 public final class NodeLog {
     private static final Pattern FORMED =
             Pattern.compile("\\[TOTEM ] A new membership \\(([0-9a-f]+)\\.([0-9a-f]+)\\) was formed");
@@ -48,15 +48,19 @@ public final class NodeLog {
         return lines().stream().filter(line -> line.contains(text));
     }
 
-    /** Waits for a line with this text: a thread of its own writes the log, so clients may see an event before it is there. */
+    /**
+     * Waits for a line with this text. A separate thread writes the log, so clients may see an event before it is
+     * logged.
+     */
     public void awaitLine(String text) {
         Deadline.seconds(20)
                 .await("a line with: " + text, () -> linesWith(text).findAny().isPresent(), this::toString);
     }
 
     /**
-     * Whether the node says that a link to the host is up, and after that, as its last word, that the host has no active links. So it is with
-     * kronosnet 1.25 when the links of two hosts come up within some milliseconds: it then sends that host nothing.
+     * Returns whether the node has logged that a link to the host is up, but its last line on the host says that it has
+     * no active links. This happens with kronosnet 1.25 when the links to two hosts come up within a few milliseconds.
+     * The node then sends nothing to that host.
      */
     public boolean isBlindTo(int host) {
         boolean isUp = false;
@@ -74,12 +78,12 @@ public final class NodeLog {
         return isUp && !isActive;
     }
 
-    /** Wall clock of the last line with this text, which must be there; ms since the epoch. */
+    /** Returns the time of the last line with this text, in ms since the epoch. Such a line must exist. */
     public long lastMillisOf(String text) {
         return millis(linesWith(text).toList().getLast());
     }
 
-    /** Wall clock of a line, ms since the epoch. */
+    /** Returns the time of a line, in ms since the epoch. */
     public static long millis(String line) {
         String stamp = Year.now(ZoneId.systemDefault()) + " " + line.substring(0, STAMP_LENGTH);
         return LocalDateTime.parse(stamp, STAMP)
@@ -88,7 +92,9 @@ public final class NodeLog {
                 .toEpochMilli();
     }
 
-    /** Every membership in the order announced; the last may still lack its members and is then left out. */
+    /**
+     * Returns all memberships in the order of the log. The last one is omitted if its members have not been logged yet.
+     */
     public List<Membership> memberships() {
         List<Membership> all = new ArrayList<>();
         Matcher formed = null;

@@ -1,6 +1,6 @@
 package org.quorate.system;
 
-/** FNV-1a 64 as the program in C computes it. */
+/** Computes FNV-1a 64 in the same way as the C program. */
 final class OrderHash {
     static final long START = 0xcbf29ce484222325L;
     private static final long PRIME = 0x100000001b3L;

@@ -5,13 +5,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The fixed paths and the host name of the original's pmxcfs (spec 60 §1.2, §1.3), private to one process, so that several run on one
- * machine. What it keeps lies below a directory of the node.
+ * Gives one process a private copy of the fixed paths and the host name that Proxmox's pmxcfs uses (spec 60 §1.2,
+ * §1.3), so that several can run on one machine. Its files lie below a directory of the node.
  */
 final class OriginalPaths {
     static final Path MOUNT = Path.of("/etc/pve");
 
-    /** Overlays give it mount points that the machine may lack. The data base stays on the disk that ours is on. */
+    /**
+     * Overlays provide mount points that the machine may lack. The database stays on the same disk as that of Quorate's
+     * pmxcfs.
+     */
     private static final String SCRIPT = """
             set -e
             cd "$1"
@@ -31,7 +34,7 @@ final class OriginalPaths {
 
     private OriginalPaths() {}
 
-    /** The command that becomes {@code program} on a machine of this name and address. */
+    /** Returns the command that executes {@code program} as if on a machine with this name and address. */
     static List<String> around(Path directory, String hostName, String address, List<String> program) {
         return Stream.concat(
                         Stream.of(

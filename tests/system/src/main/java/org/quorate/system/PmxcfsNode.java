@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster file system of a node, mounted in the node's own name space of mounts: a process beside its daemon, or in the daemon's.
+ * The pmxcfs of a test node, mounted in the node's mount namespace. It runs either as a separate process or inside the
+ * daemon.
  */
 public final class PmxcfsNode implements AutoCloseable {
     private static final int STOP_SECONDS = 20;
@@ -22,7 +23,7 @@ public final class PmxcfsNode implements AutoCloseable {
     private @Nullable Path original;
     private @Nullable Process process;
 
-    /** Prepares one with a machine's file of its own; nothing runs. */
+    /** Prepares a pmxcfs that has its own local corosync.conf. It is not started. */
     public PmxcfsNode(ClusterNode node) {
         this(node, node.directory().resolve("pmxcfs").resolve("corosync.conf"));
     }
@@ -33,7 +34,10 @@ public final class PmxcfsNode implements AutoCloseable {
         this.corosyncConf = corosyncConf;
     }
 
-    /** Prepares one that is this program, which knows only the original's paths and takes its name from the machine. */
+    /**
+     * Prepares a pmxcfs that runs the given program, which uses the fixed paths of Proxmox's pmxcfs and takes its node
+     * name from the host name.
+     */
     public static PmxcfsNode original(ClusterNode node, Path program) {
         PmxcfsNode files =
                 new PmxcfsNode(node, OriginalPaths.corosyncConf(node.directory().resolve("pmxcfs")));
@@ -41,15 +45,16 @@ public final class PmxcfsNode implements AutoCloseable {
         return files;
     }
 
-    /** Prepares one whose machine's file is the one that the daemon reads. */
+    /** Prepares a pmxcfs whose local corosync.conf is the file that the daemon reads. */
     public static PmxcfsNode onFileOf(ClusterNode node) {
         return new PmxcfsNode(node, node.config());
     }
 
     /**
-     * Has it run in the daemon's process from the daemon's next start on; it is neither started nor ended by itself then.
+     * Makes pmxcfs run inside the daemon from the daemon's next start on. It is then neither started nor stopped
+     * separately.
      *
-     * @param corosyncConf of the machine, to be taken into an empty tree
+     * @param corosyncConf the text of the local corosync.conf, which is imported into an empty database
      */
     public static PmxcfsNode inside(QuorateNode daemon, String corosyncConf) {
         PmxcfsNode files = new PmxcfsNode(daemon);
@@ -71,9 +76,9 @@ public final class PmxcfsNode implements AutoCloseable {
     }
 
     /**
-     * Starts it and waits until it is mounted.
+     * Starts pmxcfs and waits until it is mounted.
      *
-     * @param text of the machine, to be taken into an empty tree
+     * @param text the text of the local corosync.conf, which is imported into an empty database
      */
     public void start(String text) {
         try {
@@ -84,12 +89,12 @@ public final class PmxcfsNode implements AutoCloseable {
         }
     }
 
-    /** Starts it with the machine's file as it is, and waits until it is mounted. */
+    /** Starts pmxcfs with the existing local corosync.conf, and waits until it is mounted. */
     public void start() {
         launch(List.of());
     }
 
-    /** Starts it as {@code pmxcfs -l} does, and waits until it is mounted. */
+    /** Starts pmxcfs in local mode ({@code pmxcfs -l}), and waits until it is mounted. */
     public void startInLocalMode() {
         launch(List.of("-l"));
     }
@@ -113,7 +118,7 @@ public final class PmxcfsNode implements AutoCloseable {
         Deadline.seconds(90)
                 .await(this + " to be mounted", () -> Files.exists(pidFile()) || !started.isAlive(), this::log);
         if (!started.isAlive()) {
-            throw new AssertionError(this + " does not run:\n" + log());
+            throw new AssertionError(this + " is not running:\n" + log());
         }
     }
 
@@ -148,7 +153,7 @@ public final class PmxcfsNode implements AutoCloseable {
         };
     }
 
-    /** By which other nodes know it. */
+    /** Returns the node name. */
     public String name() {
         return "node" + node.id();
     }
@@ -164,21 +169,21 @@ public final class PmxcfsNode implements AutoCloseable {
         return process;
     }
 
-    /** A path in the mount, through the process's own view of the machine. */
+    /** Returns a path in the mount, reached through the root directory of the process in {@code /proc}. */
     public Path path(String name) {
         long pid = process == null ? node.pid() : process.pid();
         Path mount = original == null ? directory.resolve("mnt") : OriginalPaths.MOUNT;
         return Path.of("/proc/" + pid + "/root" + mount).resolve(name);
     }
 
-    /** Local clients of its service, by the libqb that is installed. */
+    /** Returns a client of the status service that uses the installed libqb. */
     public StatusClient statusClient() {
         return new StatusClient("pve2", node.beside(List.of()), directory);
     }
 
-    /** Whether a file can be made through the mount now, and deleted. */
+    /** Returns whether a file can be created and deleted through the mount now. */
     public boolean isWritable() {
-        // of its own: a node that is behind may still have the probe that another has deleted
+        // Each node uses its own file name, because a node that lags may still have the probe that another has deleted.
         Path probe = path("probe-" + name());
         try {
             Files.deleteIfExists(probe);
@@ -190,22 +195,22 @@ public final class PmxcfsNode implements AutoCloseable {
         }
     }
 
-    /** The data base, for when the process has ended. */
+    /** Returns the path of the database, which may be opened once the process has exited. */
     public Path database() {
         return directory.resolve("state").resolve("config.db");
     }
 
-    /** The control socket, for {@code quorate fs --socket}. */
+    /** Returns the path of the control socket, for {@code quorate fs --socket}. */
     public Path socket() {
         return directory.resolve("run").resolve("control.sock");
     }
 
-    /** The machine's file, which follows the tree's. */
+    /** Returns the path of the local corosync.conf, which follows the one in the mount. */
     public Path corosyncConf() {
         return corosyncConf;
     }
 
-    /** What it has logged, in all its runs. */
+    /** Returns the log of all its runs. */
     public String log() {
         if (process == null) {
             return node.standardOutput();
@@ -217,12 +222,12 @@ public final class PmxcfsNode implements AutoCloseable {
         }
     }
 
-    /** What its process uses of the machine. */
+    /** Returns the resource usage of the process. */
     public ProcessUsage usage() {
         return new ProcessUsage(running().pid());
     }
 
-    /** kill -9. */
+    /** Kills the process with SIGKILL. */
     public void kill() {
         running().destroyForcibly();
         awaitEnd();
@@ -240,7 +245,7 @@ public final class PmxcfsNode implements AutoCloseable {
         Command.of("kill", "-" + name, Long.toString(running().pid())).output();
     }
 
-    /** SIGTERM; the exit code. */
+    /** Stops the process with SIGTERM, and returns its exit status. */
     public int stop() {
         running().destroy();
         return awaitEnd();
@@ -249,7 +254,7 @@ public final class PmxcfsNode implements AutoCloseable {
     private int awaitEnd() {
         try {
             if (!running().waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-                throw new AssertionError(this + " does not end:\n" + log());
+                throw new AssertionError(this + " did not exit:\n" + log());
             }
             return running().exitValue();
         } catch (InterruptedException e) {
@@ -258,7 +263,7 @@ public final class PmxcfsNode implements AutoCloseable {
         }
     }
 
-    /** The lines of {@code .members} and the like that say something of this node. */
+    /** Returns the lines of a generated file, such as {@code .members}, on this node. */
     public List<String> lines(String generated) {
         try {
             return new ArrayList<>(Files.readAllLines(path(generated)));

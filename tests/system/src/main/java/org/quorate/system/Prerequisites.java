@@ -2,11 +2,11 @@ package org.quorate.system;
 
 import java.util.Optional;
 
-/** What the machine must offer; without it these tests are skipped, saying why. */
+/** Checks that the machine has what the system tests need. Otherwise the tests are skipped with the reason. */
 public final class Prerequisites {
     private Prerequisites() {}
 
-    /** The reason why nothing can run here, or nothing. */
+    /** Returns why the tests cannot run here, or nothing if they can. */
     public static Optional<String> missing() {
         if (!Command.of("id", "-u").output().trim().equals("0")) {
             return Optional.of("interop needs root for network namespaces");

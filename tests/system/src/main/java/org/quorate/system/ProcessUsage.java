@@ -6,16 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What a running process uses of the machine, as the kernel counts it.
+ * Reads the CPU and memory usage of a running process from {@code /proc}.
  *
- * @param pid of the process
+ * @param pid the process id
  */
 public record ProcessUsage(long pid) {
     private static final double TICKS_A_SECOND = 100;
     private static final int USER_TICKS = 11;
     private static final int SYSTEM_TICKS = 12;
 
-    /** CPU time used since the start, in seconds. */
+    /** Returns the CPU time used since the start, in seconds. */
     public double cpuSeconds() {
         try {
             String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
@@ -26,12 +26,12 @@ public record ProcessUsage(long pid) {
         }
     }
 
-    /** Resident memory in MiB, shared pages included. */
+    /** Returns the resident memory in MiB, including shared pages. */
     public double residentMebibytes() {
         return kibibytes("VmRSS:") / 1024.0;
     }
 
-    /** Resident memory that belongs to no file, in MiB. */
+    /** Returns the resident memory that is not backed by a file, in MiB. */
     public double anonymousMebibytes() {
         return (kibibytes("RssAnon:") + kibibytes("RssShmem:")) / 1024.0;
     }

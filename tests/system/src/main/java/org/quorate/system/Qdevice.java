@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** corosync-qdevice of either kind beside a node of either kind. */
+/** A corosync-qdevice process on a test node. Both the QDevice and the node can be either implementation. */
 public final class Qdevice {
 
     private final ClusterNode node;
@@ -27,12 +27,16 @@ public final class Qdevice {
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     }
 
-    /** @param line of one of the device's or the server's programs, without {@code corosync-} */
+    /**
+     * Returns the command for the given implementation.
+     *
+     * @param line the command line of a QDevice or qnetd program, without the prefix {@code corosync-}
+     */
     static List<String> command(Kind kind, String line) {
         return kind == Kind.REAL ? List.of(("corosync-" + line).split(" ")) : JavaCommand.quorate(line.split(" "));
     }
 
-    /** With a /run of its own. */
+    /** Wraps a command so that it has a private /run. */
     static List<String> apart(List<String> command) {
         return Stream.concat(
                         Stream.of("unshare", "-m", "sh", "-c", "mount -t tmpfs run /run && exec \"$@\"", "-"),
@@ -40,7 +44,7 @@ public final class Qdevice {
                 .toList();
     }
 
-    /** What corosync-qdevice-tool of that kind prints. */
+    /** Returns the status that the given implementation of corosync-qdevice-tool prints. */
     String status(Kind kind) {
         return new Command(Stream.concat(
                                 Stream.of("nsenter", "-m", "-t", Long.toString(process.pid())),
@@ -53,12 +57,12 @@ public final class Qdevice {
         return node.directory().resolve("qdevice.log");
     }
 
-    /** Whether its vote counts at its node. */
+    /** Returns whether the node counts the QDevice's vote. */
     public boolean votes() {
         return node.run("corosync-quorumtool", "-s").stdout().matches("(?s).* A,V,N?MW .*Qdevice.*");
     }
 
-    /** What it printed. */
+    /** Returns the output of the process. */
     public String log() {
         try {
             return Files.readString(output());
@@ -71,13 +75,13 @@ public final class Qdevice {
         return process.isAlive();
     }
 
-    /** kill -9. */
+    /** Kills the process with SIGKILL. */
     public void kill() {
         process.destroyForcibly();
         process.onExit().join();
     }
 
-    /** As its service's stop does. */
+    /** Stops the process with SIGTERM, as stopping its service does. */
     public void stop() {
         process.destroy();
         process.onExit().join();

@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** corosync-qnetd of either kind, the arbiter of quorum devices, on a machine of its own that is no member. */
+/** A corosync-qnetd process of either implementation, on a separate machine that is not a cluster member. */
 public final class Qnetd {
-    /** No node has this number. */
+    /** The number of the default qnetd machine. No node has this number. */
     static final int MACHINE = 100;
 
     static final String ADDRESS = Namespace.address(MACHINE, 0);
@@ -37,7 +37,7 @@ public final class Qnetd {
         return machine.command("ss", "-Htln", "sport", "=", ":5403").output().contains(":5403");
     }
 
-    /** What it printed. */
+    /** Returns the output of the process. */
     public String output() {
         try {
             return Files.readString(output);

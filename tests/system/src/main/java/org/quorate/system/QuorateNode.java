@@ -10,7 +10,7 @@ import org.quorate.daemon.control.ClusterAccess;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.ControlClient;
 
-/** A node of ours. */
+/** A test node that runs Quorate. */
 public final class QuorateNode extends ClusterNode {
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(20L * Deadline.BUSY_MACHINE_FACTOR);
     private static final Duration START_LIMIT = Duration.ofSeconds(20L * Deadline.BUSY_MACHINE_FACTOR);
@@ -21,11 +21,11 @@ public final class QuorateNode extends ClusterNode {
 
     QuorateNode(int id, Namespace namespace, Path directory) {
         super(id, namespace, directory);
-        // Not below the node's directory: a socket's path is short by law.
+        // The socket is not in the node's directory, because the length of a socket path is limited.
         controlSocket = Path.of(System.getProperty("java.io.tmpdir"), namespace + ".sock");
     }
 
-    /** From its next start on the cluster file system is in its process. */
+    /** Makes the daemon run pmxcfs in its own process from its next start on. */
     void runFilesInside(List<String> options) {
         optionsOfFiles = options;
     }
@@ -53,7 +53,7 @@ public final class QuorateNode extends ClusterNode {
         return namespace().inside(words);
     }
 
-    /** A question to the running daemon. */
+    /** A query to the running daemon. */
     private interface Question<T> {
         T ask(ClusterAccess access) throws ClusterAccessException;
     }
@@ -78,7 +78,7 @@ public final class QuorateNode extends ClusterNode {
             try (ClusterAccess access = connect()) {
                 return question.ask(access);
             } catch (ClusterAccessException e) {
-                // the daemon says so after half a second, which a node on a busy machine may take
+                // The daemon reports a timeout after half a second, which a node on a busy machine can exceed.
                 if (e.status() != StatusCode.TIMEOUT || limit.passed()) {
                     throw new AssertionError(this + " does not answer", e);
                 }
@@ -98,7 +98,7 @@ public final class QuorateNode extends ClusterNode {
         return ask(ClusterAccess::quorumStatus).quorate();
     }
 
-    /** Has the flight recorder written to a file. */
+    /** Makes the daemon write its flight recording to a file, and returns the path. */
     public Path record() {
         return Path.of(ask(ClusterAccess::record));
     }
@@ -109,7 +109,7 @@ public final class QuorateNode extends ClusterNode {
         awaitEnd();
     }
 
-    /** By the control socket's cpg stream. */
+    /** Opens a client that uses the CPG stream of the control socket. */
     @Override
     public CpgClient openCpg(String traceName) {
         clients++;

@@ -4,7 +4,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The oracle: corosync itself, with /dev/shm and /run of its own so that several run on one machine. */
+/**
+ * A test node that runs corosync, the reference implementation. It has a private /dev/shm and /run, so that several can
+ * run on one machine.
+ */
 public final class RealCorosync extends ClusterNode {
     private static final String PRIVATE_MOUNTS =
             "mount -t tmpfs shm /dev/shm && mount -t tmpfs run /run && exec corosync -f -c \"$0\"";
@@ -25,27 +28,27 @@ public final class RealCorosync extends ClusterNode {
         return all;
     }
 
-    /** Runs one of corosync's tools against this node; stdout and exit code as they come. */
+    /** Runs one of corosync's tools against this node, and returns its standard output whatever the exit status. */
     String tool(String... words) {
         return run(words).stdout();
     }
 
-    /** {@code corosync-quorumtool -s}. */
+    /** Returns the output of {@code corosync-quorumtool -s}. */
     public String quorumStatus() {
         return tool("corosync-quorumtool", "-s");
     }
 
-    /** {@code corosync-cfgtool -n}. */
+    /** Returns the output of {@code corosync-cfgtool -n}. */
     public String knownNodes() {
         return tool("corosync-cfgtool", "-n");
     }
 
-    /** {@code corosync-cfgtool -s}. */
+    /** Returns the output of {@code corosync-cfgtool -s}. */
     public String linkStatus() {
         return tool("corosync-cfgtool", "-s");
     }
 
-    /** The stats map, {@code key = value} lines without types. */
+    /** Returns the stats map as corosync-cmapctl prints it, one key per line. */
     public String statistics() {
         return tool("corosync-cmapctl", "-m", "stats");
     }

@@ -5,19 +5,19 @@ import java.util.SequencedCollection;
 import java.util.TreeMap;
 
 /**
- * What the corosync.conf of a test ring says. Timeouts are short by default so that tests are; {@link #defaults} leaves
- * them to the programs.
+ * The settings in the corosync.conf of a test ring. Most tests use short timeouts to run quickly; {@link #defaults}
+ * keeps the default timeouts.
  *
- * @param transport   {@code knet}, {@code udpu} or {@code udp}
- * @param ipv6        whether nodes are listed with their IPv6 addresses
- * @param links       links a node, each its own bridge
- * @param totem       keys of the totem section
- * @param interfaces  keys of the totem.interface section of a link
- * @param debug       debug lines in the log
- * @param recorded    whether nodes of ours keep a flight recording, as they do unless told otherwise
- * @param quorum      keys of the quorum section
- * @param votes       of nodes that have other than one
- * @param deviceTimeoutMs of a quorum device that {@link Cluster#startQnetd} serves; 0 for no device
+ * @param transport {@code knet}, {@code udpu} or {@code udp}
+ * @param ipv6 whether nodes are listed with their IPv6 addresses
+ * @param links the number of links per node, each on its own bridge
+ * @param totem the keys of the totem section
+ * @param interfaces the keys of the totem.interface section of each link
+ * @param debug whether debug lines are logged
+ * @param recorded whether Quorate nodes keep a flight recording, as they do by default
+ * @param quorum the keys of the quorum section
+ * @param votes the votes of those nodes that do not have exactly one
+ * @param deviceTimeoutMs the timeout of a QDevice that {@link Cluster#startQnetd} serves, or 0 for no QDevice
  */
 public record RingSettings(
         String transport,
@@ -31,23 +31,32 @@ public record RingSettings(
         Map<Integer, Integer> votes,
         int deviceTimeoutMs) {
 
-    /** Every timeout as the programs choose it, no crypto. */
+    /** Returns settings with default timeouts and no crypto. */
     public static RingSettings defaults() {
         return new RingSettings(
                 "knet", false, 1, Map.of(), Map.of(), Boolean.getBoolean("interop.debug"), true, Map.of(), Map.of(), 0);
     }
 
-    /** Token timeout 1 s whatever the number of nodes, no crypto. A busy machine can lose that token, so the test must allow more rings. */
+    /**
+     * Returns settings with a token timeout of 1 s for any number of nodes, and no crypto. A busy machine can miss that
+     * timeout, so the test must tolerate extra membership changes.
+     */
     public static RingSettings quick() {
         return defaults().with("token", "1000").with("token_coefficient", "0");
     }
 
-    /** For a ring that loses a node and must not change otherwise: a token timeout of 3 s, as in production. No crypto. */
+    /**
+     * Returns settings for a ring that loses a node and must not change otherwise: a token timeout of 3 s, as in
+     * production, and no crypto.
+     */
     public static RingSettings patient() {
         return quick().with("token", "3000").withHeartbeats(250, 1500);
     }
 
-    /** For a ring that must not change: a busy machine does not reach these timeouts, and links still come up at once. No crypto. */
+    /**
+     * Returns settings for a ring that must not change, without crypto. A busy machine does not reach these timeouts,
+     * and links still come up at once.
+     */
     public static RingSettings steady() {
         return quick().with("token", "10000").withHeartbeats(100, 10_000);
     }
@@ -56,7 +65,10 @@ public record RingSettings(
         return new RingSettings(name, ipv6, links, totem, interfaces, debug, recorded, quorum, votes, deviceTimeoutMs);
     }
 
-    /** Both kinds look for IPv4 addresses only with the transport udp unless told otherwise. */
+    /**
+     * Lists the nodes with IPv6 addresses. This also sets {@code ip_version}, because with the transport udp both
+     * implementations default to IPv4 only.
+     */
     public RingSettings withIpv6() {
         return new RingSettings(
                         transport, true, links, totem, interfaces, debug, recorded, quorum, votes, deviceTimeoutMs)
@@ -94,7 +106,10 @@ public record RingSettings(
         return new RingSettings(transport, ipv6, links, totem, all, debug, recorded, quorum, votes, deviceTimeoutMs);
     }
 
-    /** A failing link is noticed as soon as this says, whatever the token timeout; for the links that there are so far. In ms. */
+    /**
+     * Sets knet's ping interval and timeout, in ms, for the links configured so far. A link failure is then detected
+     * independently of the token timeout.
+     */
     public RingSettings withHeartbeats(int interval, int timeout) {
         RingSettings all = this;
         for (int link = 0; link < links; link++) {
@@ -117,9 +132,10 @@ public record RingSettings(
     }
 
     /**
-     * With the device that {@link Cluster#startQnetd} serves, as {@code pvecm qdevice setup} writes it, but without TLS.
+     * Adds the QDevice that {@link Cluster#startQnetd} serves, as {@code pvecm qdevice setup} configures it but without
+     * TLS.
      *
-     * @param timeoutMs {@code quorum.device.timeout}; the original's default is 10000
+     * @param timeoutMs {@code quorum.device.timeout}; corosync-qdevice's default is 10000
      */
     public RingSettings withQuorumDevice(int timeoutMs) {
         return new RingSettings(transport, ipv6, links, totem, interfaces, debug, recorded, quorum, votes, timeoutMs);
@@ -135,7 +151,7 @@ public record RingSettings(
                 transport, ipv6, links, totem, interfaces, debug, false, quorum, votes, deviceTimeoutMs);
     }
 
-    /** The file for one node; its private files lie in {@code directory}. */
+    /** Returns the corosync.conf of one node, whose private files lie in {@code directory}. */
     String text(SequencedCollection<Integer> nodes, String directory) {
         StringBuilder text = new StringBuilder("totem {\n    version: 2\n    cluster_name: interop\n    transport: ")
                 .append(transport)

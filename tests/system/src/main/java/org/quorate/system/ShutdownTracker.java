@@ -6,12 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A client of libcfg at a node that is asked before the node shuts down, and answers as it was told to. */
+/** A libcfg client that the node asks before it shuts down, and that gives a fixed answer. */
 final class ShutdownTracker implements AutoCloseable {
     private final ClientProcess process;
     private final Path output;
 
-    /** @param answer yes, no or nothing */
+    /**
+     * Starts the client.
+     *
+     * @param answer {@code yes}, {@code no} or {@code nothing}
+     */
     ShutdownTracker(ClusterNode node, String answer) {
         try {
             output = Files.createTempFile(node.directory(), "tracker-" + answer, ".out");
@@ -33,11 +37,14 @@ final class ShutdownTracker implements AutoCloseable {
         }
     }
 
-    /** Its lines when it has told of so many questions, which it does after its answer, and so perhaps after the node has decided. */
+    /**
+     * Waits until the client has reported this many shutdown requests, and returns its output. It reports a request
+     * after answering it, so the node may already have decided.
+     */
     List<String> linesAfter(int questions) {
         Deadline.seconds(20)
                 .await(
-                        "the tracker tells of " + questions + " questions",
+                        "the tracker to report " + questions + " shutdown requests",
                         () -> lines().stream()
                                         .filter(line -> line.startsWith("asked"))
                                         .count()
@@ -49,7 +56,7 @@ final class ShutdownTracker implements AutoCloseable {
     void awaitLine(String start) {
         Deadline.seconds(20)
                 .await(
-                        "the tracker says: " + start,
+                        "the tracker to print: " + start,
                         () -> lines().stream().anyMatch(line -> line.startsWith(start)),
                         () -> lines().toString());
     }

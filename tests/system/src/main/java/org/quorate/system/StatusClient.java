@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Requests to a cluster file system's service by a C program and the libqb that is installed. */
+/** Sends requests to the status service of pmxcfs through a C program that uses the installed libqb. */
 public final class StatusClient {
     private static final HexFormat HEX = HexFormat.of();
     private static final int REQUEST_HEADER = 16;
@@ -26,10 +26,10 @@ public final class StatusClient {
     private final Path requests;
 
     /**
-     * Has it prepared.
+     * Prepares the client.
      *
-     * @param before words in front of the program's, which have it run as somebody or somewhere
-     * @param directory for the file with requests, which everybody may read
+     * @param before a command prefix that runs the program as another user or in another namespace
+     * @param directory the directory for the request file, which is world-readable
      */
     public StatusClient(String service, List<String> before, Path directory) {
         this.service = service;
@@ -38,18 +38,18 @@ public final class StatusClient {
     }
 
     /**
-     * A response.
+     * A response of the service.
      *
-     * @param error 0 or the negated number of an error
+     * @param error 0, or a negated errno
      */
     public record Response(int error, byte[] data) {
-        /** The data as a text. */
+        /** Returns the data as text. */
         public String text() {
             return new String(data, ISO_8859_1);
         }
     }
 
-    /** A request; texts have one character for each byte. */
+    /** Encodes a request. Each character of the parts stands for one byte. */
     public static byte[] request(int id, String... parts) {
         byte[] data = String.join("", parts).getBytes(ISO_8859_1);
         return ByteBuffer.allocate(REQUEST_HEADER + data.length)
@@ -60,12 +60,12 @@ public final class StatusClient {
                 .array();
     }
 
-    /** A field of 256 bytes with a name. */
+    /** Pads a name to a field of 256 bytes. */
     public static String name(String text) {
         return text + "\0".repeat(256 - text.length());
     }
 
-    /** Sends requests by one connection, one after the other. */
+    /** Sends the requests in sequence over one connection, and returns the responses. */
     public List<Response> ask(byte[]... messages) {
         Command.Outcome outcome = run(messages);
         if (!outcome.succeeded()) {
@@ -74,12 +74,12 @@ public final class StatusClient {
         return outcome.stdout().lines().map(StatusClient::response).toList();
     }
 
-    /** The one response to a request. */
+    /** Sends one request and returns its response. */
     public Response askOne(int id, String... parts) {
         return ask(request(id, parts)).getFirst();
     }
 
-    /** What the program said on standard error and how it ended, for example when it is refused. */
+    /** Sends the requests and returns the program's output and exit status, even if its connection is refused. */
     Command.Outcome run(byte[]... messages) {
         try {
             Files.write(

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Comparing what several clients were delivered. */
+/** Compares the message streams that were delivered to several clients. */
 public final class Streams {
     private Streams() {}
 
-    /** Waits until each client was delivered at least so many messages. */
+    /** Waits until at least this many messages have been delivered to each client. */
     public static void awaitDelivered(List<CpgClient> clients, long count, Duration limit) {
         Deadline.in(limit)
                 .await(
@@ -21,7 +21,9 @@ public final class Streams {
                         () -> describe(clients));
     }
 
-    /** Fails unless all were delivered the same messages in the same order, and names the first difference. */
+    /**
+     * Fails unless all clients received the same messages in the same order. The failure names the first difference.
+     */
     public static void assertEqual(List<CpgClient> clients) {
         CpgClient reference = clients.getFirst();
         CpgClient.Account expected = reference.account();
@@ -38,8 +40,9 @@ public final class Streams {
     }
 
     /**
-     * Fails unless all agree on the order of what they share. For streams across memberships that not all went through:
-     * each may lack messages, but none may see two in another order than its peers. Messages must be distinguishable.
+     * Fails unless all clients agree on the order of the messages that they have in common. This is for streams that
+     * span memberships in which not all clients took part: a client may lack messages, but must not see two in a
+     * different order than its peers. The messages must be distinguishable.
      */
     public static void assertSameOrder(List<CpgClient> clients) {
         clients.forEach(CpgClient::account);
@@ -73,12 +76,12 @@ public final class Streams {
         }
         return expected.size() == actual.size()
                 ? Optional.empty()
-                : Optional.of("\nthe longer one goes on with "
+                : Optional.of("\nthe longer stream continues with "
                         + (expected.size() > actual.size() ? expected : actual)
                                 .get(Math.min(expected.size(), actual.size())));
     }
 
-    /** The lines of a client's trace since its last reset that tell of messages. */
+    /** Returns the message lines of a client's trace since its last reset. */
     static List<String> messages(CpgClient client) {
         List<String> lines = client.traceLines();
         return lines.subList(lines.lastIndexOf("reset") + 1, lines.size()).stream()

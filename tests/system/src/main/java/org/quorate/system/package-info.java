@@ -1,6 +1,6 @@
 /**
- * Rings of real corosync and Quorate nodes on one machine: a network namespace a node, a bridge a link, the real
- * programs as oracle. {@link org.quorate.system.Cluster} is the way in.
+ * Runs rings of corosync and Quorate nodes on one machine, with a network namespace per node and a bridge per link.
+ * corosync serves as the reference. Start with {@link org.quorate.system.Cluster}.
  */
 @NullMarked
 package org.quorate.system;

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Every drill, on a ring of Quorate and on one of corosync. With {@code -Dinterop.record=true} it rewrites the recordings instead. */
+/**
+ * Runs every fault-injection drill on a Quorate ring and on a corosync ring. With {@code -Dinterop.record=true} it
+ * rewrites the recordings instead.
+ */
 @Tag("soak")
 class AllDrillsTest extends DoctorStory {
     @TestFactory

@@ -14,11 +14,11 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The Java API cannot tell a real corosync from a node of ours, nor from one in its own process. */
+/** The Java API behaves the same with corosync, with a Quorate daemon and with an embedded node. */
 class ApiTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
 
-    /** A real node whose first probe is answered late looks again after half a minute. */
+    /** A corosync node whose first MTU probe is answered late probes again after half a minute. */
     private static final Duration DISCOVERY = Duration.ofMinutes(1);
 
     private static final int MESSAGES = 400;
@@ -41,7 +41,9 @@ class ApiTest extends InteropTest {
         }
     }
 
-    /** The files of a node that is not started are there for the process that is it. */
+    /**
+     * Returns the command for a process that embeds a node. It uses the files of a cluster node that is not started.
+     */
     private static String[] embedded(Cluster cluster, int id, String... what) {
         ClusterNode node = cluster.node(id);
         List<String> arguments = new ArrayList<>(List.of(
@@ -85,7 +87,10 @@ class ApiTest extends InteropTest {
         }
     }
 
-    /** Not with the real one: in these tests its shared memory is in a mount namespace that ends with it. */
+    /**
+     * This is not tested with corosync, whose shared memory in these tests lies in a mount namespace that ends with its
+     * process.
+     */
     @Test
     void aMemberComesBackWhenItsDaemonDoes() throws IOException, InterruptedException {
         try (Cluster cluster = Cluster.of("api-back", RingSettings.quick(), QUORATE, REAL)) {

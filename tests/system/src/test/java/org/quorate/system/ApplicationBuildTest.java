@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Applications outside of this tree, a modular one and one of the class path ({@code src/test/applications}): built together with a clone of it,
- * where nothing of {@code .mvn} is read, and from what the documented command installs. Nothing comes into the user's own local
- * repository.
+ * Builds two external applications, a modular one and one on the class path ({@code src/test/applications}). They are
+ * built together with a clone of this repository, where {@code .mvn} is not read, and also against what the documented
+ * command installs. Nothing is written to the user's local Maven repository.
  */
 class ApplicationBuildTest {
     private static final Path SOURCES = Path.of("../..").toAbsolutePath().normalize();
@@ -26,7 +26,10 @@ class ApplicationBuildTest {
     @TempDir
     Path directory;
 
-    /** What is downloaded already is taken from the user's repository, the rest from where Maven takes it. */
+    /**
+     * Writes Maven settings that take artifacts from the user's repository if they are there, and download the rest as
+     * usual.
+     */
     private Path settings() throws IOException {
         Path downloaded = Path.of(System.getProperty(
                 "localRepository",
@@ -50,14 +53,14 @@ class ApplicationBuildTest {
                 "-C",
                 where.toString(),
                 "JAVA_HOME=" + System.getProperty("java.home"),
-                // one that hangs shows its threads
+                // SIGQUIT makes a Maven that hangs print its threads.
                 "timeout",
                 "--signal=QUIT",
                 "--kill-after=5",
                 Integer.toString(LIMIT_SECONDS - 30),
                 "mvn",
                 "-B",
-                // downloads into an empty repository can wait for each other's lock files (MNG-6418)
+                // Parallel downloads into an empty repository can deadlock on each other's lock files (MNG-6418).
                 "-Daether.connector.basic.threads=1",
                 "-Daether.connector.resumeDownloads=false",
                 "-s",

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code quorate up} on a machine that belongs to a cluster: while corosync and the cluster file system run, while only the file system
- * does, which then looks for a corosync, and while neither does.
+ * Runs {@code quorate up} on a machine that belongs to a cluster: while corosync and pmxcfs run, while only pmxcfs runs
+ * and looks for corosync, and while neither runs.
  */
 class BesideRealClusterTest extends LocalClusterTest {
     private static final String MACHINE = """
@@ -67,7 +67,7 @@ class BesideRealClusterTest extends LocalClusterTest {
         assertThat(process.waitFor()).isNotZero();
     }
 
-    /** When it was read and changed. */
+    /** Returns the access, modification and change times of the machine's authkey. */
     private String keyTimes() {
         return in("stat", "-c", "%X %Y %Z", "/etc/corosync/authkey").stdout();
     }
@@ -107,7 +107,7 @@ class BesideRealClusterTest extends LocalClusterTest {
                         .stdout())
                 .containsPattern("Node ID: +1\n");
 
-        // it has said the same at its start, if it was quicker than corosync
+        // pmxcfs has logged the same line at its start if it started faster than corosync.
         int logged = read(log).length();
         end(corosync);
         Deadline.seconds(LIMIT_SECONDS)

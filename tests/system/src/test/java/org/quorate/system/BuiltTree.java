@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 
-/** A source tree that has been built, as far as scripts look at it: made of the classes of this build, so that none is started. */
+/**
+ * Imitates a built source tree, as far as the scripts look at it. It is assembled from the classes of this build, so no
+ * further build is needed.
+ */
 final class BuiltTree {
     private static final Path SOURCES = Path.of("../..").toAbsolutePath().normalize();
     private static final String LIBRARIES =
@@ -18,12 +21,12 @@ final class BuiltTree {
 
     private BuiltTree() {}
 
-    /** Whether the classes of this build are modules, which some ways to compile them leave out. */
+    /** Returns whether the classes of this build have module descriptors, which some ways of compiling omit. */
     static boolean canBeMade() {
         return MODULES.find("org.quorate.client").isPresent();
     }
 
-    /** Makes it in an empty directory, with a launcher that does nothing. */
+    /** Creates the tree in an empty directory, with a launcher that does nothing. */
     static void make(Path root) throws IOException {
         makeWithoutLauncher(root);
         Path launcher =
@@ -33,11 +36,11 @@ final class BuiltTree {
         }
     }
 
-    /** Makes it in an empty directory, with the launcher that people start. */
+    /** Creates the tree in an empty directory, with the real launcher. */
     static Path makeToRun(Path root) throws IOException {
         makeWithoutLauncher(root);
         copy(SOURCES.resolve("quorate"), root.resolve("quorate"));
-        // archives of loaded classes are not wanted
+        // This file keeps the launcher from creating AOT caches.
         Files.writeString(
                 root.resolve("dist/.archives"),
                 System.getProperty("java.home") + " " + root.toRealPath().resolve("dist") + "\n");
@@ -47,7 +50,7 @@ final class BuiltTree {
     private static void makeWithoutLauncher(Path root) throws IOException {
         for (ModuleReference module : MODULES.findAll()) {
             Path classes = Path.of(module.location().orElseThrow());
-            // the compiler goes by the name of a directory
+            // The compiler identifies a module by the name of its directory.
             String name = module.descriptor().name() + (Files.isDirectory(classes) ? "" : ".jar");
             copy(classes, root.resolve("dist/lib").resolve(name));
         }
@@ -55,7 +58,9 @@ final class BuiltTree {
         copy(SOURCES.resolve("packaging"), root.resolve("packaging"));
     }
 
-    /** A file or a directory with all that is in it; links are neither compiled against nor run. */
+    /**
+     * Copies a file, or a directory with its contents. Symbolic links would work neither for compiling nor for running.
+     */
     private static void copy(Path from, Path to) throws IOException {
         Files.createDirectories(to.resolve("..").normalize());
         try (Stream<Path> all = Files.walk(from)) {
@@ -66,7 +71,7 @@ final class BuiltTree {
         }
     }
 
-    /** Finds our modules and the libraries that they require. */
+    /** Finds Quorate's modules and the libraries that they require. */
     private static ModuleFinder modules() {
         return ModuleFinder.of(Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(entry -> Path.of(entry).toAbsolutePath().normalize())

@@ -24,7 +24,7 @@ import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.pmxcfs.store.SqliteTreeDatabase;
 
-/** The cluster file system of three nodes, one of them beside the real corosync: real mounts, real groups. */
+/** Tests pmxcfs on three nodes, one of which runs corosync, with real mounts and real CPG groups. */
 class ClusterFileSystemTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
     private static final RingSettings RING = RingSettings.patient();
@@ -77,7 +77,8 @@ class ClusterFileSystemTest extends InteropTest {
         String large = "x".repeat(700_000);
         Files.writeString(files.getFirst().path("nodes/large"), large);
         Files.writeString(files.getFirst().path("storage.cfg"), "from node 1\n");
-        // the group gives every node the same order: what is acknowledged here has to be there soon
+        // CPG gives every node the same order, so a write that one node has acknowledged must soon appear on the
+        // others.
         await(
                 "node 3 to have what node 1 wrote",
                 files,
@@ -145,7 +146,7 @@ class ClusterFileSystemTest extends InteropTest {
                 return false;
             }
         });
-        // node 1 may have written before it heard of the end, and then has not waited for node 2
+        // Node 1 may have written before it learned of the crash, and then it has not waited for node 2.
         await(
                 "node 2 to have what node 3 wrote",
                 files,
@@ -156,14 +157,17 @@ class ClusterFileSystemTest extends InteropTest {
                 files,
                 () -> holds(files.getLast().path("acknowledged"), "by node 3")
                         && holds(files.getLast().path("meanwhile"), "two of three"));
-        // keys are told to who joins, and logs are merged
+        // A joining node receives the status keys, and the cluster logs are merged.
         awaitKey(files);
         StatusClient.Response log =
                 files.getLast().statusClient().askOne(GET_CLUSTER_LOG, "\0".repeat(16), "root@pam\0");
         assertThat(log.text()).contains("said on node 1");
     }
 
-    /** What the last node has been given while it did not run; what the others wrote since the backup is gone. */
+    /**
+     * Restores a backup on the last node while it is stopped. All nodes adopt it, and lose what was written since the
+     * backup.
+     */
     private static void aRestoredTreeIsTakenByAll(List<PmxcfsNode> files) throws IOException {
         PmxcfsNode last = files.getLast();
         awaitWritable(last, files);
@@ -174,7 +178,9 @@ class ClusterFileSystemTest extends InteropTest {
         await("node 1 to write without node 3", files, files.getFirst()::isWritable);
         Files.writeString(files.getFirst().path("since"), "the backup");
         String said = fs("restore", "--database", database, "--newer-than", "100000", backup.toString());
-        assertThat(said).startsWith("restored version 100001, ").contains("copy the restored files when this node joins");
+        assertThat(said)
+                .startsWith("restored version 100001, ")
+                .contains("copy the restored files when this node joins");
         last.start(CONF);
         awaitWritable(last, files);
         for (PmxcfsNode each : files) {
@@ -197,7 +203,7 @@ class ClusterFileSystemTest extends InteropTest {
         Files.createDirectories(files.getFirst().path("priv/lock"));
         Files.createDirectory(files.getFirst().path("priv/lock/one"));
         for (PmxcfsNode other : files.subList(1, 3)) {
-            // a change returns when its own node has it, so the others may be a moment behind
+            // A change returns as soon as its own node has it, so the others may lag briefly.
             await(other + " to have the directory of locks", files, () -> Files.isDirectory(other.path("priv/lock")));
             assertThatThrownBy(() -> Files.createDirectory(other.path("priv/lock/one")))
                     .isInstanceOf(FileAlreadyExistsException.class);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The rarer days of a cluster, which begin with the {@link LiveDrills}. */
+/** Tests the less common operations on a cluster of machines. The steps include those of {@link LiveDrills}. */
 class ClusterLifeTest extends LiveDrills {
     private static final String PASSWORD = "--data-urlencode 'password=" + BootedMachine.PASSWORD + "'";
 
@@ -52,7 +52,9 @@ class ClusterLifeTest extends LiveDrills {
         MachineRoom.inParallel(
                 List.of(two, three),
                 machine -> assertThat(machine.run(
-                                        machine.equals(two) ? add(two) : signalled(add(three), "enabling its vote", "KILL"))
+                                        machine.equals(two)
+                                                ? add(two)
+                                                : signalled(add(three), "enabling its vote", "KILL"))
                                 .stdout())
                         .contains("enabling its vote"));
         three.await("! test -e /var/lib/pve-cluster/join.json");
@@ -192,7 +194,7 @@ class ClusterLifeTest extends LiveDrills {
     private void upgrade(int... machines) {
         for (int number : machines) {
             BootedMachine writer = room.machine(number % 3 + 1);
-            // Each round has its own file. A writer that is a moment behind the removal of the last one would open it,
+            // Each round has its own file. A writer that lags behind the removal of the previous file would open that,
             // and fail to write.
             String file = "/etc/pve/count" + ++upgrades;
             writer.output(
@@ -210,8 +212,8 @@ class ClusterLifeTest extends LiveDrills {
     void aRemovalThatWasKilledIsRunAgainWithoutWaitingForItsLock() throws IOException {
         three.pullThePlug();
         one.await("corosync-quorumtool -s | grep -q '^Nodes: *2$'");
-        // The command is killed while it waits for a second lock, so it holds exactly the first. The service would give
-        // that back.
+        // The command is killed while it waits for a second lock, so it holds exactly the first. The service is stopped
+        // because it would release that lock.
         String secondLock = "/etc/pve/priv/lock/file-priv_authorized_keys";
         two.await("mkdir " + secondLock);
         refused(
@@ -250,14 +252,14 @@ class ClusterLifeTest extends LiveDrills {
         assertOneCluster(one, two, three);
     }
 
-    /** Asks the machine's own port 8006, and waits for the task. */
+    /** Sends a request to the machine's own port 8006, and waits for the task that it starts. */
     private static void task(BootedMachine machine, String request) {
         String api = "curl -fsk https://127.0.0.1:8006/api2/json";
-        // anew each time, for a join brings the cluster's key
+        // Each request logs in again, because a join replaces the node's key with that of the cluster.
         String login = "read t c < <(" + api + "/access/ticket -d username=root@pam " + PASSWORD
                 + " | cut -d'\"' -f10,14 --output-delimiter=' ') && " + api;
         String proof = " -b PVEAuthCookie=$t -H \"CSRFPreventionToken: $c\"";
-        // a login from before the node has its keys ends when it gets them
+        // A ticket from before the node had its keys becomes invalid when it gets them.
         machine.await("test -s /etc/pve/local/pve-ssl.pem && " + login + "/version" + proof);
         String task = "/nodes/" + machine + "/tasks/"
                 + machine.output(login + request + links(machine).replaceAll("--(link.) ", "-d $1=") + proof)

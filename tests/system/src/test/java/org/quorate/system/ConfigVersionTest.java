@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A node that comes with an older {@code config_version} than the ring's ends itself (spec 50 §22.6), whatever the kinds. */
+/**
+ * A node that joins with an older {@code config_version} than that of the ring exits (spec 50 §22.6), in any mix of
+ * corosync and Quorate.
+ */
 class ConfigVersionTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
     private static final RingSettings OLD = RingSettings.quick().with("config_version", "3");
@@ -25,7 +28,7 @@ class ConfigVersionTest extends InteropTest {
                 .isEqualTo("Received config version (7) is different than my config version (3)! Exiting");
     }
 
-    /** What the joining node logs from the moment it notices, after it ended with status 0. */
+    /** Returns what the joining node logs from the moment it notices the mismatch. The node must exit with status 0. */
     private static List<LogLine> lastWords(Kind established, Kind joining) {
         try (Cluster cluster = Cluster.of("config-version-" + joining, NEW, established, joining)) {
             cluster.rewriteConfig(2, OLD);
@@ -35,7 +38,8 @@ class ConfigVersionTest extends InteropTest {
             late.start();
             assertThat(late.awaitEnd()).as("%s", late.log()).isZero();
             NodeLog log = cluster.node(1).log();
-            // not by its members: the ring of two may never be synchronised, and the one before had the same
+            // The members cannot be used here: the ring of two may never synchronize, and the ring before it had the
+            // same members.
             Deadline.in(CHANGE)
                     .await(
                             "the ring without node 2",
@@ -51,7 +55,7 @@ class ConfigVersionTest extends InteropTest {
             return late.log().lines().stream()
                     .flatMap(line -> LogLine.parse(line, late.directory().toString()).stream())
                     .dropWhile(line -> !line.text().startsWith("Received config version"))
-                    // the original takes its links down one after the other, and tells of each
+                    // corosync takes its links down one by one and logs each, so knet's lines are ignored.
                     .filter(line -> !line.subsystem().equals("KNET"))
                     .toList();
         }

@@ -16,19 +16,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code corosync.conf} is changed in the tree, and the machine's file is the one that the ring of that machine runs with, the real
- * corosync on one of three: what is good comes to every engine, what is wrong to none, and what breaks the ring goes again by itself.
+ * Changes {@code corosync.conf} through the mount, in a ring of three in which one node runs corosync. Each daemon
+ * reads the local file that its pmxcfs maintains. A valid change reaches every node, an invalid one reaches none, and
+ * one that breaks the ring is rolled back automatically.
  */
 class ConfigurationChangeTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
-    /** 20 s without quorum, the file from before, and a ring that forms again. */
+    /** This covers 20 s without quorum, the rollback of the file, and the formation of a new ring. */
     private static final Duration REVERTED = Duration.ofSeconds(90);
 
     private static final int GET_STATUS = 5;
 
     private static final List<Integer> IDS = List.of(1, 2, 3);
 
-    /** Drops encrypted packets: the first byte of the payload of a clear one is knet's version. */
+    /** This rule drops encrypted packets. The first payload byte of an unencrypted packet is knet's version. */
     private static final String ONLY_CLEAR_PACKETS = "meta l4proto udp @th,64,8 != 1 drop";
 
     private static final RingSettings RING =
@@ -50,7 +51,7 @@ class ConfigurationChangeTest extends InteropTest {
         play("configuration-revert", true);
     }
 
-    /** Node 1, whose engine is corosync, reads its old file at the reload because its pmxcfs does not run yet. */
+    /** Node 1, which runs corosync, reads its old file at the reload because its pmxcfs is not running yet. */
     @Test
     void aNodeThatMissedTheReloadCatchesUp() throws IOException {
         try (Cluster cluster = Cluster.of("configuration-missed", RING, REAL, QUORATE, QUORATE)) {
@@ -106,7 +107,7 @@ class ConfigurationChangeTest extends InteropTest {
                 isTaken(cluster, files, files.get(1), Set.of(first), second, 2);
                 isRefused(cluster, files, second);
                 String fourth = shared(cluster, RING.with("token", "1500"), 4);
-                // while the second is on trial the first is what one would want back
+                // While the second version is still unconfirmed, the first remains the one to roll back to.
                 isTaken(cluster, files, files.getFirst(), Set.of(first, second), fourth, 4);
                 if (!toTheEnd) {
                     return;
@@ -125,7 +126,7 @@ class ConfigurationChangeTest extends InteropTest {
         }
     }
 
-    /** One text for all nodes: what belongs to a node is told apart by its process or by its number. */
+    /** Returns one corosync.conf for all nodes. Their own files are distinguished by process or by node id. */
     private static String shared(Cluster cluster, RingSettings settings, int version) {
         String common = cluster.node(1).directory().toString();
         return settings.with("config_version", Integer.toString(version))
@@ -133,12 +134,12 @@ class ConfigurationChangeTest extends InteropTest {
                 .replace(common + "/corosync.log", "/proc/self/fd/1");
     }
 
-    /** All can write, and each has heard what the others think of the present file. */
+    /** Waits until all nodes are writable, and each has received the others' verdicts on the current file. */
     private static void awaitReady(List<PmxcfsNode> files) {
         for (PmxcfsNode each : files) {
             await(each + " to be writable", LIMIT, files, each::isWritable);
             await(
-                    each + " to know the opinion of all",
+                    each + " to have the verdicts of all nodes",
                     LIMIT,
                     files,
                     () -> each.lines(".version").stream()
@@ -174,7 +175,7 @@ class ConfigurationChangeTest extends InteropTest {
             await(each + " to write version " + version, LIMIT, files, () -> holds(each.corosyncConf(), text));
             assertThat(Files.readString(beside(each, ".last-good"))).isIn(before);
             await(
-                    each + " to have nothing taken back any more",
+                    each + " to remove its rolled-back file",
                     LIMIT,
                     files,
                     () -> Files.notExists(beside(each, ".taken-back")));
@@ -190,7 +191,10 @@ class ConfigurationChangeTest extends InteropTest {
         assertThat(cluster.areOneRing(IDS)).as(cluster.describe()).isTrue();
     }
 
-    /** What a node tells all others when the ring has lived with it for a minute. */
+    /**
+     * Waits until each node announces that it keeps this version, which it does after the ring has run with it for a
+     * minute.
+     */
     private static void isKept(List<PmxcfsNode> files, int version) {
         for (PmxcfsNode told : files) {
             StatusClient asked = files.getLast().statusClient();
@@ -212,11 +216,12 @@ class ConfigurationChangeTest extends InteropTest {
                     LIMIT,
                     files,
                     () -> each.log()
-                            .contains("[dcdb] crit: corosync.conf version 3 was not installed, and '" + each.corosyncConf()
+                            .contains("[dcdb] crit: corosync.conf version 3 was not installed, and '"
+                                    + each.corosyncConf()
                                     + "' is unchanged: parse error in config: The token timeout parameter (5 ms) may not"
                                     + " be less than (30 ms)."));
         }
-        // longer than whoever made the change waits for the others
+        // This is longer than the node that made the change waits for the others.
         Deadline.seconds(7).elapse();
         for (PmxcfsNode each : files) {
             assertThat(each.corosyncConf()).hasContent(before);
@@ -227,7 +232,7 @@ class ConfigurationChangeTest extends InteropTest {
         }
     }
 
-    /** The machine of the real corosync has another {@code /dev/shm}, and so has not got the key. */
+    /** The corosync node has its own {@code /dev/shm}, so it lacks the key file. */
     private static void isWithdrawnIfOneRefuses(Cluster cluster, List<PmxcfsNode> files, String before)
             throws IOException {
         Path key =
@@ -241,7 +246,7 @@ class ConfigurationChangeTest extends InteropTest {
                 String reason = "Could not open " + key + ": No such file or directory (to fix: ";
                 String said = each == files.getFirst() ? "is unchanged: " : "node1 rejected it: ";
                 await(
-                        each + " not to take version 5",
+                        each + " to reject version 5",
                         LIMIT,
                         files,
                         () -> each.log().contains(said + reason));
@@ -269,7 +274,7 @@ class ConfigurationChangeTest extends InteropTest {
         }
         for (PmxcfsNode each : files) {
             await(
-                    each + " to take version 6 back",
+                    each + " to roll back version 6",
                     REVERTED,
                     files,
                     () -> each.log().contains("[dcdb] crit: quorum was lost with corosync.conf version 6"));
@@ -281,7 +286,7 @@ class ConfigurationChangeTest extends InteropTest {
             await(each + " to be writable again", LIMIT, files, each::isWritable);
             assertThat(each.corosyncConf()).hasContent(before);
             assertThat(each.path("corosync.conf"))
-                    .as("the tree is the administrator's")
+                    .as("the rollback does not touch the file in the mount")
                     .hasContent(breaking);
         }
         for (ClusterNode node : cluster.nodes()) {

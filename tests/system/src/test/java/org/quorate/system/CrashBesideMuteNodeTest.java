@@ -9,13 +9,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Node 4 of five cannot send, and node 5 is killed right afterwards. Node 4 must leave its ring about when the majority has a new one. */
+/**
+ * Node 4 of five cannot send, and node 5 is killed right afterwards. Node 4 must leave its ring at about the time when
+ * the majority forms a new one.
+ */
 @Tag("soak")
 @Tag("timed")
 class CrashBesideMuteNodeTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** The time for which an idle ring of five holds its token, and what a busy machine may add. */
+    /** This is the time for which an idle ring of five holds its token, plus an allowance for a busy machine. */
     private static final long MOST_OVERLAP_MS = 930 + 500;
 
     @ParameterizedTest
@@ -30,7 +33,7 @@ class CrashBesideMuteNodeTest extends InteropTest {
                 kind,
                 kind)) {
             cluster.form();
-            // Young links have longer timeouts.
+            // Links that have just come up have longer timeouts.
             Deadline.in(Duration.ofSeconds(20)).elapse();
             cluster.awaitRingOfAll(LIMIT);
 

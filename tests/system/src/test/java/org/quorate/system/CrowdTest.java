@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clients by the thousand leave nothing behind at a node of ours, whichever way they go. */
+/** Thousands of clients leak no resources in a Quorate node, however they disconnect. */
 class CrowdTest extends InteropTest {
     private static final Duration CLEANED = Duration.ofSeconds(20);
     private static final double GROWTH_MIB = 64;
@@ -24,7 +24,7 @@ class CrowdTest extends InteropTest {
         try (Cluster cluster = Cluster.of("many-clients", RingSettings.quick(), QUORATE)) {
             cluster.form();
             ClusterNode node = cluster.node(1);
-            crowd(node, "once", 100); // whatever is made once is made now
+            crowd(node, "once", 100); // This first round triggers all one-time allocations.
             crowd(node, "killed", 4);
             awaitClean(node, List.of());
             List<String> before = descriptors(node);
@@ -53,7 +53,10 @@ class CrowdTest extends InteropTest {
         assertThat(outcome.stdout()).as("%s", outcome).isEqualTo(count + " of " + count + "\n");
     }
 
-    /** The node hears of an end by its loop. */
+    /**
+     * Waits until the node has released the resources of its clients. It learns of a disconnect asynchronously, in its
+     * event loop.
+     */
     private static void awaitClean(ClusterNode node, List<String> expected) {
         Deadline.in(CLEANED)
                 .await(
@@ -63,7 +66,7 @@ class CrowdTest extends InteropTest {
                         () -> segments(node) + " and " + descriptors(node));
     }
 
-    /** Shared memory of the node's clients. */
+    /** Returns the shared memory files of the node's clients. */
     private static List<Path> segments(ClusterNode node) {
         try (Stream<Path> files = Files.list(Path.of("/dev/shm"))) {
             return files.filter(file -> file.getFileName().toString().startsWith("qb-" + node.pid() + "-"))

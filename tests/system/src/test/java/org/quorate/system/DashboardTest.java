@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.quorate.agent.ReadOnlyHttpServer;
 import org.quorate.diagnosis.fact.ClusterFacts;
 
-/** The page in a real browser, with imagined clusters. Pictures of it are left in target/dashboard. */
+/**
+ * Tests the dashboard in a real browser, with the facts of fake clusters. Screenshots are saved in target/dashboard.
+ */
 class DashboardTest {
     private static final String HOSTILE =
             "<img src=//192.0.2.1/x onerror=\"window.hacked=1\"></script>'&amp;" + "W".repeat(60);
@@ -43,7 +45,7 @@ class DashboardTest {
         }
     }
 
-    /** First, so that the page does not ask a server that is gone. */
+    /** Leaves the page first, so that it does not query a server that has been closed. */
     @AfterEach
     void leave() {
         browser.open("about:blank");
@@ -81,7 +83,7 @@ class DashboardTest {
                     .isLessThanOrEqualTo(screen.width);
             assertThat(browser.evaluate("document.querySelector('#next').getBoundingClientRect().bottom + scrollY")
                             .asInt())
-                    .as("end of the five answers, %s", screen)
+                    .as("bottom of the five tiles, %s", screen)
                     .isBetween(100, screen.height);
         }
     }
@@ -150,7 +152,7 @@ class DashboardTest {
                         .asInt())
                 .isZero();
         assertThat(browser.requests()).contains(url + "events").allMatch(request -> request.startsWith(url));
-        // other tests change this machine's interfaces, upon which a browser drops its connections
+        // Other tests change this machine's interfaces, which makes the browser drop its connections.
         assertThat(browser.complaints()).allMatch(complaint -> complaint.contains(Browser.NETWORK_CHANGED));
     }
 

@@ -7,9 +7,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The stores of a server and of a node of the cluster {@code interop}, made by the tools of one kind.
+ * The NSS databases of a qnetd server and of a node of the cluster {@code interop}, created with the tools of one
+ * implementation.
  *
- * @param transcript what the tools printed, with the files that they left
+ * @param transcript the output of the tools, and the files that they created
  */
 record DeviceCertificates(Path directory, String transcript) {
     private static final String SERVER = "/etc/corosync/qnetd/nssdb/";
@@ -49,7 +50,7 @@ record DeviceCertificates(Path directory, String transcript) {
                                     Qdevice.command(kind, line).stream())
                             .toList())
                     .run(120);
-            // NSS's own remarks are not passed on
+            // The standard error of a successful command is left out, because it has only NSS's own remarks.
             transcript.append(line
                     + '\n'
                     + outcome.stdout()

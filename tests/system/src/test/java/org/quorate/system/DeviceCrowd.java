@@ -22,7 +22,10 @@ import org.quorate.qdevice.device.QdeviceSettings;
 import org.quorate.qdevice.device.QdeviceStateMachine;
 import org.quorate.qdevice.wire.HeuristicsResult;
 
-/** A program: the devices of 1000 clusters of three nodes, without engines. It prints a line each time that all have the vote. */
+/**
+ * A load generator that acts as the QDevices of 1000 three-node clusters, without corosync. It prints a line whenever
+ * all have the vote.
+ */
 final class DeviceCrowd implements QdeviceOutputs {
     static final int CLUSTERS = 1000;
     private static final List<Integer> NODES = List.of(1, 2, 3);
@@ -39,7 +42,7 @@ final class DeviceCrowd implements QdeviceOutputs {
         this.voting = voting;
     }
 
-    /** @param arguments a store whose certificate {@code crowd} has all the clusters' names */
+    /** Takes the path of an NSS database whose certificate {@code crowd} has the names of all clusters. */
     public static void main(String[] arguments) throws Exception {
         QdeviceEventLoop loop = new QdeviceEventLoop();
         QnetTlsContext tls = new NssDatabase(Path.of(arguments[0])).open("crowd", false);

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One server has 1000 clusters, and all of them again after it was killed. Prints the figures of docs/operating/qdevice.md. */
+/**
+ * One qnetd serves 1000 clusters, and all of them reconnect after it is killed. The test prints the figures of
+ * docs/operating/qdevice.md.
+ */
 @Tag("soak")
 class DeviceCrowdTest extends InteropTest {
     @ParameterizedTest
@@ -42,7 +45,7 @@ class DeviceCrowdTest extends InteropTest {
                                 .mapToObj(cluster -> "c" + cluster)
                                 .collect(Collectors.joining(",")))
                 .output();
-        // the original's backlog of 10, and the usual limit of open files, are for fewer
+        // corosync-qnetd's backlog of 10 and the usual limit of open files are too low for this many clients.
         List<String> command = new ArrayList<>(List.of("sh", "-c", "ulimit -n $(ulimit -Hn) && exec \"$@\"", "-"));
         command.addAll(Qdevice.command(
                 kind,
@@ -70,7 +73,7 @@ class DeviceCrowdTest extends InteropTest {
                 double busy = server.usage().cpuSeconds();
                 Deadline.seconds(idleSeconds).elapse();
                 note(
-                        "%s, TLS %s: all vote %.1f s after a restart, for %.1f s of processor; then %.2f s in %d s; %.0f MiB"
+                        "%s, TLS %s: all vote %.1f s after a restart, for %.1f s of CPU time; then %.2f s in %d s; %.0f MiB"
                                 .formatted(
                                         kind,
                                         tls,

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The rarer days of two nodes with a quorum device. The third machine is the server. */
+/** Tests the less common operations on two nodes with a QDevice. The third machine runs qnetd. */
 @Tag("soak")
 class DeviceLifeTest extends MachineStory {
     void twoNodesAndDebiansServer() {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Devices, servers and engines of both kinds give the votes of a cluster of originals. TLS and client certificates are required throughout. */
+/**
+ * Any mix of corosync's and Quorate's QDevices, qnetd servers and daemons gives the same votes as a cluster without
+ * Quorate. TLS and client certificates are required throughout.
+ */
 class DevicePairingsTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
@@ -37,7 +40,7 @@ class DevicePairingsTest extends InteropTest {
                 .isEqualTo(DeviceCertificates.by(REAL).transcript());
     }
 
-    /** Each server has devices of both kinds, so these are all four pairings. */
+    /** Each qnetd has QDevices of both implementations, so this covers all four pairings. */
     @ParameterizedTest
     @CsvSource({"ffsplit, QUORATE, rqqr, qqrr", "ffsplit, REAL, qr, rq"})
     void mixed(String algorithm, Kind server, String engines, String devices) throws IOException {
@@ -46,7 +49,7 @@ class DevicePairingsTest extends InteropTest {
         }
     }
 
-    /** The first four are the measure: nothing in them is ours. */
+    /** The first four cases are the reference, because they contain nothing of Quorate. */
     @ParameterizedTest
     @Tag("soak")
     @CsvSource({
@@ -102,7 +105,7 @@ class DevicePairingsTest extends InteropTest {
         private final int nodes;
         private final int votes;
 
-        /** Engines and devices are a letter for each node: q for Quorate's, r for the original. */
+        /** The daemons and the QDevices are given as one letter per node: q for Quorate's, r for corosync's. */
         Story(String algorithm, Kind serverKind, String engines, String deviceKinds, String more) throws IOException {
             this.algorithm = algorithm;
             this.serverKind = serverKind;
@@ -129,7 +132,7 @@ class DevicePairingsTest extends InteropTest {
             for (int id = 1; id <= nodes; id++) {
                 devices.add(cluster.startQdevice(
                         kind(deviceKinds.charAt(id - 1)), id, "-S net_nss_db_dir=" + certificates.node()));
-                // the first of ours converts the store that all share here
+                // The first of Quorate's QDevices converts the NSS database, which all of them share here.
                 Deadline.in(LIMIT).await("a vote", devices.getLast()::votes, this::logs);
             }
         }
@@ -173,7 +176,10 @@ class DevicePairingsTest extends InteropTest {
             return IntStream.rangeClosed(1, nodes).map(ofNode).toArray();
         }
 
-        /** What each node counts, with the quorum that follows from it; 0 for one that does not run. */
+        /**
+         * Waits until each node has the given total of votes and the quorum state that follows from it. A total of 0
+         * skips a stopped node.
+         */
         void awaitVotes(String when, int... totals) {
             Deadline.in(LIMIT)
                     .await(

@@ -19,11 +19,12 @@ import org.junit.jupiter.api.TestInstance;
 import org.quorate.pmxcfs.store.ConflictFile;
 
 /**
- * Three real nodes whose trees diverge by local mode, lowered expected votes or a restore: the right side wins, the other side's tree is
- * kept, and {@code quorate fs conflicts} restores its changes. The tests share one cluster, because starting it takes longest.
+ * Makes the databases of three nodes diverge through local mode, lowered expected votes or a restore. The correct side
+ * wins, the other side's files are kept, and {@code quorate fs conflicts} restores its changes. The tests share one
+ * cluster, because starting it takes longest.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@SuppressWarnings("NullAway.Init") // set in startCluster
+@SuppressWarnings("NullAway.Init") // The fields are set in startCluster.
 class DivergedTreesTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
     private static final RingSettings RING = RingSettings.patient();
@@ -133,7 +134,8 @@ class DivergedTreesTest extends InteropTest {
         List<String> fewer = writeFiles(one, "fewer", 1);
         List<String> more = writeFiles(three, "more", 5);
 
-        // Node 2 comes last. If it met one side first, the two would be a majority, whose tree wins whatever its size.
+        // Node 2 rejoins last. If it met one side first, those two would be a majority, whose database wins whatever
+        // its size.
         partition(List.of(List.of(1, 3), List.of(2)));
         await("node 1 to have the other side's tree", () -> holds(one.path(more.getLast()), more.getLast()));
         heal();
@@ -200,7 +202,10 @@ class DivergedTreesTest extends InteropTest {
         return files.stream().allMatch(each -> holds(each.path(name), name));
     }
 
-    /** A write on node 3 returns only after that node has merged, and whoever has that write has everything before it. */
+    /**
+     * Waits until all nodes have the same files. A write on node 3 returns only after that node has merged, and a node
+     * that has this write has all earlier ones.
+     */
     private void awaitEqualTrees() {
         String name = "barrier" + ++barriers;
         await("all nodes to have " + name, () -> {

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
-/** Three machines with a cluster that is broken in one way after the other, and mended by what the doctor says. */
+/** Breaks a cluster of three machines in one way after another, and fixes it each time as the doctor suggests. */
 abstract class DoctorStory extends MachineStory {
     private static final String REAL = "/opt/real/usr/sbin/";
     private static final int PATIENCE_SECONDS = 180;
@@ -25,16 +25,16 @@ abstract class DoctorStory extends MachineStory {
 
     void prepareForDrills() {
         MachineRoom.inParallel(room.all(), machine -> {
-            // as for an operator who has been on each node before
+            // ssh accepts the host keys, as it would for an operator who has logged in on each node before.
             machine.output(
                     "echo StrictHostKeyChecking accept-new >/etc/ssh/ssh_config.d/drills.conf; dpkg-deb -x /var/cache/apt/archives/corosync_*.deb /opt/real");
-            // it would end a paused engine before a slow drill does
+            // The watchdog would kill a paused corosync before a slow drill has finished.
             machine.output(
                     "mkdir -p /run/systemd/system/corosync.service.d; printf '[Service]\\nWatchdogSec=0\\n' >/run/systemd/system/corosync.service.d/drills.conf; systemctl daemon-reload");
         });
     }
 
-    /** The second and the third machine join the first. */
+    /** Joins the second and the third machine to the first. */
     void completeCluster(Runnable duringTheLastJoin) throws IOException {
         two.output(add(two));
         CompletableFuture<String> join =
@@ -60,7 +60,7 @@ abstract class DoctorStory extends MachineStory {
         changeToRealCorosync();
     }
 
-    /** Undoes {@link #prepareForDrills} and {@link #changeToRealCorosync}, on one node after the other. */
+    /** Undoes {@link #prepareForDrills} and {@link #changeToRealCorosync}, one node at a time. */
     void changeBackToQuorate() {
         for (BootedMachine machine : room.all()) {
             machine.output(
@@ -134,7 +134,8 @@ abstract class DoctorStory extends MachineStory {
         if (!drill.needsManualAction()) {
             asked.output(command);
             if (drill.needsTidying()) {
-                // Tidying would fix the fault as well, so the command must be seen to work before.
+                // The drill's cleanup would fix the fault as well, so the test first checks that the doctor's command
+                // has worked.
                 awaitDoctor(
                         asked,
                         "it fixed, in " + drill.name(),
@@ -196,7 +197,7 @@ abstract class DoctorStory extends MachineStory {
         }
     }
 
-    /** All that corosync's own tools tell on that node. */
+    /** Summarizes what corosync's own tools report on a node. */
     private static String realTools(BootedMachine machine) {
         String quorum =
                 machine.run("timeout 2 " + REAL + "corosync-quorumtool -s").stdout();

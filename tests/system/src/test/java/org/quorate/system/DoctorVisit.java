@@ -13,10 +13,10 @@ import org.quorate.diagnosis.gather.DoctorSocketServer;
 import org.quorate.diagnosis.gather.FactsJson;
 
 /**
- * The result of asking the doctor of one machine once.
+ * The result of one run of the doctor on one machine.
  *
  * @param report the document {@code quorate.doctor}
- * @param facts what the report was made of; a missing node unless the run is recorded
+ * @param facts the facts that the report is based on; a missing JSON node unless the run is recorded
  */
 record DoctorVisit(JsonNode report, JsonNode facts) {
     /** These findings describe what earlier drills did, and stay for an hour or a week. */
@@ -28,7 +28,7 @@ record DoctorVisit(JsonNode report, JsonNode facts) {
 
     private static final List<String> OF_A_TIMEOUT = List.of("QR-NODE-004", "QR-FS-001");
 
-    /** Sends the request of {@code quorate doctor} to the machine's service: ask all nodes, within 4400 ms. */
+    /** Sends the request of {@code quorate doctor} to the machine's service: query all nodes, within 4400 ms. */
     private static final String FETCH_FACTS = "perl -MIO::Socket::UNIX -e '$s = IO::Socket::UNIX->new(shift) or die $!;"
             + " print $s pack(\"CN\", 1, 4400); print <$s>' " + DoctorSocketServer.SOCKET;
 

@@ -51,7 +51,7 @@ record Drill(String name, String script) {
                 .toList();
     }
 
-    /** Returns the shell text that runs a function of {@code restore.sh}. */
+    /** Returns the shell script that runs a function of {@code restore.sh}. */
     static String restoreCall(String function) throws IOException {
         return read("restore") + '\n' + function;
     }
@@ -73,7 +73,7 @@ record Drill(String name, String script) {
         return Integer.parseInt(header("machine").getFirst());
     }
 
-    /** Returns the number of the machine whose doctor is asked, which rotates from drill to drill. */
+    /** Returns the number of the machine on which the doctor runs, which rotates from drill to drill. */
     int askedMachine() {
         // A node that is cut off, or whose service alone has the wrong time, sees a different fault.
         if (needsManualAction()) {

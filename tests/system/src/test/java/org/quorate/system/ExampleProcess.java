@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A program of docs/java/examples as a local client of a node. */
+/** Runs a program of docs/java/examples as a local client of a node. */
 final class ExampleProcess implements AutoCloseable {
     private static final Path EXAMPLES = Path.of("../..", "docs", "java", "examples");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -30,7 +30,7 @@ final class ExampleProcess implements AutoCloseable {
                 ClientProcess.start(new ProcessBuilder(node.beside(JavaCommand.of(source))).redirectErrorStream(true)));
     }
 
-    /** By {@code docs/java/examples/run} of a source tree that has been built. */
+    /** Starts an example through {@code docs/java/examples/run} in a built source tree. */
     static ExampleProcess startByScript(ClusterNode node, Path root, String name) {
         String run = root.resolve("docs/java/examples/run").toString();
         return new ExampleProcess(
@@ -38,7 +38,7 @@ final class ExampleProcess implements AutoCloseable {
                 ClientProcess.start(new ProcessBuilder(node.beside(List.of(run, name))).redirectErrorStream(true)));
     }
 
-    /** The one its node's other members see. */
+    /** Returns the process id that the other members of its group see. */
     long pid() {
         return process.process().pid();
     }
@@ -47,11 +47,11 @@ final class ExampleProcess implements AutoCloseable {
         try {
             process.process().outputWriter().append(line).append('\n').flush();
         } catch (IOException e) {
-            throw new UncheckedIOException(this + " takes no lines", e);
+            throw new UncheckedIOException(this + " does not accept input", e);
         }
     }
 
-    /** Waits for the next line that begins so, and returns it. */
+    /** Waits for the next line with this prefix, and returns it. */
     String await(String beginning) {
         String[] found = new String[1];
         Deadline.in(PATIENCE)
@@ -76,7 +76,7 @@ final class ExampleProcess implements AutoCloseable {
         return name;
     }
 
-    /** kill -9. */
+    /** Kills the process with SIGKILL. */
     void kill() {
         process.close();
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.client.FencingToken;
 
-/** The examples of docs/java/examples do what they are said to do, on a ring of both kinds. */
+/** The examples in docs/java/examples work as documented, on a ring of corosync and Quorate nodes. */
 class ExamplesTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(60);
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The exit notice of docs/operating/failures.md on real processes. Node 3 is the one that exits. The token timeout is longer than any wait here, so a
- * ring without node 3 can only come from its notice.
+ * Tests the exit notice of docs/operating/failures.md with real processes. Node 3 is the one that exits. The token
+ * timeout is longer than any wait here, so only its notice can cause a ring without node 3.
  */
 class ExitNoticeTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
@@ -115,7 +115,7 @@ class ExitNoticeTest extends InteropTest {
         }
     }
 
-    /** The ring sequences begin again, so only the incarnation tells the old notice from a new one. */
+    /** The ring sequence numbers start over, so only the incarnation distinguishes the old notice from a new one. */
     @Tag("soak")
     @Test
     void aReplayIsIgnoredAfterAllStateWasWiped() throws IOException {
@@ -143,7 +143,7 @@ class ExitNoticeTest extends InteropTest {
         }
     }
 
-    /** Node 2 is stopped, which keeps node 1 in its gather. */
+    /** Node 2 is suspended, which keeps node 1 in the gather state. */
     @Tag("soak")
     @Test
     void aReplayIsIgnoredDuringAGather() throws IOException {
@@ -200,7 +200,7 @@ class ExitNoticeTest extends InteropTest {
                                                     .count()
                                             == 1));
 
-            // as 'systemctl kill' and then ExecStopPost= do
+            // This imitates 'systemctl kill' followed by ExecStopPost=.
             node.killWatcher();
             Deadline.in(LIMIT)
                     .await(
@@ -247,7 +247,10 @@ class ExitNoticeTest extends InteropTest {
         }
     }
 
-    /** One node after the other, because corosync waits a token timeout if a third node comes while it commits to a second. */
+    /**
+     * Starts the nodes one at a time, because corosync waits for a token timeout if a third node appears while it
+     * commits to a second.
+     */
     private static Membership form(Cluster cluster) {
         cluster.node(1).start();
         cluster.node(2).start();
@@ -262,7 +265,10 @@ class ExitNoticeTest extends InteropTest {
         return cluster.node(3).directory().resolve("pid.exit");
     }
 
-    /** The datagrams as the wire would show them: the ping and the leave message, which are the same for both peers. */
+    /**
+     * Returns the datagrams of the notice as they appear on the wire: the ping and the leave message, which are the
+     * same for both peers.
+     */
     private static List<byte[]> notice(Cluster cluster) throws IOException {
         List<String> lines = Files.readAllLines(noticeFile(cluster));
         assertThat(lines).hasSize(4);
@@ -290,7 +296,10 @@ class ExitNoticeTest extends InteropTest {
                 .isTrue();
     }
 
-    /** A message of node 3 reaches all, so they have read whatever came from its address before. */
+    /**
+     * Asserts that the ring has not changed. Once a message of node 3 has reached all nodes, they have read all earlier
+     * packets from its address.
+     */
     private static void assertUnchanged(Cluster cluster, Membership ring) {
         List<CpgClient> clients = cluster.joinGroup("unchanged", 1, 2, 3);
         clients.getLast().send(1, List.of(20), 0);

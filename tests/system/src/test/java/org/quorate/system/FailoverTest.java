@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What docs/operating/failures.md promises, with a real kernel and beside corosync. The token timeout is longer than any wait here, so whatever happens
- * in time has happened without it.
+ * Tests the guarantees of docs/operating/failures.md with a real kernel, also in rings with corosync. The token timeout
+ * is longer than any wait here, so nothing that happens in time can be due to that timeout.
  */
 class FailoverTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code quorate firewall} with the kernel's filter, in the namespace of node 2. Node 3 is not listed, and plays the stranger. */
+/**
+ * Tests {@code quorate firewall} with the kernel's packet filter, in the namespace of node 2. Node 3 is not in the
+ * nodelist and acts as an outside host.
+ */
 class FirewallTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(60);
 
@@ -40,7 +43,7 @@ class FirewallTest extends InteropTest {
             });
             cluster.awaitRing(CHANGE, 1, 2);
 
-            // the command has ended when the time is over, or has noticed that it was
+            // The command exits either when the time is over, or when it notices that the rules were reverted.
             assertThat(firewall(guarded, "--apply --yes --revert-after 1 --allow " + stranger.address())
                             .stdout())
                     .contains("The rules are loaded");
@@ -56,7 +59,10 @@ class FirewallTest extends InteropTest {
         }
     }
 
-    /** On a busy machine the daemon may answer late, and the command then cannot watch, or takes the rules back. */
+    /**
+     * Applies the rules, and returns whether the command could watch the links. On a busy machine the daemon may answer
+     * late, and the command then cannot watch them, or reverts the rules.
+     */
     private static boolean appliesAndWatches(ClusterNode node) {
         boolean isWatched =
                 firewall(node, "--apply --yes --revert-after 600").stdout().contains("No link went down");

@@ -12,11 +12,11 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What does not belong to the ring is refused, and harms nobody. */
+/** Packets that do not belong to the ring are rejected and do no harm. */
 class HostileTrafficTest extends InteropTest {
     private static final RingSettings CRYPTO = RingSettings.steady().withCrypto("nss", "aes256", "sha256");
     private static final Duration CHANGE = Duration.ofSeconds(12);
-    /** Processes start in it too, which on a busy machine takes longer than any ring. */
+    /** This limit includes the start of processes, which on a busy machine takes longer than forming a ring. */
     private static final Duration START = Duration.ofMinutes(1);
 
     private static final List<String> CAUSES =
@@ -57,7 +57,7 @@ class HostileTrafficTest extends InteropTest {
         }
     }
 
-    /** Packets dropped for a cause; a cause that never occurred has no key. */
+    /** Returns how many packets were dropped for a cause. A cause that has never occurred has no key. */
     private static long rejected(ClusterNode node, String cause) {
         return Math.max(0, node.statistic("stats.knet.rejected." + cause));
     }
@@ -99,14 +99,16 @@ class HostileTrafficTest extends InteropTest {
         try (Cluster cluster = Cluster.of("garbage-crypto", CRYPTO, REAL, QUORATE, QUORATE)) {
             Membership before = formAndCapture(cluster, CRYPTO, true);
             assertThat(Histories.after(cluster.node(2), before)).isEmpty();
-            // Noise and broken packets alike fail authentication; those too short for a signature are nothing else.
+            // Random and corrupted packets alike fail authentication, including those that are too short for a
+            // signature.
             assertThat(rejected(cluster.node(2), "authentication")).isGreaterThan(1000);
         }
     }
 
     /**
-     * Without crypto a forged packet is as good as a real one; a node must survive it and find the others again. No corosync is among them:
-     * a recovery hands forged messages on to all members, as the protocol demands, and corosync may end over one.
+     * Without crypto, a forged packet cannot be distinguished from a real one. A node must survive it and rejoin the
+     * others. The ring has no corosync node, because recovery forwards forged messages to all members, as the protocol
+     * requires, and corosync may exit on one.
      */
     @Test
     @Tag("soak")
@@ -143,7 +145,10 @@ class HostileTrafficTest extends InteropTest {
         return before;
     }
 
-    /** Noise, and real packets cut short, lengthened and with flipped bits; the seed makes it the same every time. */
+    /**
+     * Returns random packets, and real packets that are truncated, extended or have flipped bits. The fixed seed makes
+     * them reproducible.
+     */
     private static List<byte[]> hostile(List<byte[]> seen) {
         Random random = new Random(20);
         List<byte[]> hostile = new ArrayList<>();

@@ -25,10 +25,11 @@ import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 
 /**
- * The facts of a cluster with two links that exists nowhere.
+ * Generates the facts of a fake cluster with two links.
  *
- * @param isBroken then the last node's engine is dead, link 1 between the first two is lossy, and the second one's file system hangs
- * @param stem of the nodes' names, and of a line in their logs
+ * @param isBroken if true, corosync on the last node has crashed, link 1 between the first two nodes is lossy, and
+ *     pmxcfs on the second node hangs
+ * @param stem the prefix of the node names, which also appears in a line of their logs
  */
 record ImaginedCluster(int size, boolean isBroken, String stem) {
     private static final long MINUTE_MS = 60_000;

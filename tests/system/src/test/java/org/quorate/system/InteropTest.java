@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.quorate.pmxcfs.fuse.FuseMount;
 
-/** Base of the tests that need real programs and namespaces. */
+/** The base class of the tests that need real programs and network namespaces. */
 public abstract class InteropTest {
 
     @BeforeAll
@@ -24,7 +24,7 @@ public abstract class InteropTest {
         });
     }
 
-    /** For tests that mount. */
+    /** Skips the test unless FUSE file systems can be mounted. */
     protected static void requireMount() {
         if (!FuseMount.obstacle().isEmpty()) {
             note("skipped: " + FuseMount.obstacle());
@@ -32,7 +32,7 @@ public abstract class InteropTest {
         }
     }
 
-    /** For tests that need more programs than all do. */
+    /** Skips the test unless the given program is installed. */
     protected static void requireProgram(String name) {
         if (!Command.of("sh", "-c", "command -v " + name).run().succeeded()) {
             note("skipped: it needs " + name);
@@ -40,7 +40,7 @@ public abstract class InteropTest {
         }
     }
 
-    /** Waits for something that file systems do; what they logged is shown if they do not. */
+    /** Waits for a condition, and shows the logs of these pmxcfs instances if it times out. */
     protected static void await(String what, Duration limit, List<PmxcfsNode> files, BooleanSupplier condition) {
         Deadline.in(limit)
                 .await(
@@ -53,7 +53,7 @@ public abstract class InteropTest {
                                         .toList()));
     }
 
-    /** Whether a file is there with this content. */
+    /** Returns whether a file exists and has this content. */
     protected static boolean holds(Path file, String content) {
         try {
             return Files.readString(file).equals(content);
@@ -62,7 +62,10 @@ public abstract class InteropTest {
         }
     }
 
-    /** Waits until no test of another JVM has files of zero-copy buffers in /dev/shm, and keeps it so until the result is closed. */
+    /**
+     * Waits until no test in another JVM has zero-copy files in /dev/shm, and excludes such tests until the returned
+     * channel is closed.
+     */
     static FileChannel lockZeroCopyFiles() throws IOException {
         Path file = Files.createDirectories(Cluster.workDirectory()).resolve("zero-copy.lock");
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -70,7 +73,7 @@ public abstract class InteropTest {
         return channel;
     }
 
-    /** One line for the reader of the build. */
+    /** Prints one line to the output of the build. */
     protected static void note(String line) {
         System.out.println("[interop] " + line);
     }

@@ -12,10 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Messages of a libcpg client that do not fit one request: the library sends them in parts (spec 30 §3.7), all or nothing arrives. */
+/**
+ * Tests libcpg messages that do not fit into one request. The library sends them in fragments (spec 30 §3.7), and they
+ * are delivered completely or not at all.
+ */
 class LargeMessagesTest extends InteropTest {
     private static final Duration DELIVERY = Duration.ofSeconds(60);
-    /** The largest that goes in one request. */
+    /** The size of the largest message that fits into one request. */
     private static final int ONE_REQUEST = 1_047_552;
 
     private static final int LARGE = 6_000_000;
@@ -47,7 +50,10 @@ class LargeMessagesTest extends InteropTest {
         return both;
     }
 
-    /** A client dies, then a node, each while its messages are on the way in parts: nobody is given a part or a mixture. */
+    /**
+     * First a client and then a node is killed while its fragments are in transit. No client receives a partial or
+     * mixed message.
+     */
     @ParameterizedTest
     @MethodSource("rings")
     void whatASenderDidNotFinishIsDeliveredToNobody(List<Kind> kinds) {
@@ -82,7 +88,10 @@ class LargeMessagesTest extends InteropTest {
         }
     }
 
-    /** The sender's first, second, third … message, each whole and as it was sent, and the same number of them at each client. */
+    /**
+     * Asserts that each client has the same number of the sender's messages, in order from the first, each complete and
+     * unchanged.
+     */
     private static void assertOnlyWholeMessages(List<CpgClient> clients, int least) {
         Streams.assertEqual(clients);
         for (CpgClient client : clients) {

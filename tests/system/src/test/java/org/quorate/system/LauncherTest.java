@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the launcher makes of a start: the process that people and their scripts look for. */
+/** Tests the processes that the launcher starts, which operators and their scripts look up by name. */
 class LauncherTest extends InteropTest {
     private static final int LIMIT_SECONDS = 60;
 
@@ -31,13 +31,15 @@ class LauncherTest extends InteropTest {
         Files.createDirectory(directory.resolve("pve"));
     }
 
-    /** JUnit would warn of each link that leaves its directory. */
+    /** JUnit would warn about each symbolic link that points out of its temporary directory. */
     @AfterEach
     void removeLinksToJava() {
         Command.of("rm", "-rf", directory.resolve("tree/dist/run").toString()).output();
     }
 
-    /** Starts a file system of its own in the background, as people do, from a directory that is gone. */
+    /**
+     * Starts a private pmxcfs in the background, as an operator would, from a working directory that has been deleted.
+     */
     private Command.Outcome start(String... more) {
         String script = """
                 cd "$(mktemp -d)" && rmdir "$PWD"

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Programs on libcpg that send faster than they, or others, read. */
+/** Tests libcpg clients that send faster than they, or other clients, read. */
 class LibcpgFloodTest extends InteropTest {
     private static final int MEBIBYTE = 1 << 20;
-    /** What waits for clients in a daemon at most is 128 MiB, its heap at most 256. */
+    /** A daemon queues at most 128 MiB for its clients, and its heap is at most 256 MiB. */
     private static final int RESIDENT_LIMIT_MEBIBYTES = 400;
 
-    /** Sends flat out from the first client; every client must get the same. */
+    /** Sends from the first client as fast as possible. Every client must receive the same messages. */
     private static void flood(List<CpgClient> clients, long count, int size) {
         clients.forEach(CpgClient::reset);
         CpgClient sender = clients.getFirst();
@@ -31,7 +31,8 @@ class LibcpgFloodTest extends InteropTest {
         try (Cluster cluster = Cluster.of("libcpg-flood", RingSettings.steady(), QUORATE, QUORATE, QUORATE)) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroupByLibcpg("flood", 1, 2, 3);
-            // one in fragments, each answered; one just whole, without an answer; many small ones; more fragments
+            // The sizes cover fragments that are each acknowledged, the largest unfragmented messages without a reply,
+            // many small ones, and more fragments.
             flood(clients, 100, MEBIBYTE);
             flood(clients, 100, MEBIBYTE - 1024);
             flood(clients, 20_000, 200);
@@ -40,7 +41,7 @@ class LibcpgFloodTest extends InteropTest {
         }
     }
 
-    /** Without the ring being held back the slow one would be 128 MiB behind after one or two seconds. */
+    /** Without backpressure on the ring, the slow client would be 128 MiB behind after one or two seconds. */
     @Test
     void whoReadsAsFastAsItCanStaysHoweverFastTheOthersSend() {
         try (Cluster cluster = Cluster.of("libcpg-slow", RingSettings.steady(), QUORATE, QUORATE, REAL)) {
@@ -73,7 +74,7 @@ class LibcpgFloodTest extends InteropTest {
             CpgClient sender = clients.getFirst();
             NativeCpgClient stopped = (NativeCpgClient) clients.get(1);
             stopped.pause();
-            // in one piece: a message in fragments would be interrupted by the change of membership
+            // These messages are not fragmented, because the membership change would interrupt a fragmented one.
             sender.send(300, List.of(MEBIBYTE - 1024), 0);
             Deadline.seconds(60).await("all to be sent", sender::sentAll);
             Streams.awaitDelivered(List.of(sender), 300, Duration.ofMinutes(1));

@@ -13,12 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The doctor on machines: quiet on a healthy cluster, and right on a broken one, be its engines Quorate or corosync. The five drills here
- * show that facts are gathered correctly; {@code RecordedDrillsTest} of the module {@code diagnosis} replays all the others. These are
- * steps 10 to 19 of {@link ClusterLifeTest}, so that they need no machines of their own.
+ * Tests the doctor on machines: it reports nothing on a healthy cluster and the right finding on a broken one, whether
+ * the nodes run Quorate or corosync. The five drills here show that facts are gathered correctly;
+ * {@code RecordedDrillsTest} of the module {@code diagnosis} replays all the others. These are steps 10 to 19 of
+ * {@link ClusterLifeTest}, so that they need no machines of their own.
  */
 abstract class LiveDrills extends DoctorStory {
-    /** For so long the doctor promises to keep quiet about a node that restarts (QR-NODE-001). */
+    /** For this time, the doctor does not report a node that is restarting (QR-NODE-001). */
     private static final int RESTART_GRACE_SECONDS = 15;
 
     @Test
@@ -27,7 +28,7 @@ abstract class LiveDrills extends DoctorStory {
     void aJoinIsNoFinding() throws IOException {
         prepareForDrills();
         completeCluster(() -> {
-            // until the third has its vote, two nodes do have no margin
+            // Until the third node has its vote, the cluster really cannot tolerate a failure.
             assertThat(lasting(one)).isSubsetOf("QR-QUORUM-004");
             Deadline.seconds(2).elapse();
         });

@@ -17,11 +17,17 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Tests that type {@code quorate up} and what goes with it, as root or another user, in name spaces of their own. */
+/**
+ * The base class of the tests that run {@code quorate up} and related commands, as root or another user, in private
+ * namespaces.
+ */
 abstract class LocalClusterTest extends InteropTest {
     static final int LIMIT_SECONDS = 60;
 
-    /** He may read what root may, because the classes may be in root's home, and nothing else. */
+    /**
+     * This user may read whatever root may, because the classes may be in root's home directory, but has no other
+     * privileges.
+     */
     private static final List<String> NOBODY = List.of(
             "setpriv",
             "--reuid=65534",
@@ -39,7 +45,7 @@ abstract class LocalClusterTest extends InteropTest {
     @BeforeEach
     final void makeNameSpaces() throws IOException {
         requireMount();
-        // short, for the names of sockets
+        // The name is short because the length of socket paths is limited.
         work = Files.createTempDirectory("up");
         launcher = work.resolve("quorate");
         cluster = work.resolve("c");
@@ -49,15 +55,17 @@ abstract class LocalClusterTest extends InteropTest {
         Process process = new ProcessBuilder("unshare", "-n", "-m", "sleep", "900").start();
         keeper = Optional.of(process);
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        // Before that, nsenter would enter the name spaces of this machine, or one whose mounts are still shared with
+        // Before that, nsenter would enter the namespaces of this machine, or one whose mounts are still shared with
         // it.
         Deadline.seconds(LIMIT_SECONDS)
-                .await("name spaces", () -> process.info().command().orElse("").endsWith("/sleep"));
+                .await(
+                        "the namespaces to exist",
+                        () -> process.info().command().orElse("").endsWith("/sleep"));
         Command.Outcome loopback = in("ip", "link", "set", "lo", "up");
         assertThat(loopback.succeeded()).as("%s", loopback).isTrue();
     }
 
-    /** The default directory of a local cluster is one of this test's own. */
+    /** Returns a launcher script that makes a directory of this test the default directory of the local cluster. */
     private String installedLauncher(String installed) {
         return """
                 #!/bin/sh
@@ -85,12 +93,12 @@ abstract class LocalClusterTest extends InteropTest {
                         work);
     }
 
-    /** Each word by itself, as the shell reads them. */
+    /** Quotes each word for the shell. */
     private static String quoted(List<String> words) {
         return String.join(" ", words.stream().map(word -> "'" + word + "'").toList());
     }
 
-    /** In the name spaces, as root. */
+    /** Runs a command in the namespaces as root. */
     final Command.Outcome in(String... words) {
         List<String> all = new ArrayList<>(List.of(
                 "nsenter", "-n", "-m", "-t", Long.toString(keeper.orElseThrow().pid())));
@@ -98,7 +106,7 @@ abstract class LocalClusterTest extends InteropTest {
         return new Command(all).run(2 * LIMIT_SECONDS);
     }
 
-    /** In the name spaces, as the user. */
+    /** Runs a command in the namespaces as the test's user. */
     final Command.Outcome as(String... words) {
         return in(Stream.concat(user.stream(), Stream.of(words)).toArray(String[]::new));
     }
@@ -110,13 +118,13 @@ abstract class LocalClusterTest extends InteropTest {
                 .toArray(String[]::new));
     }
 
-    /** As one types it who means no local cluster. */
+    /** Runs {@code quorate} without naming a local cluster, as for the machine's own node. */
     final Command.Outcome machines(String... words) {
         return as(
                 Stream.concat(Stream.of(launcher.toString()), Stream.of(words)).toArray(String[]::new));
     }
 
-    /** Starts a program in the name spaces, as root; its number is that of the process. */
+    /** Starts a program in the namespaces as root. The returned process is that of the program itself. */
     final Process start(Path output, String... words) throws IOException {
         List<String> all = new ArrayList<>(List.of(
                 "nsenter", "-n", "-m", "-t", Long.toString(keeper.orElseThrow().pid())));
@@ -140,7 +148,7 @@ abstract class LocalClusterTest extends InteropTest {
         assertThat(outcome.exit()).as("%s: %s", List.of(words), outcome).isZero();
     }
 
-    /** Processes that have the folder on their command lines. */
+    /** Returns the processes whose command lines contain the directory of the local cluster. */
     final List<Long> processes() {
         return ProcessHandle.allProcesses()
                 .map(ProcessHandle::pid)
@@ -182,7 +190,7 @@ abstract class LocalClusterTest extends InteropTest {
         });
     }
 
-    /** From here on the commands are those of a user without privileges. */
+    /** Makes all further commands run as an unprivileged user. */
     final void becomeNobody() {
         assumeTrue(Command.of("sh", "-c", "command -v setpriv").run().succeeded(), "setpriv is needed");
         Command.of("chown", "65534:65534", work.toString()).output();

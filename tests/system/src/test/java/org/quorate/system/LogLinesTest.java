@@ -19,26 +19,32 @@ import org.junit.jupiter.api.Test;
 import org.quorate.system.LogStory.Chapter;
 
 /**
- * A ring of real nodes and a ring of ours live the same story; their logs tell it in the same words: text, level, and order within
- * each subsystem, at each node and in each chapter. {@link Difference} names what may differ.
+ * A corosync ring and a Quorate ring go through the same events, and their logs must match in text, level and order
+ * within each subsystem, on each node and in each chapter. {@link Difference} lists what may differ.
  */
 class LogLinesTest extends InteropTest {
 
-    /** A line that only one kind has, and why that is right. */
+    /** The lines that may differ between the implementations, each with its reason. */
     private enum Difference {
         BUILD(null, "MAIN", "Corosync built-in features: .*"),
-        /** Crypto is no plugin of ours. */
+        /** Quorate has no crypto plugins. */
         PLUGIN(REAL, "KNET", "common: crypto_nss.so has been loaded from .*"),
-        /** Ours says for some, with the cause, what the original repeats for each; that both say it is asserted by itself. */
+        /**
+         * corosync logs these lines for every bad packet. Quorate logs them only for some, and adds the cause. A
+         * separate assertion checks that both log them.
+         */
         EACH_BAD_PACKET(null, "KNET", "nsscrypto: Digest does not match.*|rx: Unable to decrypt packet from .*"),
         BAD_PACKETS_WITH_CAUSE(
                 QUORATE, "KNET", "node \\d+ \\(.* link \\d+\\): \\d+ packets that fail authentication: .*"),
-        /** The original does not tell a refused from a lost packet. */
+        /** corosync does not distinguish a refused packet from a lost one. */
         NOBODY_LISTENS(QUORATE, "KNET", "node \\d+ \\(.* link \\d+\\): \\d+ packets refused: nobody listens .*"),
         RECORDING(QUORATE, "MAIN", "The last \\d+ inputs of this node are recorded in .*"),
-        /** Link 0 carries the data: if they come before the last answer, either kind takes it as up without this line. */
+        /**
+         * Link 0 carries the data. If data arrives before the last pong, both implementations mark the link up without
+         * this line.
+         */
         UP_BEFORE_DATA(null, "KNET", "rx: host: \\d+ link: 0 is up"),
-        /** Depend on the machine, not on the node. */
+        /** These two lines depend on the load of the machine, not on the implementation. */
         STANDSTILL(null, "MAIN", "Corosync main process was not scheduled .*"),
         RETRANSMISSION(null, "TOTEM", "Retransmit List: .*");
 
@@ -59,7 +65,10 @@ class LogLinesTest extends InteropTest {
         }
     }
 
-    /** What a line of KNET is about: threads of the original write them, so that only lines about one thing have an order. */
+    /**
+     * These patterns find the subject of a KNET line. Several threads of corosync write such lines, so only lines about
+     * one subject have a fixed order.
+     */
     private static final Pattern OF_LINK = Pattern.compile(".*host: (\\d+) link: (\\d+) .*");
 
     private static final Pattern OF_JOINED_LINK =
@@ -86,7 +95,8 @@ class LogLinesTest extends InteropTest {
                     Map<String, List<LogLine>> actual = bySubject(QUORATE, chapter, node, ours.lines(chapter, node));
                     compared += expected.values().stream().mapToInt(List::size).sum();
                     if (chapter == Chapter.RELOAD) {
-                        // the original may lose lines of a reload (spec 50 §8.1), so all that it has must be ours
+                        // corosync may lose lines during a reload (spec 50 §8.1), so Quorate's log only has to contain
+                        // all that corosync's has.
                         expected.forEach((subject, lines) -> all.assertThat(actual.getOrDefault(subject, List.of()))
                                 .as("%s at node %d, %s", chapter, node, subject)
                                 .containsSubsequence(lines));
@@ -124,7 +134,7 @@ class LogLinesTest extends InteropTest {
                 subjects.computeIfAbsent(subject(line), _ -> new ArrayList<>()).add(line);
             }
         }
-        // How often the original's threads look for the best link and the common MTU is chance: what they find is not.
+        // How often corosync's threads compute the best link and the global MTU varies, but the result does not.
         subjects.forEach((subject, found) -> {
             if (subject.startsWith(HOST)) {
                 found.subList(0, found.size() - 1).clear();
@@ -132,10 +142,10 @@ class LogLinesTest extends InteropTest {
                 dropRepeats(found);
             }
         });
-        // Whether one of them comes upon the node itself before its own link is up, too.
+        // It also varies whether one of those threads visits the local node before its own link is up.
         subjects.remove(HOST + node);
         if (kind == REAL && stops(chapter, node)) {
-            // It takes its links down one after the other and tells of each; ours closes all at once.
+            // corosync takes its links down one by one and logs each. Quorate closes all at once.
             subjects.keySet().removeIf(subject -> subject.startsWith(KNET));
         }
         return subjects;

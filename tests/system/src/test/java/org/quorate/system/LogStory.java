@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What may happen to a ring of three nodes of one kind with two links, a chapter at a time, and what their logs say meanwhile. The
- * token timeout is long while nobody is to fail, so that a machine that stands still for a second adds nothing to the story.
+ * Takes a ring of three nodes of one implementation, with two links, through a series of events, and collects their
+ * logs for each chapter. The token timeout is long while no node is meant to fail, so that a stall of the machine for a
+ * second adds no lines.
  */
 final class LogStory implements AutoCloseable {
     enum Chapter {
@@ -36,7 +37,7 @@ final class LogStory implements AutoCloseable {
     private static final int SHORT_TOKEN_MS = 1500;
 
     private static final RingSettings RING = RingSettings.quick()
-            // what is compared are the words for the same events
+            // Quorate's optimizations are off, because the test compares the lines for the same events.
             .with("fast_recovery", "no")
             .with("fast_failover", "no")
             .withLinks(2)
@@ -53,7 +54,7 @@ final class LogStory implements AutoCloseable {
         cluster = Cluster.of("log-lines-" + kind, RING, kind, kind, kind);
     }
 
-    /** Lines of a node in a chapter. */
+    /** Returns the lines that a node logged in a chapter. */
     List<LogLine> lines(Chapter chapter, int node) {
         return told.getOrDefault(chapter, Map.of()).getOrDefault(node, List.of());
     }
@@ -159,7 +160,7 @@ final class LogStory implements AutoCloseable {
             List<LogLine> lines = new ArrayList<>();
             for (String line : linesSince(node)) {
                 LogLine.parse(line, node.directory().toString()).ifPresentOrElse(lines::add, () -> {
-                    // the original garbles and loses lines of a reload (spec 50 §8.1)
+                    // corosync garbles and loses lines during a reload (spec 50 §8.1).
                     if (chapter != Chapter.RELOAD || !(node instanceof RealCorosync)) {
                         throw new AssertionError("not a log line of " + node + ": " + line);
                     }
@@ -186,7 +187,10 @@ final class LogStory implements AutoCloseable {
         }
     }
 
-    /** Each link is probed in its own time, and the common MTU may be told before the last one is. */
+    /**
+     * Waits for the path MTU of each link. The links are probed independently, and the global MTU may be logged before
+     * the last one is done.
+     */
     private void awaitDiscovery(int host, int... ids) {
         awaitLine("for host: " + host + " link: 0 from 469 to 1397", ids);
         awaitLine("for host: " + host + " link: 1 from 469 to 1397", ids);
@@ -198,7 +202,10 @@ final class LogStory implements AutoCloseable {
         awaitLine("for host: 3 " + change, 1, 2);
     }
 
-    /** Not by a line: the original loses lines of a reload (spec 50 §8.1). */
+    /**
+     * Waits for the new token timeout in cmap instead of the log, because corosync loses lines during a reload (spec 50
+     * §8.1).
+     */
     private void awaitToken(int millis) {
         for (ClusterNode node : cluster.nodes()) {
             Deadline.in(CHANGE)
@@ -210,7 +217,7 @@ final class LogStory implements AutoCloseable {
         }
     }
 
-    /** The chapter is over when no log grows. */
+    /** Waits until no log grows any more, which ends the chapter. */
     private void awaitQuiet() {
         int[] seen = {-1};
         Deadline[] quiet = {Deadline.in(QUIET)};

@@ -2,7 +2,7 @@ package org.quorate.system;
 
 import java.util.List;
 
-/** What becomes of a whole machine. */
+/** The ways in which a whole machine can fail. */
 enum MachineFault {
     KILLED("is killed") {
         @Override

@@ -1,28 +1,28 @@
 package org.quorate.system;
 
-/** Something that runs on a machine and ends with it. */
+/** A service that runs on a test machine, and stops or fails together with it. */
 interface MachinePart {
-    /** The machine has booted, or the part is started again after an orderly stop; the parts before it in the list run. */
+    /** Starts the service after a boot or a clean stop. The services before it in the list are already running. */
     void start();
 
-    /** Power off. */
+    /** Kills the service, as a power failure does. */
     void kill();
 
-    /** As its service's stop does; the parts behind it in the list are stopped already. */
+    /** Stops the service cleanly. The services after it in the list have already been stopped. */
     void stop();
 
-    /** The machine hangs. */
+    /** Suspends the service, as if the machine hung. */
     void pause();
 
     void resume();
 
     /**
-     * Whether it works for its users.
+     * Returns whether the service works for its users.
      *
-     * @param nodes in the ring that it should know of
+     * @param nodes the number of nodes that it should see in the ring
      */
     boolean works(int nodes);
 
-    /** For the reader of a failed test. */
+    /** Returns the log, for the message of a failed test. */
     String log();
 }

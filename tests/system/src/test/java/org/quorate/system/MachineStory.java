@@ -20,9 +20,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Tests that follow each other on three machines with systemd. A {@link Step} goes on with the machines of the step before it if that has
- * passed and left the state that it needs. Otherwise it gets new machines in that state, so that a failure does not hide the following
- * steps, and each step can run alone.
+ * The base class of tests that run in sequence on three machines with systemd. A {@link Step} continues with the
+ * machines of the previous step if that has passed and left the required state. Otherwise it gets new machines in that
+ * state, so that a failure does not hide the following steps, and each step can run alone.
  */
 @Tag("machines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -89,14 +89,14 @@ abstract class MachineStory extends InteropTest {
         }
     }
 
-    /** The machines have Debian and nothing else. */
+    /** Leaves the machines with plain Debian. */
     void bare() {}
 
     void installed() {
         MachineRoom.inParallel(room.all(), MachineRoom::install);
     }
 
-    /** The first machine is a cluster, as in the manual. */
+    /** Creates a cluster on the first machine, as in the manual. */
     void oneNode() {
         installed();
         one.output("pvecm create testcluster" + links(one) + ",priority=20");
@@ -115,7 +115,7 @@ abstract class MachineStory extends InteropTest {
         assertOneCluster(one, two, three);
     }
 
-    /** The third machine runs the server of a quorum device, which the cluster does not use. */
+    /** Creates a cluster of two nodes, and starts qnetd on the third machine. The cluster does not use it yet. */
     void twoNodesAndAServer() {
         twoNodes();
         three.output("systemctl enable --now corosync-qnetd");
@@ -131,7 +131,7 @@ abstract class MachineStory extends InteropTest {
         return " --link0 " + machine.address(0) + " --link1 " + machine.address(1);
     }
 
-    /** The line by which a machine joins the first, with the answers that an operator types. */
+    /** Returns the command line that joins a machine to the first, with the answers that an operator types. */
     String add(BootedMachine joiner) {
         return typed(BootedMachine.PASSWORD) + "pvecm add " + one.address(0) + links(joiner);
     }
@@ -140,7 +140,7 @@ abstract class MachineStory extends InteropTest {
         return "printf '%s\\nyes\\n' '" + password + "' | ";
     }
 
-    /** All it prints, which has to be a failure. */
+    /** Runs a command line that must fail, and returns all its output. */
     static String refused(BootedMachine machine, String line) {
         Command.Outcome outcome = machine.run(line);
         assertThat(outcome.exit()).as("%s# %s%n%s", machine, line, outcome).isPositive();
@@ -148,7 +148,10 @@ abstract class MachineStory extends InteropTest {
         return outcome.stdout() + outcome.stderr();
     }
 
-    /** They are all there is, have one vote each, run with the file that is written, and share what one writes. */
+    /**
+     * Asserts that the cluster has exactly these members with one vote each, that they run with the current
+     * corosync.conf, and that a write on one reaches all.
+     */
     static void assertOneCluster(BootedMachine... members) {
         String word = UUID.randomUUID().toString();
         for (BootedMachine member : members) {
@@ -164,14 +167,17 @@ abstract class MachineStory extends InteropTest {
         }
     }
 
-    /** Of two nodes with a quorum device: the survivor never loses its quorum, answers all the time, and writes. */
+    /**
+     * Powers off one of two nodes with a QDevice. The survivor must keep its quorum, answer all the time, and accept a
+     * write.
+     */
     static void assertGoesOnWithout(BootedMachine survivor, BootedMachine victim) {
         survivor.await(BOTH_VOTE);
         String losses = "journalctl -u corosync | grep -c non-primary; true";
         String before = survivor.output(losses);
         long start = System.nanoTime();
         victim.pullThePlug();
-        // the tool fails without quorum, and without an answer in 1 s
+        // corosync-quorumtool fails if there is no quorum, or no answer within 1 s.
         survivor.output(
                 "set -e; until [[ $now =~ Nodes:\\ +1 ]]; do sleep 0.3; now=$(corosync-quorumtool -s); cat /etc/pve/.members; done; date >/etc/pve/word");
         note("  " + survivor + " writes "
@@ -180,7 +186,10 @@ abstract class MachineStory extends InteropTest {
         assertThat(survivor.output(losses)).isEqualTo(before);
     }
 
-    /** Runs a join that fails: both sides are as before, and the first machine has never lost its quorum. */
+    /**
+     * Runs a join that fails, and asserts that both sides are rolled back and that the first machine has never lost its
+     * quorum.
+     */
     void assertTakenBack(BootedMachine joiner, Runnable attempt) {
         String cluster =
                 "grep -v config_version /etc/pve/corosync.conf; ls /etc/pve/nodes; journalctl -u corosync | grep -c non-primary; true";
@@ -198,12 +207,12 @@ abstract class MachineStory extends InteropTest {
         assertTakenBack(joiner, () -> {
             long start = System.nanoTime();
             assertThat(refused(joiner, line)).contains(cause);
-            note("  '" + cause + "', and all taken back, after "
+            note("  '" + cause + "', and everything rolled back, after "
                     + Duration.ofNanos(System.nanoTime() - start).toMillis() + " ms");
         });
     }
 
-    /** The line, sent a signal when it has printed these words. */
+    /** Wraps a command line so that it gets a signal as soon as it has printed these words. */
     static String signalled(String line, String words, String signal) {
         return "set -m; : >/tmp/join; " + line + " >/tmp/join 2>&1 & until grep -q '" + words
                 + "' /tmp/join || ! kill -0 $!; do sleep 0.02; done; kill -" + signal

@@ -11,11 +11,17 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Many nodes of ours on one machine stay one ring at default timeouts, cost little, and give the doctor nothing to find. */
+/**
+ * Many Quorate nodes on one machine stay in one ring at default timeouts, use few resources, and cause no findings of
+ * the doctor.
+ */
 class ManyNodesTest extends InteropTest {
     private static final double RESIDENT_LIMIT_MEBIBYTES = 120;
     private static final int FLOOD_MILLIS = 6000;
-    /** The clear text of this ring, and what may truly be wrong with the machine under it: its disk, governor and stalls. */
+    /**
+     * These findings are allowed: this ring is unencrypted, and the host may really have a slow disk, a power-saving
+     * governor or stalls.
+     */
     private static final String NOT_OF_THE_RING = "QR-(CONF-013|DISK-...|NODE-00[69])";
 
     @Test
@@ -57,7 +63,7 @@ class ManyNodesTest extends InteropTest {
         }
     }
 
-    /** A doctor that was too slow has seen nothing, and is asked again. */
+    /** Runs the doctor again if it timed out before it saw the ring. */
     private static void assertNoFinding(ClusterNode node) {
         Deadline.seconds(90).await("the doctor to see the ring", () -> {
             JsonNode report = doctor(node);

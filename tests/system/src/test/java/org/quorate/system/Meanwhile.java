@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** What a test does at the same time as something else, on a thread of its own: the common pool has too few on a small machine. */
+/** Runs a task of a test concurrently on its own thread. The common pool has too few threads on a small machine. */
 final class Meanwhile {
     private static final Executor THREADS = task -> Thread.ofPlatform().daemon().start(task);
 

@@ -12,14 +12,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Both kinds form one ring, whatever the crypto. Recorded packets prove every cipher in the module knet, so most of them run live only in the soak. */
+/**
+ * corosync and Quorate form one ring with every crypto setting. The module knet tests every cipher with recorded
+ * packets, so most ciphers run here only in the soak tests.
+ */
 class MixedRingTest extends InteropTest {
-    /** Bytes; what is undiscovered yet is about 500, what 1500 bytes of Ethernet leave is about 1400. */
+    /** The MTU is about 500 bytes before discovery, and about 1400 bytes on Ethernet after it. */
     private static final int SMALLEST_DISCOVERED = 1000;
 
     /**
-     * A probe that is answered late, by a node that is just starting, counts as lost: the real node then stays at the smallest size
-     * until it looks again, by default after half a minute.
+     * A probe that a starting node answers late counts as lost. corosync then keeps the smallest MTU until its next
+     * discovery, by default after half a minute.
      */
     private static final RingSettings RING = RingSettings.steady().with("knet_pmtud_interval", "3");
 
@@ -76,7 +79,7 @@ class MixedRingTest extends InteropTest {
                         cluster.nodes().stream().filter(peer -> peer != node).map(peer -> node.pathMtu(peer.id(), 0)));
     }
 
-    /** The real node's tools show every node alike. */
+    /** Asserts that corosync's tools show every node in the same way. */
     private static void assertEqualMembers(Cluster cluster, RealCorosync node) {
         assertThat(node.quorumStatus())
                 .containsPattern("Nodes: +3\n")

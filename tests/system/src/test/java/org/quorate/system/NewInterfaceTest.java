@@ -5,7 +5,9 @@ import static org.quorate.system.Kind.QUORATE;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** A machine's network is restarted while its node runs: the kernel forgets who was in a multicast group. */
+/**
+ * A machine's network is restarted while its node runs, which makes the kernel forget its multicast group memberships.
+ */
 class NewInterfaceTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(20);
 

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Nodes of either kind die, freeze, leave and come back, and both kinds see the same happen. Node 3 is the victim. */
+/**
+ * corosync and Quorate nodes crash, stall, leave and rejoin, and both implementations observe the same events. Node 3
+ * is the victim.
+ */
 class NodeFaultsTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
     private static final int TOKEN_MILLIS = 1000;
@@ -103,10 +106,11 @@ class NodeFaultsTest extends InteropTest {
             victim.pause();
             cluster.awaitRing(CHANGE, 1, 2);
             victim.resume();
-            // its links to both others come up in the same moment, as after a partition
+            // Its links to both other nodes come up at the same moment, as after a partition.
             Membership back = cluster.healAndAwaitRingOfAll(CHANGE);
 
-            // Longer than token and consensus timeout together, and than the others need to go on without it.
+            // The pause is longer than the token and consensus timeouts together, and longer than the others need to
+            // evict the node.
             victim.pause();
             cluster.awaitRing(CHANGE, 1, 2);
             Deadline.in(Duration.ofMillis(3 * TOKEN_MILLIS)).elapse();
@@ -144,7 +148,7 @@ class NodeFaultsTest extends InteropTest {
             Streams.assertSameOrder(clients);
             Histories.assertAlike(cluster);
             cluster.nodes().forEach(Histories::assertSequenceGrows);
-            // in another group, for node 3's last messages may still be on their way
+            // This uses another group, because the last messages of node 3 may still be in transit.
             List<CpgClient> merged = cluster.joinGroup("merged", 1, 2, 3);
             merged.forEach(client -> client.send(100, List.of(10, 70_000), 0));
             Streams.awaitDelivered(merged, 300, Duration.ofSeconds(20));
@@ -153,11 +157,11 @@ class NodeFaultsTest extends InteropTest {
     }
 
     /**
-     * What nodes 1 and 2 sent. Of node 3's messages just after the merge corosync may drop some that Quorate delivers (docs/internals/simulation.md, "One
-     * ring of both").
+     * Returns the messages that nodes 1 and 2 sent. corosync may drop some of node 3's messages just after the merge
+     * that Quorate delivers (docs/internals/simulation.md, "One ring of both").
      */
     private static List<String> ofMajority(CpgClient client) {
-        // asking for the account has the trace written
+        // This call flushes the trace file.
         CpgClient.Account _ = client.account();
         return Streams.messages(client).stream()
                 .filter(line -> !line.startsWith("m 3 "))

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeLogTest {
-    /** Of a real node 3 that never sent anything to node 1 again. */
+    /** This log is from a corosync node 3 that never sent anything to node 1 again. */
     private static final String BLIND = """
             Nov 26 03:15:32.013 [19792] vm corosync info    [KNET  ] link: host: 2 link: 0 is down
             Nov 26 03:15:32.013 [19792] vm corosync info    [KNET  ] link: host: 1 link: 0 is down

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A node is added to the nodelist of a running ring and taken out of it again, by reload, while messages flow. */
+/** Reloads add a node to the nodelist of a running ring and remove it again, while messages flow. */
 class NodelistTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(40);
     private static final RingSettings RING = RingSettings.quick().with("token", "3000");

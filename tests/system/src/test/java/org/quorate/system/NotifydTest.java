@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** corosync-notifyd tells of the same events whichever daemon it watches. */
+/** corosync-notifyd reports the same events whether it watches corosync or Quorate. */
 class NotifydTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
 
@@ -44,7 +44,7 @@ class NotifydTest extends InteropTest {
         return line.endsWith("is now quorate") || line.endsWith("has lost quorum") ? "quorum" : "members and clients";
     }
 
-    /** What it says at node 1 while the others die and return. */
+    /** Returns what corosync-notifyd reports on node 1 while the other nodes are killed and restarted. */
     private static List<String> events(Kind kind) {
         try (Cluster cluster = Cluster.of("notifyd-" + kind, RingSettings.quick(), kind, REAL, REAL)) {
             cluster.form();
@@ -70,7 +70,8 @@ class NotifydTest extends InteropTest {
                 cluster.awaitRingOfAll(CHANGE);
                 settle(output, "link 0 to node 3 is now operational");
             }
-            // the debug lines are the library's; the test asks a real node by corosync-quorumtool, which is told of too
+            // The debug lines come from the library. The test queries a corosync node with corosync-quorumtool, whose
+            // connections are reported too.
             return lines(output).stream()
                     .filter(line -> line.startsWith("[notice]") && !line.contains("corosync-quorum"))
                     .map(line -> line.replaceAll("0x[0-9a-f]+\\.\\d+\\.", "CONNECTION."))
@@ -78,7 +79,10 @@ class NotifydTest extends InteropTest {
         }
     }
 
-    /** Waits until nothing has come for two seconds, and for a line that must come, however late it looks at the links. */
+    /**
+     * Waits until no line has arrived for two seconds, and then for a required line, however late corosync-notifyd
+     * polls the links.
+     */
     private static void settle(Path output, String end) {
         int before = -1;
         while (before != lines(output).size()) {

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A JVM starts from each AOT cache of the package on an emulated kvm64 CPU. Machine code in a cache would end it there with SIGILL. In the soak,
- * {@link OldCpuTest} runs a whole cluster in that way.
+ * A JVM starts from each AOT cache of the package on an emulated kvm64 CPU. Machine code in a cache would crash it
+ * there with SIGILL. In the soak tests, {@link OldCpuTest} runs a whole cluster in that way.
  */
 class OldCpuStartTest extends InteropTest {
     /** For each cache, a command that uses it, and what that prints. */

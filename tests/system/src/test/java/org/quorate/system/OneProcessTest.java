@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Ring and cluster file system in one process on two of three nodes; the third has the real corosync and a process of its own. */
+/** Two of three nodes run the ring and pmxcfs in one process. The third runs corosync and a separate pmxcfs. */
 class OneProcessTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
     private static final RingSettings RING = RingSettings.patient();
@@ -71,12 +71,12 @@ class OneProcessTest extends InteropTest {
             Cluster cluster, PmxcfsNode second, List<PmxcfsNode> files) throws IOException {
         cluster.node(2).shutDown();
         byte[] good = Files.readAllBytes(second.database());
-        Files.writeString(second.database(), "no data base");
+        Files.writeString(second.database(), "not a database");
         cluster.node(2).start();
         await("node 2 to refuse it", files, () -> second.log().contains("memdb_open failed"));
         int refusal = second.log().indexOf("memdb_open failed");
         String goesOn = "corosync continues without the cluster file system; restart the daemon to start it again";
-        await("node 2 to go on without it", files, () -> second.log().indexOf(goesOn, refusal) >= 0);
+        await("node 2 to continue without pmxcfs", files, () -> second.log().indexOf(goesOn, refusal) >= 0);
         await("node 2 to be quorate", files, () -> cluster.node(2).isQuorate());
 
         cluster.node(2).shutDown();
@@ -97,7 +97,7 @@ class OneProcessTest extends InteropTest {
 
     private static void anEndInOrderKeepsEverything(Cluster cluster, PmxcfsNode first) throws IOException {
         cluster.node(1).shutDown();
-        // the ring ends first, so it may still look for an engine meanwhile
+        // The ring stops first, so pmxcfs may still log that it is waiting for corosync.
         assertThat(first.log()).contains("[main] notice: teardown filesystem\n");
         assertThat(cluster.node(1).log().lines().getLast()).contains("Corosync Cluster Engine exiting normally");
         assertThat(first.database().resolveSibling("../pid")).doesNotExist();

@@ -17,24 +17,31 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * One of three nodes is cut off in one direction or in both, at default timeouts. A client of libquorum on each node notes when it is told what.
- * The <em>overlap</em> is the time from the majority's new quorum to the victim's loss of quorum; it is negative if the victim was first.
+ * One of three nodes is cut off in one direction or in both, at default timeouts. A libquorum client on each node
+ * records the time of each notification. The <em>overlap</em> is the time from the majority's new quorum to the
+ * victim's loss of quorum; it is negative if the victim was first.
  */
 class OneWayFaultsTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final RingSettings TIMEOUTS = RingSettings.defaults().withCrypto("nss", "aes256", "sha256");
     private static final RingSettings LEASES = TIMEOUTS.with("silence_timeout", "2000");
 
-    /** The time for which an idle ring of three holds its token. The token timeouts of two nodes can be so far apart, with corosync too. */
+    /**
+     * The time for which an idle ring of three holds its token. The token timeouts of two nodes can expire this far
+     * apart, with corosync too.
+     */
     private static final long HOLD_MS = 685;
 
-    /** What a busy machine may add between a daemon's decision and the note of its client. The faults that this test is for last 5 s or more. */
+    /**
+     * The delay that a busy machine may add between a daemon's decision and its client's record of it. The faults that
+     * this test looks for last 5 s or more.
+     */
     private static final long SCHEDULING_MS = 500;
 
     enum Fault {
         DROP,
         REJECT,
-        /** The datagrams of the victim get lost on their way. */
+        /** The victim's datagrams are lost in the network. */
         CANNOT_SEND,
         /** The victim's own firewall drops them, so its kernel reports errors. */
         SEND_FAILS,
@@ -43,7 +50,12 @@ class OneWayFaultsTest extends InteropTest {
 
     private record Notice(long millis, boolean isQuorate, int members) {}
 
-    /** @param wasVictimQuorate what the victim answered when it was asked after the majority had its new quorum */
+    /**
+     * The result of one cut.
+     *
+     * @param wasVictimQuorate whether the victim still claimed quorum when it was queried after the majority had its
+     *     new quorum
+     */
     private record Outcome(long failoverMs, long overlapMs, boolean wasVictimQuorate) {}
 
     @Test
@@ -58,14 +70,14 @@ class OneWayFaultsTest extends InteropTest {
         }
     }
 
-    /** corosync grants and holds no lease, so nobody in its ring is evicted early. */
+    /** corosync neither grants nor holds leases, so no node in a ring with corosync is evicted early. */
     @Test
     @Tag("soak")
     @Tag("timed")
     void aRingWithCorosyncGoesByTheTimeouts() {
         try (Ring ring = new Ring("one-way-mixed", LEASES, QUORATE, QUORATE, REAL)) {
-            // On links that are less than about 10 s old, corosync's own node 3 can keep its quorum for a token
-            // timeout longer, also among its own kind.
+            // If the links are less than about 10 s old, a corosync node 3 can keep its quorum for one more token
+            // timeout, even in a pure corosync ring.
             Deadline.seconds(15).elapse();
             for (int victim : List.of(3, 1)) {
                 Outcome outcome = ring.cutOff(victim, Fault.CANNOT_SEND, Duration.ZERO);
@@ -77,7 +89,10 @@ class OneWayFaultsTest extends InteropTest {
         }
     }
 
-    /** {@code -Dinterop.cuts=N} cuts so often with each fault and each kind of cluster; one cut takes about 20 s. */
+    /**
+     * {@code -Dinterop.cuts=N} sets the number of cuts for each fault and each kind of cluster. One cut takes about 20
+     * s.
+     */
     @ParameterizedTest
     @EnumSource
     @Tag("soak")
@@ -98,7 +113,7 @@ class OneWayFaultsTest extends InteropTest {
         List<Outcome> outcomes = new ArrayList<>();
         try (Ring ring = new Ring("one-way-" + name + "-" + fault, settings, kind, kind, kind)) {
             for (int cut = 0; cut < Integer.getInteger("interop.cuts", 3); cut++) {
-                // The victim's timeouts run out in this time, and might still unsettle the majority.
+                // The victim's timeouts expire during this time, and might still disturb the majority.
                 outcomes.add(ring.cutOff(3 - cut % 3, fault, Duration.ofSeconds(7)));
             }
         }
@@ -111,12 +126,12 @@ class OneWayFaultsTest extends InteropTest {
         return outcomes.stream().mapToLong(Outcome::overlapMs).max().orElseThrow();
     }
 
-    /** Three nodes with a client each. */
+    /** A ring of three nodes with one client each. */
     private static final class Ring implements AutoCloseable {
         final Cluster cluster;
         private final List<HistoryClient> clients = new ArrayList<>();
 
-        /** Those of node 1 first. */
+        /** The notifications of each node's client, starting with node 1. */
         private final List<List<Notice>> notices = new ArrayList<>();
 
         Ring(String name, RingSettings settings, Kind... kinds) {
@@ -134,7 +149,7 @@ class OneWayFaultsTest extends InteropTest {
             List<Notice> own = new CopyOnWriteArrayList<>();
             notices.add(own);
             clients.add(node.openHistory(line -> {
-                // For example "quorum yes 1.21 members 1 2 3".
+                // An example of such a line is "quorum yes 1.21 members 1 2 3".
                 String[] words = line.split(" ", -1);
                 if (words[0].equals("quorum")) {
                     own.add(new Notice(millis(), words[1].equals("yes"), words.length - 4));
@@ -144,7 +159,10 @@ class OneWayFaultsTest extends InteropTest {
             clients.getLast().tell("phase 0");
         }
 
-        /** Fails if a node of the majority is told that it has no quorum, up to {@code watched} after both sides have settled. */
+        /**
+         * Cuts the victim off. Fails if a node of the majority reports a loss of quorum, up to {@code watched} after
+         * both sides have settled.
+         */
         Outcome cutOff(int victim, Fault fault, Duration watched) {
             Deadline.in(LIMIT)
                     .await(
@@ -154,7 +172,7 @@ class OneWayFaultsTest extends InteropTest {
                                             && own.getLast().isQuorate()
                                             && own.getLast().members() == 3),
                             cluster::describe);
-            // The cut is to come at any point of the token's round and of the heartbeats.
+            // The random delay lets the cut hit any point of the token's rotation and of the heartbeat interval.
             Deadline.in(Duration.ofMillis(1500 + ThreadLocalRandom.current().nextInt(1000)))
                     .elapse();
             List<Integer> majority =
@@ -207,7 +225,7 @@ class OneWayFaultsTest extends InteropTest {
                     .toList();
         }
 
-        /** Where it can, a fault is one rule on one node, so that all paths fail at the same moment. */
+        /** Injects a fault as one rule on one node where possible, so that all paths fail at the same moment. */
         private void inject(Fault fault, int victim, List<Integer> majority) {
             switch (fault) {
                 case DROP -> cluster.faults().partition(List.of(List.of(victim), majority));

@@ -8,9 +8,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What real and own senders multicast reaches every node alike, byte for byte and in one order. */
+/** The multicasts of corosync and Quorate nodes reach every node unchanged and in the same order. */
 class OrderedDeliveryTest extends InteropTest {
-    /** Small ones that are packed, some about the size of a datagram and of a ring frame, large ones that are fragmented. */
+    /**
+     * The sizes cover small messages that are packed, those near the size of a datagram and of a ring frame, and large
+     * ones that are fragmented.
+     */
     private static final List<Integer> ALL_SIZES =
             List.of(10, 11, 64, 300, 1399, 1400, 1500, 8192, 65000, 65536, 66000, 200_000, 1 << 20);
 
@@ -70,7 +73,7 @@ class OrderedDeliveryTest extends InteropTest {
             Deadline.seconds(120)
                     .await("all messages to be sent", () -> clients.stream().allMatch(CpgClient::sentAll));
             cluster.faults().heal();
-            // Whoever was without the others for a while lacks what they sent then; the rest must arrive.
+            // A node that was partitioned for a while lacks what the others sent then. All other messages must arrive.
             awaitQuiet(clients, Duration.ofSeconds(10));
             cluster.awaitRingOfAll(Duration.ofMinutes(1));
             Streams.assertSameOrder(clients);
@@ -81,7 +84,7 @@ class OrderedDeliveryTest extends InteropTest {
         }
     }
 
-    /** Every client sends; then every client must have been delivered the same, from the first byte on. */
+    /** Makes every client send, and then asserts that all clients received exactly the same messages. */
     private static void sendAndCompare(
             List<CpgClient> clients, int count, List<Integer> sizes, double rate, Duration limit) {
         clients.forEach(CpgClient::reset);
@@ -94,7 +97,7 @@ class OrderedDeliveryTest extends InteropTest {
         Streams.assertEqual(clients);
     }
 
-    /** Waits until nothing was delivered for longer than a token loss and the consensus after it take. */
+    /** Waits until nothing has been delivered for longer than a token loss and the following consensus take. */
     private static void awaitQuiet(List<CpgClient> clients, Duration quiet) {
         List<CpgClient.Account> before;
         do {

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Our tools beside corosync's, at a node of either kind, by the sockets of the libraries. */
+/**
+ * Compares Quorate's tools with corosync's, on a node of either implementation, through the sockets of the client
+ * libraries.
+ */
 class OwnToolsTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
     private static final List<String> COMMANDS =
@@ -62,7 +65,10 @@ class OwnToolsTest extends InteropTest {
         return List.of(("corosync-" + command).split(" "));
     }
 
-    /** With an empty /run, or the control socket of a daemon that this machine runs would be preferred. */
+    /**
+     * Runs a tool with an empty /run. Otherwise it would prefer the control socket of a daemon that runs on this
+     * machine.
+     */
     private static Command.Outcome run(ClusterNode node, List<String> words) {
         Stream<String> apart = Stream.of("unshare", "-m", "sh", "-c", "mount -t tmpfs run /run && exec \"$@\"", "sh");
         Command.Outcome outcome = node.run(Stream.concat(apart, words.stream()).toArray(String[]::new));
@@ -77,7 +83,7 @@ class OwnToolsTest extends InteropTest {
 
     private static void askAsAdmittedUser(ClusterNode node) {
         node.run("corosync-cmapctl", "-s", "uidgid.uid.65534", "u8", "1");
-        // the capability is for the classes, which may be in root's home
+        // The capability is needed to read the classes, which may be in root's home directory.
         List<String> words = new ArrayList<>(List.of(
                 "setpriv",
                 "--reuid=65534",
@@ -123,7 +129,10 @@ class OwnToolsTest extends InteropTest {
         assertThat(read(actual)).containsPattern("Could not dispatch (cmap|quorum) events. Error 2\n$");
     }
 
-    /** Without what depends on when a notifyd started, and on its own connections. */
+    /**
+     * Returns the notices about losses, without those that depend on when a notifyd started or that concern its own
+     * connections.
+     */
     private static List<String> losses(Stream<String> notices) {
         return notices.filter(each -> !each.startsWith("ConnectionStateChange"))
                 .filter(each -> each.matches("(?s).*(left|lost quorum|not quorate|disconnected)\"?\\s*"))

@@ -88,7 +88,10 @@ class PackageRelationsTest extends MachineStory {
         });
     }
 
-    /** Returns what the line printed. It must fail with the explanation, and leave all packages, files and services as they were. */
+    /**
+     * Runs a command line and returns its output. It must fail with the explanation, and leave all packages, files and
+     * services unchanged.
+     */
     private String refusedWithoutAChange(String line) {
         String before = one.output("touch /root/before; " + PACKAGES + "; " + SERVICES);
         assertThat(before).contains("proxmox-ve").doesNotContainPattern("ActiveState=(?!active)");

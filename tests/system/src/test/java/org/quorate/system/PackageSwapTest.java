@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A running cluster of Debian's corosync and Pacemaker moves to the package and back, one machine after the other. */
+/** A running cluster of Debian's corosync and Pacemaker migrates to the package and back, one machine at a time. */
 @Tag("soak")
 class PackageSwapTest extends MachineStory {
     private static final String TO_THE_PACKAGE =
@@ -61,7 +61,10 @@ class PackageSwapTest extends MachineStory {
                 "apt-get install -y -o Dpkg::Options::=--force-confold corosync && dpkg --purge quorate && ! corosync -v | grep Quorate && systemctl is-enabled corosync");
     }
 
-    /** Meanwhile the next machine keeps its quorum, and the resource runs. */
+    /**
+     * Runs a command line on each machine in turn. Meanwhile the next machine must keep its quorum, and the resource
+     * must run.
+     */
     private void onEach(String line) {
         String losses = "journalctl -u corosync | grep -c non-primary; true";
         for (int number = 1; number <= 3; number++) {

@@ -10,14 +10,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The smallest cluster that outlives a machine: two nodes, Debian's corosync-qdevice on both, and its corosync-qnetd on a third
- * machine. Whatever becomes of one node, the other goes on, and its files can be written.
+ * Tests the smallest cluster that survives the loss of a machine: two nodes with Debian's corosync-qdevice, and its
+ * corosync-qnetd on a third machine. However one node fails, the other continues and its files stay writable.
  *
- * <p>What runs on a machine, and what of it must work on the one that is left, is a list of {@link MachinePart}s: to have more
- * proven, add one in {@link TwoMachines}. It dies, hangs and starts with its machine, and is waited for as the others are.
+ * <p>The services of a machine, which must all work on the survivor, are a list of {@link MachinePart}s. To test
+ * another service, add it in {@link TwoMachines}. It is then killed, suspended and started with its machine, and waited
+ * for like the others.
  */
 class QuorumDeviceTest extends InteropTest {
-    /** One tool for each service of the daemon. */
+    /** The list has one tool for each service of the daemon. */
     private static final List<String> TOOLS = List.of(
             "corosync-quorumtool -s",
             "corosync-cfgtool -s",
@@ -91,7 +92,7 @@ class QuorumDeviceTest extends InteropTest {
         long begin = System.nanoTime();
         fault.strike(machines, victim);
         machines.awaitAlone(survivor);
-        note("node %d %s: node %d goes on after %d ms"
+        note("node %d %s: node %d continues after %d ms"
                 .formatted(
                         victim,
                         fault,

@@ -16,9 +16,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Checks that no reader of a node sees an older state after a newer one, whatever its kernel keeps. The first node writes the numbers 0, 1,
- * 2 … into a circle of files, so slowly that each is at rest and cached in between. Who has seen a number on a node must find all earlier
- * ones there, too, also after that node's file system was killed.
+ * Checks that no reader on a node sees an older state after a newer one, whatever its kernel caches. The first node
+ * writes the numbers 0, 1, 2 … into a set of files in rotation, so slowly that each file is idle and cached in between.
+ * A reader that has seen a number on a node must also find all earlier ones there, even after that node's pmxcfs was
+ * killed.
  */
 final class ReadOrder {
     private static final int FILES = 50;
@@ -31,7 +32,7 @@ final class ReadOrder {
     private final List<AtomicInteger> seen = new ArrayList<>();
     private volatile int written = FILES - 1;
 
-    /** Odd while the last node is restarted. */
+    /** This counter is odd while the last node is being restarted. */
     private final AtomicInteger restarts = new AtomicInteger();
 
     private volatile boolean over;
@@ -41,7 +42,11 @@ final class ReadOrder {
         nodes.forEach(_ -> seen.add(new AtomicInteger(FILES - 1)));
     }
 
-    /** @param restart kills the last node's file system, and starts it again */
+    /**
+     * Runs the check.
+     *
+     * @param restart kills the pmxcfs of the last node and starts it again
+     */
     static void check(List<PmxcfsNode> nodes, Runnable restart) throws IOException {
         new ReadOrder(nodes).run(restart);
     }
@@ -87,7 +92,7 @@ final class ReadOrder {
         readers.forEach(CompletableFuture::join);
     }
 
-    /** In place, and by another file that takes the name. */
+    /** Writes the next numbers, some in place and some by renaming another file over the target. */
     private void write(int count) throws IOException {
         for (int i = 0; i < count; i++) {
             int number = written + 1;

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The harness itself, on the oracle alone: what it observes here is the reference for mixed rings. */
+/** Tests the harness itself on a ring of corosync alone. What it observes here is the reference for mixed rings. */
 class RealRingTest extends InteropTest {
 
     @Test

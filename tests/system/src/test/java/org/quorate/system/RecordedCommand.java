@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A command of the original's pvecm with what it printed, moved to the addresses of the machines here. */
+/** A recorded command of Proxmox's pvecm and its output, with the addresses replaced by those of the test machines. */
 record RecordedCommand(int machine, String line, String stdout, String stderr, int exit) {
     static List<RecordedCommand> of(String file) throws IOException {
         String text = Files.readString(Path.of("src/test/resources/pvecm", file))
@@ -34,7 +34,11 @@ record RecordedCommand(int machine, String line, String stdout, String stderr, i
                 .collect(Collectors.joining());
     }
 
-    /** @param prefix of the line, such as a variable */
+    /**
+     * Runs the command, and compares its output with the recording.
+     *
+     * @param prefix text to put before the command line, such as an environment variable
+     */
     void replay(MachineRoom room, String prefix) {
         Command.Outcome now = room.machine(machine).run(prefix + line);
         assertThat(now.stderr()).as(line).isEqualTo(stderr);
@@ -42,7 +46,7 @@ record RecordedCommand(int machine, String line, String stdout, String stderr, i
         assertThat(now.exit()).as(line).isEqualTo(exit);
     }
 
-    /** Without times, ring ids and what is random; of a listing the modes, owners and names. */
+    /** Masks times, ring ids and random values. It reduces a file listing to modes, owners and names. */
     private String steady(String text) {
         if (line.startsWith("find")) {
             return text.lines()

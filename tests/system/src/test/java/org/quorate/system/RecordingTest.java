@@ -25,7 +25,7 @@ import org.quorate.engine.recording.RecordingRedactor;
 import org.quorate.engine.recording.Replay;
 import org.quorate.engine.recording.ReplayWatcher;
 
-/** What a daemon recorded in a ring with real corosync replays to identical outputs. */
+/** A flight recording from a ring with corosync replays to identical outputs. */
 class RecordingTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
     private static final int KEY_PART = 16;
@@ -99,7 +99,7 @@ class RecordingTest extends InteropTest {
                     List.of("corosync-cmapctl", "totem."),
                     List.of("corosync-cmapctl", "-m", "stats"),
                     List.of("corosync-cfgtool", "-s"),
-                    // what a client multicasts from a file is in the recording, the file is not
+                    // The recording contains what a client multicasts from a zero-copy file, but not the file itself.
                     List.of(CProgram.CLIENT_CALLS.path().toString(), "zcb"),
                     List.of("corosync-cfgtool", "-R"))) {
                 Command.Outcome answer = Command.of(
@@ -113,7 +113,9 @@ class RecordingTest extends InteropTest {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                     .isEqualTo("rw-------");
             Recording recording = Recording.read(Files.readAllBytes(file));
-            assertThat(recording.hasStart()).as("the start is held").isTrue();
+            assertThat(recording.hasStart())
+                    .as("the recording includes the start")
+                    .isTrue();
             Contents contents = new Contents(Cluster.authkey(1));
             long begun = System.nanoTime();
             Replay.Outcome outcome = DaemonReplay.run(recording, contents);
@@ -139,7 +141,7 @@ class RecordingTest extends InteropTest {
         }
     }
 
-    /** Its copy without payloads replays too, and has nothing in it of what the clients of this node sent. */
+    /** Asserts that the copy without payloads replays too, and contains nothing that the clients of this node sent. */
     private static void assertHoldsNoMessages(Recording recording) throws DamagedRecordingException {
         Set<String> said = new HashSet<>();
         recording.visit(input -> {

@@ -12,11 +12,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A firewall that rejects the ring's packets for 0.1, 0.3 or 1 s causes no membership change, at default timeouts. The long runs repeat each
- * case {@code -Dinterop.rejects} times, 30 by default, which takes some 5 minutes a ring.
+ * A firewall that rejects the ring's packets for 0.1, 0.3 or 1 s causes no membership change, at default timeouts. The
+ * long runs repeat each case {@code -Dinterop.rejects} times, 30 by default, which takes about 5 minutes per ring.
  *
- * <p>corosync needs about 3 s to take a link up again, so it can lose the token meanwhile, also between two of its own nodes. A ring with corosync
- * may therefore form again, but with all nodes. Its rejects take longer, and are repeated a sixth as often.
+ * <p>corosync needs about 3 s to bring a link up again, so it can lose the token meanwhile, even between two corosync
+ * nodes. A ring with corosync may therefore form again, but with all nodes. Its cases take longer, and are repeated a
+ * sixth as often.
  */
 class RejectTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -92,7 +93,9 @@ class RejectTest extends InteropTest {
         }
     }
 
-    /** A message of each node arrives only when the token goes round again, so a ring that broke has been replaced by then. */
+    /**
+     * A message of each node arrives only when the token rotates again, so a ring that broke has been replaced by then.
+     */
     private static void assertRingWorks(Cluster cluster, List<CpgClient> clients, int sentByEach) {
         Streams.awaitDelivered(clients, 3L * sentByEach, LIMIT);
         cluster.awaitLinks(LIMIT, List.of(0));

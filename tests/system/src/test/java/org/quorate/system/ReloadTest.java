@@ -9,10 +9,16 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code corosync-cfgtool -R} in a ring of both kinds: whichever node is asked, all reload, and the ring stays. */
+/**
+ * Tests {@code corosync-cfgtool -R} in a mixed ring. Whichever node gets the request, all nodes reload and the
+ * membership does not change.
+ */
 class ReloadTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(60);
-    /** So long that no busy machine loses the ring meanwhile: whether a reload disturbs it is the question. */
+    /**
+     * This timeout is so long that a busy machine does not lose the token, so any membership change is due to the
+     * reload.
+     */
     private static final int TOKEN_MS = 10_000;
 
     private static final RingSettings RING = RingSettings.quick().with("token", Integer.toString(TOKEN_MS));
@@ -20,13 +26,13 @@ class ReloadTest extends InteropTest {
     private static final String PHASE = "totemknet_crypto_reconfigure_phase ";
     private static final byte[] KEY_A = Cluster.authkey(1);
     private static final byte[] KEY_B = Cluster.authkey(2);
-    /** What each client sends meanwhile; the rate is in messages a second. */
+    /** The messages that each client sends during a reload. The rate is in messages per second. */
     private record Load(long messages, List<Integer> sizes, double rate) {}
 
     private static final Load LIGHT = new Load(60, List.of(20, 2000), 20);
     private static final Load HEAVY = new Load(600, List.of(20, 2000, 30_000), 200);
 
-    /** First byte of every knet packet that is not encrypted. */
+    /** The first byte of every unencrypted knet packet. */
     private static final int KNET_VERSION = 1;
 
     @Test
@@ -50,7 +56,10 @@ class ReloadTest extends InteropTest {
         }
     }
 
-    /** Working links stay where they are at either kind: the next reload, which goes through the ring, reaches all. */
+    /**
+     * Both implementations keep working links on their old port, so the next reload, which goes through the ring,
+     * reaches all nodes.
+     */
     @Test
     void anotherPortLeavesTheRingWhole() {
         try (Cluster cluster = Cluster.of("reload-port", RING, REAL, QUORATE, QUORATE)) {
@@ -104,11 +113,9 @@ class ReloadTest extends InteropTest {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroup("rekey", 1, 2, 3);
 
-            // From its first key on, and until all send with it, the real node logs lines for each packet in clear;
-            // when the pipe
-            // to its logging thread is full, it sleeps over each line with the lock held that its reload waits for.
-            // More
-            // traffic here, and it stands still for up to a minute.
+            // From its first key on, and until all nodes send with it, corosync logs several lines for each unencrypted
+            // packet. When the pipe to its logging thread is full, it sleeps on each line while holding the lock that
+            // its reload waits for. With more traffic here, it would stall for up to a minute.
             rekey(cluster, clients, 2, encrypted, KEY_A, LIGHT);
             Membership before = cluster.awaitRingOfAll(CHANGE);
             assertThat(sharesInClear(cluster, clients)).isZero();
@@ -124,14 +131,17 @@ class ReloadTest extends InteropTest {
     }
 
     /**
-     * The Quorate nodes, which enter the last phase only when every member has announced it. The log of corosync is no evidence: it has several lines
-     * for each packet in clear, and loses some lines then.
+     * Returns the Quorate nodes, which enter the last phase only when every member has announced it. corosync's log is
+     * unreliable here, because it has several lines for each unencrypted packet and then loses some lines.
      */
     private static List<ClusterNode> phaseWitnesses(Cluster cluster) {
         return List.of(cluster.node(2), cluster.node(3));
     }
 
-    /** Each change goes over to the new key first, and forgets the old one when all have done so (spec 30 §6.3). */
+    /**
+     * Returns the phases that a node has logged. Each key change first switches to the new key, and drops the old one
+     * when all nodes have switched (spec 30 §6.3).
+     */
     private static List<Integer> cryptoPhases(ClusterNode node) {
         return node.log()
                 .linesWith(PHASE)
@@ -149,7 +159,7 @@ class ReloadTest extends InteropTest {
         reload(cluster.node(asked));
         Streams.awaitDelivered(clients, load.messages * clients.size(), Duration.ofSeconds(60));
         Streams.assertEqual(clients);
-        // the tool does not wait for the change of keys, and the messages may be through before it
+        // The tool does not wait for the key change, and the messages may all be delivered before it completes.
         for (ClusterNode node : phaseWitnesses(cluster)) {
             Deadline.in(CHANGE)
                     .await(
@@ -159,7 +169,7 @@ class ReloadTest extends InteropTest {
         }
     }
 
-    /** Of the packets that node 2 receives while messages flow, the part that is not encrypted. */
+    /** Returns the fraction of unencrypted packets among those that node 2 receives while messages flow. */
     private static double sharesInClear(Cluster cluster, List<CpgClient> clients) {
         try (Capture capture = Capture.of(cluster.node(2), 0)) {
             clients.forEach(CpgClient::reset);
@@ -198,7 +208,10 @@ class ReloadTest extends InteropTest {
         }
     }
 
-    /** One node cannot read what the others can: they change, it keeps what it has, and nobody leaves. */
+    /**
+     * One node cannot parse its file. The others apply the change, that node keeps its configuration, and no node
+     * leaves.
+     */
     @Test
     void aNodeThatCannotReadItsFileKeepsWhatItHas() {
         try (Cluster cluster = Cluster.of("reload-one-refuses", RING, REAL, QUORATE, QUORATE)) {

@@ -1,6 +1,6 @@
 package org.quorate.system;
 
-/** The cluster file system of a machine: it works if files can be made in it. */
+/** The pmxcfs of a test machine. It works if files can be created in it. */
 final class SharedTree implements MachinePart {
     private static final String CONF = "totem {\n  cluster_name: interop\n  config_version: 1\n}\n";
 

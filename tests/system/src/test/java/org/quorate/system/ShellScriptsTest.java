@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Runs shellcheck on every file of the repository that ends in {@code .sh} or starts with the name of a shell. */
+/** Runs shellcheck on every file of the repository whose name ends in {@code .sh} or whose shebang names a shell. */
 class ShellScriptsTest {
     private static final Path SOURCES = Path.of("../..").toAbsolutePath().normalize();
     private static final Set<String> NOT_SOURCES = Set.of(".git", "target", "dist");

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** {@code corosync-cfgtool -H} asks the clients that want to be asked (spec 30 §6.5): both kinds ask, count and answer alike. */
+/**
+ * {@code corosync-cfgtool -H} asks the clients that track shutdown requests (spec 30 §6.5). corosync and Quorate ask,
+ * count and answer alike.
+ */
 class ShutdownTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
 
@@ -38,7 +41,7 @@ class ShutdownTest extends InteropTest {
         }
     }
 
-    /** What was said at one node, in order. */
+    /** Runs the shutdown cases on one node, and records the outputs in order. */
     private record Story(Cluster cluster, ClusterNode node, List<String> told) {
         void start() {
             node.start();
@@ -49,7 +52,7 @@ class ShutdownTest extends InteropTest {
                             () -> node.run("corosync-cfgtool", "-s").succeeded());
         }
 
-        /** One objection is enough, and so is silence. */
+        /** One objection blocks the shutdown, and so does a client that does not answer. */
         void refused() {
             try (ShutdownTracker no = new ShutdownTracker(node, "no")) {
                 told.add("busy: " + shutDown());
@@ -69,7 +72,7 @@ class ShutdownTest extends InteropTest {
             told.add("runs: " + node.isRunning());
         }
 
-        /** A second request is refused at once; a client that goes away no longer objects. */
+        /** A second request is refused at once. A client that disconnects no longer objects. */
         void anotherRequestIsPending() {
             setTimeout("60000");
             CompletableFuture<String> first;

@@ -14,8 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Totem over bare UDP on links whose packets are smaller than its messages. The largest, those of a recovery, exceed even
- * Ethernet's 1500 bytes, and there are some only when a node dies under load: then the others must get a new ring.
+ * Tests Totem over plain UDP on links whose MTU is smaller than its messages. The largest messages, those of a
+ * recovery, exceed even Ethernet's 1500 bytes. They occur only when a node crashes under load, and the others must then
+ * form a new ring.
  */
 class SmallPacketsTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
@@ -73,7 +74,10 @@ class SmallPacketsTest extends InteropTest {
         aNodeDiesUnderLoad(transport, ipv6, mtu, kinds);
     }
 
-    /** Nodes on one network that disagree on its MTU: what is too large for a neighbour never arrives there. corosync gets no ring here. */
+    /**
+     * The nodes on one network have different MTUs, so a packet that is too large for a neighbor never arrives there.
+     * corosync forms no ring in this case.
+     */
     @Tag("soak")
     @ParameterizedTest
     @CsvSource({"udpu,false", "udpu,true", "udp,false", "udp,true"})

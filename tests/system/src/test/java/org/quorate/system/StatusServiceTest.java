@@ -24,7 +24,7 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.pmxcfs.store.SqliteTreeDatabase;
 
-/** The service {@code pve2} of a node by itself, used by libqb as it is installed: unchanged clients. */
+/** Tests the service {@code pve2} of a standalone node through the installed libqb, as unmodified clients use it. */
 class StatusServiceTest extends InteropTest {
     private static final Stamp STAMP = new Stamp(0, 1795332920, 0);
     private static final int LARGEST_RESPONSE = 1024 * 1024 - 24;
@@ -136,7 +136,7 @@ class StatusServiceTest extends InteropTest {
                                 + " \"node\": \"alone\", \"user\": \"root@pam\", \"msg\": \"hello\"}\n]\n}\n");
         assertThat(responses.get(6).text()).isEqualTo("{\n\"200\":{\"lock\": \"backup\",\"hostname\": \"ct\"}\n}\n");
         assertThat(responses.get(8).text()).isEqualTo("root@pam!tok 1\n");
-        // another connection finds what the first one set
+        // Another connection sees what the first one has set.
         assertThat(client().askOne(1).text()).contains("\"kvstore\": {\n\"alone\": {\n\"kv/x\": 0}\n");
     }
 

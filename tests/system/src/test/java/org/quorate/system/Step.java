@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The states of the machines before and after a test of a {@link MachineStory}. A state is named by the story's method that builds it
- * on bare machines.
+ * Declares the states of the machines before and after a test of a {@link MachineStory}. A state has the name of the
+ * method that builds it on bare machines.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

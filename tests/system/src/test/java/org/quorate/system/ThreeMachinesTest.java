@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** From three bare machines to a cluster, and what its first days bring. */
+/** Builds a cluster from three bare machines, and tests the common operations on it. */
 class ThreeMachinesTest extends MachineStory {
     private static final String CLASSIC = "PVECM_CLASSIC=1 ";
 
@@ -48,7 +48,8 @@ class ThreeMachinesTest extends MachineStory {
     @Step(from = "installed", to = "installed")
     @Order(2)
     void aMachineAloneAnswersAsRecorded() throws IOException {
-        // its service has the machine's lock while it makes the first keys, and a command says so if it has to wait
+        // The service holds the machine's lock while it creates the first keys, and a command prints a line if it has
+        // to wait for it.
         one.await("test -e /etc/pve/local/pve-ssl.pem");
         assertThat(RecordedCommand.of("cli-standalone.txt"))
                 .hasSize(32)
@@ -71,9 +72,9 @@ class ThreeMachinesTest extends MachineStory {
         List<RecordedCommand> join = RecordedCommand.of("live-join.txt");
         join.stream().takeWhile(command -> command.exit() != 0).forEach(command -> command.replay(room, ""));
         two.output(add(two) + " --classic");
-        // the service copies the joiner's key under the machine's lock, which no recorded command has waited for
+        // The service copies the new node's key under the machine's lock, which no recorded command had to wait for.
         one.await("grep -q root@pvhp2 /root/.ssh/authorized_keys2");
-        // from the joiner's first look to where the recorded run stops a node
+        // This replays from the new node's first command up to where the recorded run stops a node.
         join.stream()
                 .dropWhile(command -> command.machine() != 2)
                 .takeWhile(command -> !command.line().contains("--force"))
@@ -265,13 +266,13 @@ class ThreeMachinesTest extends MachineStory {
         two.pullThePlug();
         three.pullThePlug();
         one.await("corosync-quorumtool -s | grep -q '^Nodes: *1$'");
-        // the file system hears of it after the engine
+        // pmxcfs learns of the loss of quorum later than corosync.
         one.await("grep -q '\"quorate\": 0' /etc/pve/.members");
         assertThat(refused(one, "touch /etc/pve/alone")).contains("Permission denied");
         assertThat(refused(one, "pvecm delnode pvhp3")).contains("run 'pvecm expected 1'");
         assertThat(refused(one, "pvecm expected 1")).contains("could cause a split brain");
         assertInTheManual(one.output("echo yes | pvecm expected 1 && touch /etc/pve/alone"));
-        // the third machine misses this version, and would end with its old one
+        // The third machine misses this version, and its corosync would exit with the old one.
         one.output(
                 "perl -pe 's/(config_version: )(\\d+)/$1.($2+1)/e' /etc/pve/corosync.conf >/etc/pve/corosync.conf.new");
         two.powerOn();
@@ -301,7 +302,7 @@ class ThreeMachinesTest extends MachineStory {
         assertGoesOnWithout(two, one);
         one.powerOn();
         one.awaitBoot();
-        // the file system looks for its engine once a second
+        // pmxcfs tries to connect to corosync once per second.
         one.await("grep -q '\"quorate\": 1' /etc/pve/.members");
         assertGoesOnWithout(one, two);
         two.powerOn();
@@ -319,7 +320,7 @@ class ThreeMachinesTest extends MachineStory {
         one.await("! test -e /etc/corosync/qdevice && ! systemctl is-active corosync-qdevice");
     }
 
-    /** docs/operating/pvecm.md shows this output. */
+    /** Asserts that docs/operating/pvecm.md shows this output. */
     private static void assertInTheManual(String output) throws IOException {
         UnaryOperator<String> steady = text -> text.replaceAll(
                         "(?m)(?<=^Date:|^Ring ID:|^Config Version:|fingerprint is|/backup/config-).*|(?<=: |\\? )yes$| +$",

@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What nodes of ours tell each other about the tie breaker does not disturb real ones, and keeps one half from being quorate. */
+/**
+ * The tie-breaker information that Quorate nodes exchange does not disturb corosync nodes, and keeps one partition from
+ * being quorate.
+ */
 class TieBreakerTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
 
@@ -22,7 +25,7 @@ class TieBreakerTest extends InteropTest {
             cluster.awaitRing(CHANGE, 2, 3, 4);
             assertQuorate(cluster, 2, 3, 4);
 
-            // from now on 2 is the tie breaker, and 4 knows that
+            // From now on node 2 is the tie breaker, and node 4 knows that.
             cluster.faults().partition(List.of(List.of(2, 3), List.of(1, 4)));
             cluster.awaitRing(CHANGE, 2, 3);
             cluster.awaitRing(CHANGE, 1, 4);

@@ -20,16 +20,17 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 
 /**
- * Debian's own tools and programs on Debian's client libraries, run against node 1 of two rings that differ in nothing but the kind
- * of node 1: exit status, stdout and stderr must be the same. Only what no two runs share is masked.
+ * Runs Debian's corosync tools, and programs that use Debian's client libraries, against node 1 of two rings that
+ * differ only in the implementation of that node. Exit status, stdout and stderr must be the same. Only values that
+ * differ between any two runs are masked.
  */
 class ToolsTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
 
-    /** A real node whose first probe is answered late looks again after half a minute. */
+    /** A corosync node whose first MTU probe is answered late probes again after half a minute. */
     private static final Duration DISCOVERY = Duration.ofMinutes(1);
 
-    /** Everything the tools said, by command line. */
+    /** Runs a script on a new ring, and returns the output of the tools by command line. */
     private static SequencedMap<String, String> record(Kind kind, String name, RingSettings ring, Script script) {
         SequencedMap<String, String> transcript = new LinkedHashMap<>();
         try (Cluster cluster = Cluster.of(name + "-" + kind, ring, kind, REAL)) {
@@ -41,12 +42,12 @@ class ToolsTest extends InteropTest {
         return transcript;
     }
 
-    /** What is done to a ring. */
+    /** The commands that a test runs on a ring. */
     private interface Script {
         void run(Recorder recorder);
     }
 
-    /** Runs commands at node 1 and writes down what they answer. */
+    /** Runs commands on node 1 and records their output. */
     private record Recorder(Cluster cluster, SequencedMap<String, String> transcript) {
         void tool(String... words) {
             Command.Outcome outcome = cluster.node(1).run(words);
@@ -58,7 +59,7 @@ class ToolsTest extends InteropTest {
             transcript.put(key, masked("exit " + outcome.exit() + "\n" + outcome.stdout() + outcome.stderr()));
         }
 
-        /** What the votes have come to, when the change has gone round the ring. */
+        /** Records the votes after a change has reached all nodes. */
         void votes(List<CpgClient> clients) {
             settle(clients);
             tool("corosync-quorumtool", "-s");
@@ -74,7 +75,8 @@ class ToolsTest extends InteropTest {
             return text.replace(cluster.node(1).directory().toString(), "DIR")
                     .replaceAll("(?m)^Date: .*$", "Date: MASKED")
                     .replaceAll("(?m)^Ring ID: .*$", "Ring ID: MASKED")
-                    // one for each synchronisation, and a node may or may not have had one alone
+                    // These counters grow with each synchronization, and a node may or may not have synchronized alone
+                    // first.
                     .replaceAll("(?m)^(runtime.services.cpg.5..x .u64. = )[1-9]\\d*$", "$1SOME")
                     .replaceAll("(?m)^([\t ]+)\\d+([\t ]+\\d+ \\()", "$1PID$2")
                     .replaceAll("(?m):\\d+:(\\d+)$", ":PID:$1");
@@ -150,7 +152,7 @@ class ToolsTest extends InteropTest {
         });
     }
 
-    /** {@code quorum.expected_votes} by hand, by reload, and back to what the nodelist says. */
+    /** Sets {@code quorum.expected_votes} manually, by reload, and back to the value that follows from the nodelist. */
     @Test
     void expectedVotes() {
         compare("tools-expected-votes", recorder -> {
@@ -183,8 +185,9 @@ class ToolsTest extends InteropTest {
     }
 
     /**
-     * A change of votes goes round the ring before the next question. Messages that come back to their senders show it: the first is behind the
-     * change, with the second node 2 has the change, the third is behind what node 2 says to it, and with the last node 1 has that.
+     * Waits until a change of votes has gone around the ring, by sending messages that return to their senders. The
+     * first is ordered after the change, the second shows that node 2 has the change, the third is ordered after node
+     * 2's response, and the last shows that node 1 has that response.
      */
     private static void settle(List<CpgClient> clients) {
         clients.getFirst().ping(1, 10);
@@ -234,7 +237,7 @@ class ToolsTest extends InteropTest {
             Deadline.in(CHANGE)
                     .await("node 2 is killed", () -> !recorder.cluster.node(2).isRunning());
             recorder.cluster.awaitRing(CHANGE, 1);
-            // ours may have the new ring before the link is down
+            // Quorate may form the new ring before the link is down.
             Deadline.in(CHANGE)
                     .await(
                             "the link is down",
@@ -401,7 +404,7 @@ class ToolsTest extends InteropTest {
         return recorder.cluster.node(1).run(words).stdout().lines();
     }
 
-    /** Programs on the client libraries call every function, in order and out of it. */
+    /** Programs call every function of the client libraries, in valid and invalid order. */
     @Test
     void clientLibraries() throws IOException {
         try (FileChannel _ = lockZeroCopyFiles()) {

@@ -9,10 +9,16 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two links between nodes of both kinds: one may fail or change its MTU, and nothing but the traffic's path changes. */
+/**
+ * corosync and Quorate nodes have two links. One link fails or changes its MTU, and only the path of the traffic
+ * changes.
+ */
 class TwoLinksTest extends InteropTest {
     private static final Duration NOTICE = Duration.ofSeconds(15);
-    /** Heartbeats wait longer for a young link, ten times at first: a cut then costs the token (spec 10 §8.4). */
+    /**
+     * The heartbeat timeout of a new link is longer, at first by a factor of ten, so an early cut would lose the token
+     * (spec 10 §8.4).
+     */
     private static final Duration HEARTBEATS_SETTLE = Duration.ofSeconds(10);
 
     @Test
@@ -95,7 +101,10 @@ class TwoLinksTest extends InteropTest {
         assertThat(usedNow).isPositive();
     }
 
-    /** corosync reports a link's new state before it chooses the best link anew. */
+    /**
+     * Waits until a node has chosen this link, because corosync reports a link's new state before it chooses the best
+     * link again.
+     */
     private static void awaitChoice(Cluster cluster, ClusterNode node, int link) {
         for (ClusterNode peer : cluster.nodes()) {
             if (peer != node) {

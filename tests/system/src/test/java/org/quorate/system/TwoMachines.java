@@ -8,11 +8,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Two machines with a quorum device, and its arbiter on a third. */
+/** Two test machines with a QDevice, and qnetd on a third. */
 final class TwoMachines implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** A quarter of the default, as the ring's timeouts are: corosync-qnetd gives up who is silent after 1.2 times this. */
+    /**
+     * This is a quarter of the default, like the ring's timeouts. corosync-qnetd disconnects an unresponsive client
+     * after 1.2 times this value.
+     */
     private static final int DEVICE_TIMEOUT_MS = 2500;
 
     private final Cluster cluster;
@@ -23,7 +26,7 @@ final class TwoMachines implements AutoCloseable {
         cluster = Cluster.of(name, RingSettings.quick().withQuorumDevice(DEVICE_TIMEOUT_MS), first, second);
         for (ClusterNode node : cluster.nodes()) {
             trees.add(new SharedTree(node));
-            // in the order in which they start
+            // The services are listed in the order in which they start.
             parts.put(node.id(), List.of(new Daemon(node), new Device(cluster, node), trees.getLast()));
         }
     }
@@ -65,9 +68,9 @@ final class TwoMachines implements AutoCloseable {
         await("both machines to work", LIMIT, List.of(1, 2));
     }
 
-    /** Waits until everything works at this one without the other. */
+    /** Waits until all services work on this machine without the other one. */
     void awaitAlone(int id) {
-        await("machine " + id + " to go on alone", LIMIT, List.of(id));
+        await("machine " + id + " to continue alone", LIMIT, List.of(id));
     }
 
     private void await(String what, Duration limit, List<Integer> ids) {

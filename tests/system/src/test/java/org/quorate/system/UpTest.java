@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code quorate up} with shared files, from the first command to the last, as root and as a user without privileges. The commands run
- * in name spaces of their own, so that nothing else of the machine is in the way.
+ * Tests {@code quorate up} with shared files from the first command to the last, as root and as an unprivileged user.
+ * The commands run in private namespaces, so that nothing else on the machine interferes.
  */
 class UpTest extends LocalClusterTest {
     private Command.Outcome write(int node, String content) {
@@ -63,9 +63,9 @@ class UpTest extends LocalClusterTest {
                 Command.of("grep", "-q", "^NoNewPrivs:.*0", "/proc/self/status")
                         .run()
                         .succeeded(),
-                "programs get no privileges here, and fusermount3 needs them");
+                "NoNewPrivs is set here, but fusermount3 must be setuid root");
         becomeNobody();
-        // where only root may open the device, the name space has one that all may open
+        // Only root may be allowed to open /dev/fuse, so the namespace gets a device that everyone may open.
         Path device = work.resolve("device");
         assumeTrue(
                 in(
@@ -130,7 +130,7 @@ class UpTest extends LocalClusterTest {
                 .contains("  $ echo x >" + cluster.resolve("node1/pve/try.txt") + "    # is refused\n")
                 .contains("  $ quorate start 2 --dir " + cluster + "; quorate start 3 --dir " + cluster + "    #");
         assertThat(write(1, "before").succeeded()).isTrue();
-        // a write returns when its own node has it
+        // A write returns as soon as its own node has it.
         await(
                 "it to be read on node 3",
                 () -> read(3),
@@ -143,9 +143,9 @@ class UpTest extends LocalClusterTest {
                 .isNotEmpty();
         Command.Outcome kill = quorate("kill", "3");
         assertThat(kill.stdout()).startsWith("node3 killed\n").endsWith("node1 is NOT QUORATE: activity blocked\n");
-        // until then a write could succeed, and change what is read below
+        // Until then a write could succeed, and change what is read below.
         await(
-                "the file system to hear of it",
+                "pmxcfs to notice the loss of quorum",
                 () -> as("cat", cluster.resolve("node1/pve/.members").toString()),
                 outcome -> outcome.stdout().contains("\"quorate\": 0"));
         await(
@@ -162,7 +162,7 @@ class UpTest extends LocalClusterTest {
                                 .startsWith("FAILURE  corosync is not running on node2 (node 2) [QR-SVC-001]")
                         && outcome.stdout().contains(" quorate start 3 --dir " + cluster + '\n'));
         await(
-                "the history to tell it",
+                "the history to show the loss of quorum",
                 () -> quorate("history"),
                 outcome -> outcome.stdout().contains("node1 lost quorum"));
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.system.api.ZeroCopyAttempts;
 
-/** A client that names files of others to the daemon, which runs as root, gets errors and nothing else. */
+/** A client that passes other users' files to the daemon, which runs as root, gets errors and has no other effect. */
 class ZeroCopyTest extends InteropTest {
     @TempDir
     Path directory = Path.of("");

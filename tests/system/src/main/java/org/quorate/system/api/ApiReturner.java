@@ -16,7 +16,10 @@ import org.quorate.client.GroupChange;
 import org.quorate.client.GroupListener;
 import org.quorate.client.GroupMessage;
 
-/** Joins a group, loses its daemon, and is a member again when the daemon is back; writes what it sees to a file. */
+/**
+ * Tests reconnection: joins a group, loses its daemon, and becomes a member again when the daemon is back. It writes
+ * the events that it sees to a file.
+ */
 public final class ApiReturner implements GroupListener {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -27,7 +30,7 @@ public final class ApiReturner implements GroupListener {
         this.file = file;
     }
 
-    /** Argument: the file. */
+    /** Takes the path of the output file as its only argument. */
     public static void main(String[] arguments) throws InterruptedException {
         ApiReturner returner = new ApiReturner(Path.of(arguments[0]));
         try (Cluster cluster = Cluster.connect();
@@ -46,7 +49,7 @@ public final class ApiReturner implements GroupListener {
     private void await(String expected) throws InterruptedException {
         String event = events.poll(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         if (!expected.equals(event)) {
-            throw new IllegalStateException(expected + " should have come, not " + event);
+            throw new IllegalStateException("expected '" + expected + "', but got '" + event + "'");
         }
         write(event);
     }

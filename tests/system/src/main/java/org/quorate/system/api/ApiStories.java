@@ -30,8 +30,8 @@ import org.quorate.client.VoteInfo;
 import org.quorate.config.cmap.CmapValue;
 
 /**
- * Everything the API offers, against whatever node is here, of a ring of nodes 1 and 2. Prints what an application sees, but for what
- * no two runs share; each line must be the same whatever the node is.
+ * Exercises the whole Java API against the local node, in a ring of nodes 1 and 2. It prints what an application sees,
+ * except for values that differ between runs. Every line must be the same for every node implementation.
  */
 public final class ApiStories {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -43,7 +43,11 @@ public final class ApiStories {
         tell(Cluster::connect);
     }
 
-    /** @param connect to the node */
+    /**
+     * Runs all scenarios.
+     *
+     * @param connect opens a connection to the node
+     */
     static void tell(Function<ConnectOptions, Cluster> connect) throws InterruptedException {
         try (Cluster cluster = connect.apply(options(100))) {
             quorum(cluster);
@@ -66,7 +70,7 @@ public final class ApiStories {
         System.out.println(what + ": " + value);
     }
 
-    /** What an action ends with. */
+    /** Runs an action, and prints whether it succeeded or which exception it threw. */
     private static void sayEnd(String what, Runnable action) {
         try {
             action.run();
@@ -81,7 +85,7 @@ public final class ApiStories {
     private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
         T value = queue.poll(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         if (value == null) {
-            throw new IllegalStateException("nothing came within " + PATIENCE);
+            throw new IllegalStateException("nothing arrived within " + PATIENCE);
         }
         return value;
     }
@@ -172,7 +176,7 @@ public final class ApiStories {
                         one.members().contains(one.self()) && two.members().contains(two.self()));
                 say("members", cluster.members("stories"));
                 one.send("from one".getBytes(UTF_8));
-                // what two connections send has no order before it is delivered
+                // Messages sent over two connections have no defined order until they are delivered.
                 first.awaitMessages(1);
                 two.send(new byte[0]);
                 first.awaitMessages(2);
@@ -188,7 +192,10 @@ public final class ApiStories {
         sayEnd("long name", () -> cluster.join("n".repeat(129), first));
     }
 
-    /** Who is out is told so, and the others see it leave. */
+    /**
+     * Shows that a member whose listener throws is notified that it has lost the group, and that the others see it
+     * leave.
+     */
     private static void failingListener(Cluster cluster, Function<ConnectOptions, Cluster> connect)
             throws InterruptedException {
         EventLines other = new EventLines();

@@ -14,7 +14,10 @@ import org.quorate.client.GroupChange;
 import org.quorate.client.GroupListener;
 import org.quorate.client.GroupMessage;
 
-/** Talks with others of its kind on other nodes and prints a checksum of what it heard, and in which order. */
+/**
+ * Exchanges messages with other instances on other nodes, and prints a checksum over the delivered messages and their
+ * order.
+ */
 public final class ApiTalker implements GroupListener {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int LONGEST = 20_000;
@@ -32,7 +35,7 @@ public final class ApiTalker implements GroupListener {
         heard = new CountDownLatch(members * messages);
     }
 
-    /** Arguments: how many members there will be, how many messages each sends. */
+    /** Takes two arguments: the number of members, and the number of messages that each sends. */
     public static void main(String[] arguments) throws Exception {
         talk(Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]), Cluster::connect);
     }
@@ -57,7 +60,7 @@ public final class ApiTalker implements GroupListener {
 
     private static void await(CountDownLatch latch, String what) throws InterruptedException {
         if (!latch.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new IllegalStateException(what + " did not come within " + PATIENCE);
+            throw new IllegalStateException(what + " did not arrive within " + PATIENCE);
         }
     }
 

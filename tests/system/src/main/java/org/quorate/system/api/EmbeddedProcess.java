@@ -8,15 +8,21 @@ import org.quorate.embedded.EmbeddedNode;
 import org.quorate.embedded.EmbeddedSettings;
 import org.quorate.system.Deadline;
 
-/** An application that is a node itself: waits for its ring, and does what the other programs here do beside a daemon. */
+/**
+ * An application that embeds a node. It waits for its ring, and then does what the other programs of this package do
+ * through a daemon.
+ */
 public final class EmbeddedProcess {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    /** Large messages go at once when links carry whole datagrams. */
+    /** Large messages are sent without delay once the path MTU has been discovered to exceed this size. */
     private static final int ETHERNET_MTU = 1300;
 
     private EmbeddedProcess() {}
 
-    /** Arguments: the corosync.conf, how many nodes the ring is to have, {@code stories}, or {@code talk} with how many members and messages. */
+    /**
+     * Takes these arguments: the corosync.conf, the number of nodes to wait for, and either {@code stories}, or
+     * {@code talk} with the numbers of members and messages.
+     */
     public static void main(String[] arguments) throws Exception {
         Path configuration = Path.of(arguments[0]);
         int nodes = Integer.parseInt(arguments[1]);

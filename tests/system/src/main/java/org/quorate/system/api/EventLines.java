@@ -13,7 +13,7 @@ import org.quorate.client.GroupListener;
 import org.quorate.client.GroupMessage;
 import org.quorate.client.RingChange;
 
-/** Writes down what a member of a group sees. */
+/** Records the events that a group member sees, one line each. */
 final class EventLines implements GroupListener {
     private static final long PATIENCE_MILLIS = 60_000;
     private static final int SHORT = 20;
@@ -60,7 +60,10 @@ final class EventLines implements GroupListener {
         return contents.get(index);
     }
 
-    /** Whether the messages "thread number" of each thread came in the order of their numbers. */
+    /**
+     * Returns whether the messages of each thread, which have the form "thread number", arrived in the order of their
+     * numbers.
+     */
     synchronized boolean inOrder(int threads) {
         Map<String, Integer> next = new HashMap<>();
         for (byte[] content : contents) {
@@ -78,7 +81,7 @@ final class EventLines implements GroupListener {
         await(() -> contents.size() >= count, count + " messages");
     }
 
-    /** A change in which somebody joined or left, whichever is asked for. */
+    /** Waits for a membership change in which a process has {@code joined} or {@code left}, as the argument says. */
     void awaitLine(String part) throws InterruptedException {
         await(() -> lines.stream().anyMatch(line -> line.contains(part + " [P")), "a line with " + part);
     }
@@ -88,7 +91,7 @@ final class EventLines implements GroupListener {
         while (!condition.getAsBoolean()) {
             long left = end - System.currentTimeMillis();
             if (left <= 0) {
-                throw new IllegalStateException(what + " did not come; what came: " + lines);
+                throw new IllegalStateException(what + " did not arrive; the events were: " + lines);
             }
             wait(left);
         }

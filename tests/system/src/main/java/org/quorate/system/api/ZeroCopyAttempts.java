@@ -9,7 +9,10 @@ import org.quorate.ipc.message.CpgMessages;
 import org.quorate.ipc.message.IpcMessage;
 import org.quorate.ipc.message.IpcMessageHeader;
 
-/** A local client that abuses zero copy, with the file of somebody else: prints what the node answers to each request. */
+/**
+ * A local client that sends invalid zero-copy requests, some naming another user's file, and prints the node's answer
+ * to each.
+ */
 public final class ZeroCopyAttempts {
     private static final int BUFFER_BYTES = 1 << 20;
     private static final int FILE_BYTES = 4096;
@@ -21,7 +24,7 @@ public final class ZeroCopyAttempts {
         this.client = client;
     }
 
-    /** @param arguments the file */
+    /** Takes the path of the other user's file as its only argument. */
     public static void main(String[] arguments) throws Exception {
         Path victim = Path.of(arguments[0]);
         try (IpcClient client = IpcClient.connect("cpg", BUFFER_BYTES, null)) {

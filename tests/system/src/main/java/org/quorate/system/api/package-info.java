@@ -1,4 +1,4 @@
-/** Programs on the Java API, run on the machine of a node as an application would be. */
+/** Contains programs that use the Java API. Tests run them on a node's machine, like an application. */
 @NullMarked
 package org.quorate.system.api;
 

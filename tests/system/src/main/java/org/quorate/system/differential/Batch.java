@@ -5,16 +5,16 @@ import org.quorate.simulation.scenario.TrafficProfile;
 import org.quorate.system.differential.checker.ClientName;
 
 /**
- * Messages of one client.
+ * A series of messages that one client sends.
  *
- * @param prefix of their ids, which a number follows
- * @param gapMicros between two of them
- * @param sizes in bytes, cycled through
+ * @param prefix the start of each message id, which is followed by a number
+ * @param gapMicros the pause between two messages
+ * @param sizes the message sizes in bytes, which are cycled through
  */
 record Batch(String prefix, int count, long gapMicros, List<Integer> sizes) {
     private static final List<Integer> SIZES = List.of(64, 300, 1400, 9000, 70_000);
 
-    /** Sent when a phase has settled: which messages reach whom is then the same in every run. */
+    /** Returns the batch that is sent when a phase has settled. Its messages reach the same clients in every run. */
     static Batch calm(TrafficProfile traffic, ClientName client, int phase) {
         int count = switch (traffic) {
             case NONE -> 0;
@@ -25,7 +25,7 @@ record Batch(String prefix, int count, long gapMicros, List<Integer> sizes) {
         return new Batch(client + "-p" + phase + "-c", count, 1000, SIZES);
     }
 
-    /** Of the batch that a message is of. */
+    /** Returns the prefix of the batch that a message belongs to. */
     static String prefix(String id) {
         int end = id.length();
         while (end > 0 && Character.isDigit(id.charAt(end - 1))) {
@@ -34,7 +34,7 @@ record Batch(String prefix, int count, long gapMicros, List<Integer> sizes) {
         return id.substring(0, end);
     }
 
-    /** Sent while the ring changes: who gets them depends on the moment. */
+    /** Returns the batch that is sent while the ring changes. Which clients receive its messages depends on timing. */
     static Batch turbulent(TrafficProfile traffic, ClientName client, int phase) {
         int count = switch (traffic) {
             case NONE, LIGHT -> 0;

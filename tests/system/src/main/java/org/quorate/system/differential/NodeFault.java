@@ -3,19 +3,19 @@ package org.quorate.system.differential;
 import java.util.SplittableRandom;
 
 /**
- * What happens to one node for a while.
+ * A temporary fault of one node.
  *
- * @param millis until it ends
+ * @param millis how long the fault lasts
  */
 record NodeFault(Kind kind, int node, int millis) {
     enum Kind {
-        /** kill -9; it starts again when the time is over, so soon that nobody has missed it, or later. */
+        /** The node gets SIGKILL and restarts when the time is over, which may be before the others have noticed. */
         KILLED("is killed and starts again", 50, 5000),
-        /** For less than the token timeout. */
+        /** The node is suspended for less than the token timeout. */
         HELD_UP("is stopped", 50, 600),
-        /** For so long that the others go on without it. */
+        /** The node is suspended for so long that the others evict it. */
         STOPPED("is stopped", 1500, 6000),
-        /** It hears nobody and nobody hears it; the shorter ones may pass unnoticed. */
+        /** The node is partitioned from all others. Short partitions may go unnoticed. */
         CUT_OFF("is cut off", 300, 6000);
 
         private final String text;

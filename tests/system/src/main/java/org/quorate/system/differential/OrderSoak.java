@@ -27,14 +27,17 @@ import org.quorate.system.differential.checker.RunHistory;
 import org.quorate.system.differential.checker.VotingRules;
 
 /**
- * One ring of nodes of both kinds, several clients on each that send without a pause, and one random node at a time that is killed,
- * stopped or cut off. A phase of the history is one fault, or some in a row; it ends when everybody has been together again for a while
- * and each client has been told its votes. Messages go on all the time.
+ * Runs a ring of corosync and Quorate nodes, each with several clients that send continuously, while one random node at
+ * a time is killed, suspended or partitioned. A phase of the history consists of one or more consecutive faults. It
+ * ends when all nodes have been in one ring for a while and each client has queried its votes.
  */
 final class OrderSoak implements AutoCloseable {
     private static final int CLIENTS_A_NODE = 2;
     private static final Duration FORMING = Duration.ofSeconds(60);
-    /** Longer than nodes take to be one ring again; after it a real node that has forgotten a path is helped. */
+    /**
+     * This is longer than the nodes normally take to merge. After it, the test helps a corosync node that has no active
+     * link to a peer.
+     */
     private static final Duration USUAL_RETURN = Duration.ofSeconds(15);
 
     private static final Duration RETURN = Duration.ofSeconds(60);
@@ -42,10 +45,10 @@ final class OrderSoak implements AutoCloseable {
     private static final Duration DRAIN = Duration.ofSeconds(60);
     private static final int MOST_FAULTS_IN_A_ROW = 3;
     private static final int MOST_MILLIS_BETWEEN = 1500;
-    /** In one ring: longer than it takes to notice that a node has not been there. */
+    /** The ring must be stable for this time, which is longer than it takes to detect that a node was absent. */
     private static final long SETTLED_MILLIS = 2500;
 
-    /** Without any message after everything has been sent. */
+    /** After everything has been sent, no message may arrive for this time. */
     private static final long QUIET_MILLIS = 3000;
 
     private final Cluster cluster;
@@ -65,7 +68,7 @@ final class OrderSoak implements AutoCloseable {
         cluster = Cluster.of(name, settings, kinds.toArray(Kind[]::new));
     }
 
-    /** Lets faults happen for so long; the history ends when everything that was sent has come. */
+    /** Injects faults for the given time. The history ends when all messages that were sent have arrived. */
     RunHistory run(Duration length) {
         cluster.startAll();
         cluster.awaitRingOfAll(FORMING);
@@ -178,10 +181,7 @@ final class OrderSoak implements AutoCloseable {
         Settling settling = new Settling();
         await(RETURN, "all clients to stay in one ring and one group", settling::isDone);
         living().forEach(StageClient::tellVotes);
-        await(
-                ANSWER,
-                "each client to be told its votes",
-                () -> living().stream().allMatch(StageClient::hasToldVotes));
+        await(ANSWER, "each client to report its votes", () -> living().stream().allMatch(StageClient::hasToldVotes));
     }
 
     private List<ProcessClient> clientsOf(ClusterNode node) {
@@ -203,7 +203,7 @@ final class OrderSoak implements AutoCloseable {
                                 && all.stream().allMatch(client::sees));
     }
 
-    /** Being together in the same ring for a while. */
+    /** Detects when all clients have stayed in the same ring for a while. */
     private final class Settling {
         private Optional<Observation.Ring> last = Optional.empty();
         private long sinceMillis;
@@ -254,7 +254,7 @@ final class OrderSoak implements AutoCloseable {
                 clients.stream().map(StageClient::history).toList());
     }
 
-    /** What happened, in one line. */
+    /** Returns a one-line summary of the run. */
     String figures(RunHistory run) {
         long sent = 0;
         long bytes = 0;

@@ -12,16 +12,16 @@ import org.quorate.system.differential.checker.ClientName;
 import org.quorate.system.differential.checker.RunHistory;
 
 /**
- * A script performed on a stage. Each phase begins with its actions, under traffic if the script has much of it; then it settles: no
- * client hears of the ring or its group for a while, which is seen by looking at the clients alone. Then clients that are not in the
- * group join it one by one, all send, and each asks for its votes. So every run of a script comes to the same points, whatever time
- * it takes.
+ * Runs a script on a {@link Stage}. Each phase begins with its actions, under traffic if the script's traffic is heavy.
+ * Then the phase settles: no client sees a change of the ring or its group for a while, which is judged from the
+ * clients alone. Next, the clients that are not in the group join it one by one, all clients send, and each queries its
+ * votes. Every run of a script therefore reaches the same checkpoints, however long it takes.
  */
 final class Performance {
-    /** Of silence after which a phase has settled, unless its time is not over yet. */
+    /** A phase has settled after this time without events, provided that its minimum duration is over. */
     private static final long SETTLED_MILLIS = 1_500;
 
-    /** After everything has come: what comes twice, or to somebody it is not for, comes now. */
+    /** The time to wait after all messages have arrived, so that duplicate or misdirected messages show up. */
     private static final long QUIET_MILLIS = 500;
 
     private static final long MESSAGES_MILLIS = 20_000;
@@ -40,7 +40,7 @@ final class Performance {
         this.stage = stage;
     }
 
-    /** Performs the script and ends the stage. */
+    /** Runs the script and closes the stage. */
     static RunHistory perform(Script script, Stage stage) {
         try (stage) {
             Performance performance = new Performance(script, stage);
@@ -69,7 +69,7 @@ final class Performance {
                     .filter(StageClient::isInGroup)
                     .forEach(
                             client -> client.send(Batch.turbulent(script.setup().traffic(), client.name(), number)));
-            // the traffic is under way when something happens
+            // This lets the traffic get under way before the actions.
             boolean ignored = stage.await(100, () -> false);
         }
         phase.actions().forEach(action -> take(action, number));
@@ -86,14 +86,14 @@ final class Performance {
         awaitCalmMessages(number);
         awaitSilence(QUIET_MILLIS);
         present().forEach(StageClient::tellVotes);
-        awaitThat("each node to tell its votes", () -> present().stream().allMatch(StageClient::hasToldVotes));
+        awaitThat("each node to report its votes", () -> present().stream().allMatch(StageClient::hasToldVotes));
     }
 
     private List<StageClient> living() {
         return clients.stream().filter(client -> !client.hasEnded()).toList();
     }
 
-    /** Clients whose node answers. */
+    /** Returns the clients whose node is responsive. */
     private List<StageClient> present() {
         return living().stream()
                 .filter(client -> stage.isAwake(client.name().node()))
@@ -156,7 +156,7 @@ final class Performance {
         return client;
     }
 
-    /** One after the other, so that the order is the same in every run. */
+    /** Joins the clients one at a time, so that the order is the same in every run. */
     private void joinFirstClients() {
         for (StageClient client : present()) {
             if (client.name().client() == FIRST_CLIENT && !client.isInGroup() && !withdrawn.contains(client.name())) {
@@ -167,7 +167,10 @@ final class Performance {
         awaitSilence(QUIET_MILLIS);
     }
 
-    /** Until everybody has what those in its group sent. Not for ever: one that never comes is for the checker to find. */
+    /**
+     * Waits until each client has what the members of its group sent. The wait is limited, and the checker reports a
+     * message that never arrives.
+     */
     private void awaitCalmMessages(int phase) {
         boolean ignored = stage.await(
                 MESSAGES_MILLIS,

@@ -10,7 +10,7 @@ import org.quorate.system.HistoryClient;
 import org.quorate.system.differential.checker.ClientName;
 import org.quorate.system.differential.checker.Observation;
 
-/** A process beside a daemon of either kind. */
+/** A client that runs as a separate process and connects to a corosync or Quorate daemon. */
 final class ProcessClient extends StageClient {
     private static final long NOTICE_SECONDS = 10;
 
@@ -19,7 +19,7 @@ final class ProcessClient extends StageClient {
     private final AtomicInteger batchesBegun = new AtomicInteger();
     private final AtomicInteger batchesDone = new AtomicInteger();
 
-    /** Opens it once the node takes clients. */
+    /** Opens the client as soon as the node accepts clients. */
     ProcessClient(ClientName clientName, ClusterNode node, LongSupplier nowMillis) {
         super(clientName);
         this.nowMillis = nowMillis;
@@ -62,9 +62,9 @@ final class ProcessClient extends StageClient {
 
     @Override
     void endWithNode() {
-        // it notices by itself, and has written down everything then
+        // The client notices the exit of its node by itself, and has recorded everything by then.
         Deadline.seconds(NOTICE_SECONDS)
-                .await("client " + name() + " to notice that its node is gone", () -> !process.isAlive());
+                .await("client " + name() + " to notice that its node has exited", () -> !process.isAlive());
         write(new Observation.End(), nowMillis.getAsLong());
     }
 

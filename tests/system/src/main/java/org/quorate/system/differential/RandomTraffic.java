@@ -4,14 +4,17 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.quorate.system.differential.checker.ClientName;
 
-/** Batches of messages of 1 byte to 1 MiB, mostly small, about thirty messages a second, now and then all at once. */
+/**
+ * Generates batches of messages from 1 byte to 1 MiB, mostly small. The rate is about thirty messages per second, with
+ * occasional bursts.
+ */
 final class RandomTraffic {
     private static final int MOST_IN_A_BATCH = 40;
     private static final int MICROS_PER_MS = 1000;
-    /** The largest that libcpg sends in one request. */
+    /** The size of the largest message that libcpg sends in one request. */
     private static final int LARGEST = 1_047_552;
 
-    /** A share of the messages, in per mille, and their sizes. */
+    /** A range of sizes, and the share of messages in that range, in per mille. */
     private record Sizes(int share, int least, int most) {}
 
     private static final List<Sizes> SIZES = List.of(

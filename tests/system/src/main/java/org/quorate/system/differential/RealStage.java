@@ -20,7 +20,7 @@ import org.quorate.system.Kind;
 import org.quorate.system.RingSettings;
 import org.quorate.system.differential.checker.ClientName;
 
-/** Daemons in network namespaces; clients are processes on the client libraries. */
+/** Runs scripts on daemons in network namespaces. The clients are processes that use corosync's client libraries. */
 final class RealStage implements Stage {
     private static final long POLL_MILLIS = 20;
 
@@ -31,7 +31,7 @@ final class RealStage implements Stage {
     private final Map<ClientName, ProcessClient> open = new TreeMap<>();
     private final long startNanos = System.nanoTime();
 
-    /** Makes namespaces and files; nothing runs yet. */
+    /** Creates the namespaces and files. Nothing is started yet. */
     RealStage(Script script, Kind kind) {
         name = kind == Kind.REAL ? "corosync" : "quorate";
         Kind[] kinds = new Kind[script.setup().nodes()];
@@ -89,7 +89,7 @@ final class RealStage implements Stage {
                             (from, to, link) -> group.contains(from) && group.contains(to),
                             faults -> faults.withCut(false));
                 }
-                // all in one: paths within a group are never cut
+                // All changes are applied at once, so that paths within a group are never cut.
                 applyPaths();
             }
             case ScenarioAction.Heal heal -> setPaths((from, to, link) -> true, faults -> faults.withCut(false));
@@ -118,12 +118,12 @@ final class RealStage implements Stage {
             case ScenarioAction.ChangeTraffic ignored -> throw refused(action);
             case ScenarioAction.Check ignored -> throw refused(action);
             case ScenarioAction.ClientAction ignored ->
-                throw new IllegalArgumentException("clients are not of the stage");
+                throw new IllegalArgumentException("client actions are handled by the script runner");
         }
     }
 
     private static IllegalArgumentException refused(ScenarioAction action) {
-        return new IllegalArgumentException("'" + action.text() + "' cannot be done to real nodes");
+        return new IllegalArgumentException("'" + action.text() + "' is not supported on real nodes");
     }
 
     private void apply(ScenarioAction.NodeVerb verb, int id) {
@@ -185,11 +185,10 @@ final class RealStage implements Stage {
         cluster.faults().lose(losses);
     }
 
-    /** The share of datagrams that a path loses; nothing else can be done to real ones here. */
+    /** Returns the fraction of datagrams that a path loses. Other path faults are not supported on real networks. */
     private static double loss(PathFaults faults) {
         if (!faults.withCut(false).withLoss(0).equals(PathFaults.NONE)) {
-            throw new IllegalArgumentException(
-                    "real paths can be cut or lose datagrams one by one, nothing else: " + faults);
+            throw new IllegalArgumentException("real paths support only cuts and independent datagram loss: " + faults);
         }
         return faults.cut() ? 1 : faults.loss();
     }
@@ -217,7 +216,7 @@ final class RealStage implements Stage {
                 TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted while the script is performed", e);
+                throw new IllegalStateException("interrupted while running the script", e);
             }
         }
         return true;

@@ -12,17 +12,18 @@ import org.quorate.simulation.scenario.ScenarioSyntaxException;
 import org.quorate.system.differential.checker.VotingRules;
 
 /**
- * A scenario as phases: what happens at one time begins a phase, and each phase has at least the time until the next one to settle.
+ * A scenario divided into phases. All actions with the same time begin a phase, and each phase has at least the time
+ * until the next one to settle.
  *
- * @param phases the first has no actions: it is the start
+ * @param phases the phases, of which the first is the start and has no actions
  */
 public record Script(String name, ScenarioSetup setup, List<Phase> phases) {
     private static final long NANOS_PER_MS = 1_000_000;
 
     /**
-     * A phase.
+     * One phase of a script.
      *
-     * @param leastMillis how long it lasts at least
+     * @param leastMillis its minimum duration
      */
     public record Phase(List<ScenarioAction> actions, long leastMillis) {
         String text() {
@@ -54,12 +55,12 @@ public record Script(String name, ScenarioSetup setup, List<Phase> phases) {
         return new Script(name, scenario.setup(), phases);
     }
 
-    /** The same with other chance in simulation. */
+    /** Returns the same script with another seed for the simulation. */
     Script withSeed(long seed) {
         return new Script(name, setup.withSeed(seed), phases);
     }
 
-    /** What the quorum section means. */
+    /** Returns the voting rules that the quorum section defines. */
     VotingRules rules() {
         VotingRules rules = VotingRules.majorityOf(setup.nodes()).withVotes(setup.votes());
         for (String line : setup.quorum()) {
@@ -68,7 +69,7 @@ public record Script(String name, ScenarioSetup setup, List<Phase> phases) {
         return rules;
     }
 
-    /** Of a line of corosync.conf. */
+    /** Returns the key of a corosync.conf line. */
     static String key(String line) {
         return line.substring(0, line.indexOf(':')).strip();
     }

@@ -24,12 +24,12 @@ import org.quorate.system.differential.checker.ClientName;
 import org.quorate.system.differential.checker.Observation;
 import org.quorate.system.differential.checker.RingName;
 
-/** Does in a simulated node what the C program does by the client libraries. */
+/** Does in a simulated node what history-client.c does through the client libraries. */
 final class SessionClient extends StageClient {
     private static final GroupName GROUP = GroupName.of("differential");
     private static final int MODEL_V1 = 1;
     private static final int TRACK_CURRENT_AND_CHANGES = 3;
-    // client functions of cpg, for the gate
+    // These are the numbers of the CPG client functions, which the gate needs.
     private static final int JOIN = 0;
     private static final int LEAVE = 1;
     private static final int MULTICAST = 2;
@@ -92,12 +92,12 @@ final class SessionClient extends StageClient {
         write(observation, nowMillis());
     }
 
-    /** What a request does inside an input of the node. */
+    /** The work that a request does during an input of the node. */
     private interface Request {
         StatusCode run(ServiceManager services);
     }
 
-    /** Runs a request of cpg now, or later when it may run. */
+    /** Runs a CPG request, and retries it later if the node answers "try again". */
     private void ask(int function, int bytes, Request request, Runnable done) {
         if (machine.incarnation() != incarnation || !machine.isRunning()) {
             if (!hasEnded()) {

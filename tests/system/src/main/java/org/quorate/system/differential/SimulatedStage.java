@@ -14,11 +14,14 @@ import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.TrafficProfile;
 import org.quorate.system.differential.checker.ClientName;
 
-/** Nodes in virtual time; clients are sessions of the services, as the daemon has them for processes on the client libraries. */
+/**
+ * Runs scripts on simulated nodes in virtual time. The clients are service sessions, like those that the daemon keeps
+ * for library clients.
+ */
 final class SimulatedStage implements Stage {
     private static final long SLICE_MILLIS = 10;
     private static final long NANOS_PER_MS = 1_000_000;
-    /** An orderly stop takes a few rotations of the token. */
+    /** A clean shutdown takes a few rotations of the token. */
     private static final long STOP_MILLIS = 10_000;
 
     private static final long START_MILLIS = 30_000;
@@ -29,7 +32,7 @@ final class SimulatedStage implements Stage {
     private int nextPid = 1000;
 
     SimulatedStage(Script script) {
-        // its own traffic would be other messages than the ones of real clients
+        // The simulation's own traffic is turned off, because its messages would differ from those of real clients.
         run = new ScenarioRun(new Scenario(script.setup().withTraffic(TrafficProfile.NONE), List.of(), Long.MAX_VALUE));
         cluster = run.cluster();
     }
@@ -72,7 +75,7 @@ final class SimulatedStage implements Stage {
     @Override
     public StageClient open(ClientName name) {
         SimulatedNode node = cluster.node(name.node());
-        // a daemon takes no clients before it has been in a ring, if only in its own
+        // A daemon accepts no clients until it has been in a ring, if only in a ring of one.
         if (!await(START_MILLIS, () -> !node.node().services().gate().isInSync())) {
             throw new AssertionError("simulation: " + node + " was in no ring within " + START_MILLIS + " ms");
         }
@@ -108,6 +111,6 @@ final class SimulatedStage implements Stage {
 
     @Override
     public void close() {
-        // nothing outlives it
+        // The simulation holds no resources.
     }
 }

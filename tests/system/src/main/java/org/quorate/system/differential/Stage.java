@@ -5,42 +5,42 @@ import java.util.function.BooleanSupplier;
 import org.quorate.simulation.scenario.ScenarioAction;
 import org.quorate.system.differential.checker.ClientName;
 
-/** A ring that a script can be performed on, real or not. Belongs to one thread. */
+/** A real or simulated ring on which a script can run. It is not thread-safe. */
 interface Stage extends AutoCloseable {
-    /** What runs here, for findings. */
+    /** Returns the name of the implementation, for use in findings. */
     String name();
 
-    /** The nodes that run corosync and not Quorate. */
+    /** Returns the nodes that run corosync rather than Quorate. */
     Set<Integer> corosyncNodes();
 
     void startAll();
 
-    /** Whether the node's process runs and is scheduled. */
+    /** Returns whether the node's process is running and not suspended. */
     boolean isAwake(int node);
 
     boolean isRunning(int node);
 
     /**
-     * Does what a script says to the network and the nodes.
+     * Applies an action of a script to the network or the nodes.
      *
-     * @throws IllegalArgumentException if it cannot be done here
+     * @throws IllegalArgumentException if this stage does not support the action
      */
     void apply(ScenarioAction action);
 
-    /** Opens a client on a running node, once that takes clients. */
+    /** Opens a client on a running node, as soon as the node accepts clients. */
     StageClient open(ClientName name);
 
-    /** Time of this stage. */
+    /** Returns the real or virtual time of this stage. */
     long nowMillis();
 
     /**
      * Lets time pass until the condition holds.
      *
-     * @return whether it held in time
+     * @return whether the condition held within the limit
      */
     boolean await(long limitMillis, BooleanSupplier condition);
 
-    /** What a reader of a failed run needs. */
+    /** Returns the client histories and other details for the message of a failed run. */
     String describe();
 
     @Override

@@ -9,7 +9,7 @@ import org.quorate.system.differential.checker.ClientHistory;
 import org.quorate.system.differential.checker.ClientName;
 import org.quorate.system.differential.checker.Observation;
 
-/** A client of one node, which writes down what it sees. */
+/** A client of one node that records what it observes. */
 abstract class StageClient {
     private final ClientName name;
     private final List<Observation> observations = new ArrayList<>();
@@ -30,32 +30,32 @@ abstract class StageClient {
         return name;
     }
 
-    /** What other members know it by. */
+    /** Returns the process id that other members see. */
     abstract int pid();
 
-    /** Writes down that a phase begins; to be the first thing it is told. */
+    /** Records that a phase begins. This must be the first call on a client. */
     abstract void phase(int number);
 
-    /** Asks to be a member of the group; the group says when it is. */
+    /** Requests to join the group. A later configuration change confirms the membership. */
     abstract void join();
 
     abstract void leave();
 
-    /** Its process dies. */
+    /** Kills the client's process. */
     abstract void die();
 
-    /** Its node has ended, so it does too. */
+    /** Ends the client after its node has exited. */
     abstract void endWithNode();
 
     abstract void send(Batch batch);
 
-    /** Whether the node took everything that was to be sent. */
+    /** Returns whether the node has accepted all messages that were to be sent. */
     abstract boolean hasSentAll();
 
-    /** Writes down what the node says of its votes. */
+    /** Queries the node's votes and records them. */
     abstract void tellVotes();
 
-    /** May be called from a thread of its own. Nothing is written down after the end. */
+    /** Records an observation, unless the client has ended. Any thread may call this method. */
     final synchronized void write(Observation observation, long nowMillis) {
         if (!hasEnded) {
             observations.add(observation);
@@ -77,7 +77,7 @@ abstract class StageClient {
             case Observation.End ignored -> hasEnded = true;
             case Observation.Ring now -> ring = Optional.of(now);
             default -> {
-                // for the checker
+                // Only the checker needs the other observations.
             }
         }
     }
@@ -86,12 +86,12 @@ abstract class StageClient {
         return member.node() == name.node() && member.pid() == pid();
     }
 
-    /** How many messages of a batch its node took. */
+    /** Returns how many messages of a batch the node has accepted. */
     final synchronized int sent(String prefix) {
         return sent.getOrDefault(prefix, 0);
     }
 
-    /** How many messages of a batch came to it. */
+    /** Returns how many messages of a batch were delivered to this client. */
     final synchronized int delivered(String prefix) {
         return delivered.getOrDefault(prefix, 0);
     }
@@ -100,37 +100,37 @@ abstract class StageClient {
         return hasEnded;
     }
 
-    /** When it last wrote something down. */
+    /** Returns the time of the last observation. */
     final synchronized long lastMillis() {
         return lastMillis;
     }
 
-    /** Whether the last it heard of the group has it as a member. */
+    /** Returns whether the last group membership that this client saw includes itself. */
     final boolean isInGroup() {
         return sees(this);
     }
 
-    /** Whether the last it heard of the group has this client as a member. */
+    /** Returns whether the last group membership that this client saw includes the other client. */
     final synchronized boolean sees(StageClient other) {
         return group.stream().anyMatch(other::isOwn);
     }
 
-    /** How many members the group has, as it last heard. */
+    /** Returns the size of the last group membership that this client saw. */
     final synchronized int groupSize() {
         return group.size();
     }
 
-    /** What it last heard of the ring. */
+    /** Returns the last ring that this client saw. */
     final synchronized Optional<Observation.Ring> ring() {
         return ring;
     }
 
-    /** Whether it has written down that this phase has begun. */
+    /** Returns whether the client has recorded the start of this phase. */
     final synchronized boolean hasBegun(int number) {
         return phase >= number;
     }
 
-    /** Whether it has been told its votes in this phase. */
+    /** Returns whether the client has recorded its votes in this phase. */
     final synchronized boolean hasToldVotes() {
         return hasToldVotes;
     }

@@ -1,6 +1,7 @@
 /**
- * One script of faults on a ring of real corosync, on one of Quorate and in simulation, with clients that write down what they see;
- * {@code checker} judges what they wrote. So it does after random faults on a ring of both kinds.
+ * Runs one fault script on a corosync ring, on a Quorate ring and in simulation, with clients that record what they
+ * observe. The package {@code checker} checks these histories. It also checks the histories of random faults on a mixed
+ * ring.
  */
 @NullMarked
 package org.quorate.system.differential;

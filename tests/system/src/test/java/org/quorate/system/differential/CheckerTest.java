@@ -25,14 +25,14 @@ import org.quorate.system.differential.checker.RingName;
 import org.quorate.system.differential.checker.RunHistory;
 import org.quorate.system.differential.checker.VotingRules;
 
-/** The checker sees: histories of a good run are altered in one place, and it names what is wrong. */
+/** Alters the histories of a correct run in one place, and asserts that the checker names the violation. */
 class CheckerTest {
     private static final ClientName VICTIM = new ClientName(3, 1, 1);
     private static final ClientName NEIGHBOUR = new ClientName(4, 1, 1);
 
     private static RunHistory good;
 
-    /** What becomes of one client's history. */
+    /** An alteration of one client's history. */
     interface Forgery extends UnaryOperator<List<Observation>> {}
 
     @BeforeAll
@@ -85,7 +85,7 @@ class CheckerTest {
                 && message.id().startsWith(VICTIM + "-p1-c");
     }
 
-    /** Puts another observation into the place of the first that fits. */
+    /** Replaces the first matching observation with another one. */
     private static <T extends Observation> Forgery replace(
             Class<T> kind, Predicate<T> which, Function<T, Observation> other) {
         return all -> {
@@ -226,7 +226,10 @@ class CheckerTest {
         assertThat(findings).allSatisfy(finding -> assertThat(finding.text()).contains(good.ring()));
     }
 
-    /** Wrong at every client in the same way, so that only another run can tell. */
+    /**
+     * Returns alterations that affect every client in the same way, so that only a comparison with another run finds
+     * them.
+     */
     static Stream<Arguments> conspiracies() {
         return Stream.of(
                 conspired("a message that nobody got", "SameMessages", all -> {
@@ -312,7 +315,10 @@ class CheckerTest {
                 Arguments.of("lacks something though it came along", TOGETHER, TOGETHER, SHORT + LATE, apart));
     }
 
-    /** One client sends "long" and "short" in one ring and "late" in the next, in which another gets some of them. */
+    /**
+     * One client sends "long" and "short" in one ring and "late" in the next, in which another client receives some of
+     * them.
+     */
     @ParameterizedTest(name = "{0}")
     @MethodSource("receivers")
     void onlyWhoIsNewToTheSenderMayLackWhatWasUnderWay(
@@ -342,7 +348,10 @@ class CheckerTest {
         return properties(Checker.check(run));
     }
 
-    /** Two clients that got "both" and "mine" or "yours" in one ring, then were told of another. */
+    /**
+     * Returns a run of two clients that received "both" and either "mine" or "yours" in one ring, and then saw another
+     * ring.
+     */
     private static RunHistory parting(Set<Integer> corosyncNodes, String told, String nextRing) {
         String start = GROUP + "ring 1.5 members 1 2\n";
         String end = told + "ring " + nextRing + " members 1 2\n";
@@ -364,7 +373,7 @@ class CheckerTest {
                                 lines(start + "sent yours 9 0c\n" + both + "message 2/22 yours 9 0c\n" + end))));
     }
 
-    /** A step of the sequence is four: in the first case there was nothing in between. */
+    /** The ring sequence number grows in steps of four, so in the first case there was no intermediate ring. */
     @Test
     void whereClientsMayHaveBeenApartTheirLastMessagesMayDiffer() {
         assertThat(properties(Checker.check(parting(Set.of(1, 2), "", "1.9")))).containsExactly("DeliveredTogether");

@@ -17,7 +17,7 @@ import org.quorate.system.differential.checker.Checker;
 import org.quorate.system.differential.checker.Finding;
 import org.quorate.system.differential.checker.RunHistory;
 
-/** One script on corosync, on Quorate and in simulation: clients see the same. */
+/** Runs each script on corosync, on Quorate and in simulation. The clients must observe the same. */
 class DifferentialTest extends InteropTest {
     static List<String> scripts() {
         return Scripts.ALL;
@@ -47,7 +47,7 @@ class DifferentialTest extends InteropTest {
             runs.add(real.join());
             runs.add(ours.join());
         } catch (CompletionException e) {
-            // the other one ends its processes by itself
+            // This waits for the other run, which stops its own processes.
             CompletableFuture.allOf(real, ours).exceptionally(failure -> null).join();
             throw e;
         }

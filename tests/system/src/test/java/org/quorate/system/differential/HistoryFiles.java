@@ -7,11 +7,11 @@ import java.util.stream.Stream;
 import org.quorate.system.differential.checker.ClientHistory;
 import org.quorate.system.differential.checker.RunHistory;
 
-/** Histories for a reader, one file a client. */
+/** Saves histories for inspection, in one file per client. */
 final class HistoryFiles {
     private HistoryFiles() {}
 
-    /** Writes them to a directory below target/interop, in the place of those of an earlier run. */
+    /** Writes the histories to a directory below target/interop, replacing those of an earlier run. */
     static void save(RunHistory run, String directory) throws IOException {
         Path place = Files.createDirectories(Path.of("target", "interop").resolve(directory));
         try (Stream<Path> earlier = Files.list(place)) {

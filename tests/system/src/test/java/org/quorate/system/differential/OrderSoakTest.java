@@ -20,8 +20,8 @@ import org.quorate.system.differential.checker.Finding;
 import org.quorate.system.differential.checker.RunHistory;
 
 /**
- * Whatever happens to one node at a time, all that survive deliver the same in the same order, as far as they were together. What
- * happens comes from a seed, which is printed; {@code -Dinterop.seed=} gives one.
+ * Whatever fault hits one node at a time, all survivors deliver the same messages in the same order while they are in
+ * one ring. The faults follow from a seed, which is printed; {@code -Dinterop.seed=} sets it.
  */
 class OrderSoakTest extends InteropTest {
     static Stream<List<Kind>> rings() {

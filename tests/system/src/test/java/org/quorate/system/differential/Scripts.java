@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.quorate.simulation.scenario.ScenarioSyntaxException;
 
-/** The scripts among the resources. */
+/** Loads the scripts from the test resources. */
 final class Scripts {
     static final List<String> ALL =
             List.of("partition", "kill", "pause", "leave", "loss", "two-node", "halves", "tie", "last-man", "clients");

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.system.differential.checker.Checker;
 import org.quorate.system.differential.checker.RunHistory;
 
-/** Every script in simulation: the checker finds nothing, and another seed makes no difference. */
+/** Runs every script in simulation. The checker must find nothing, and another seed must make no difference. */
 class SimulatedPerformanceTest {
     static List<String> scripts() {
         return Scripts.ALL;

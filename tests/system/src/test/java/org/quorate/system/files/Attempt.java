@@ -8,14 +8,14 @@ import java.util.Locale;
 /**
  * One call through a mount. Times are in ns, and come from the one monotonic clock of {@link #now}.
  *
- * @param node whose mount the call went through
+ * @param node the node whose mount the call went through
  * @param target the path in the mount
  * @param value see {@link Kind}
- * @param beginNanos before the call
- * @param endNanos after it returned
+ * @param beginNanos the time before the call
+ * @param endNanos the time after it returned
  */
 record Attempt(Kind kind, int node, String target, String value, long beginNanos, long endNanos, Outcome outcome) {
-    /** The clock starts at the time of day, so that a history can be read beside the logs of the nodes. */
+    /** The clock starts at the time of day, so that a history can be compared with the logs of the nodes. */
     private static final long EPOCH_OFFSET_NANOS = System.currentTimeMillis() * 1_000_000 - System.nanoTime();
 
     private static final DateTimeFormatter TIME =

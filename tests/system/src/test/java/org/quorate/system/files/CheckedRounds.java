@@ -153,7 +153,7 @@ final class CheckedRounds {
                         Attempt.Kind.READ_LOG,
                         Attempt.Kind.READ_REGISTER);
         cluster.awaitRecovery();
-        // A node is writable before it has applied the probes of the nodes behind it, so one more change marks the
+        // A node is writable before it has applied the probes of the nodes after it, so one more change marks the
         // common end.
         RoundPaths end = new RoundPaths(++rounds);
         prepare(end);

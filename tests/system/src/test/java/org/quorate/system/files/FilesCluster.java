@@ -38,7 +38,12 @@ final class FilesCluster implements AutoCloseable {
     private final Cluster ring;
     private final List<RecordedMount> mounts;
 
-    /** @param name of the directory for logs and histories; clusters that run at the same time need different names */
+    /**
+     * Prepares the cluster.
+     *
+     * @param name the name of the directory for logs and histories; clusters that run at the same time need different
+     *     names
+     */
     FilesCluster(String name, RingSettings settings, List<Kind> kinds) {
         ring = Cluster.of(name, settings, kinds.toArray(Kind[]::new));
         mounts = ring.nodes().stream()
@@ -83,12 +88,12 @@ final class FilesCluster implements AutoCloseable {
         return ring.node(1).directory().getParent();
     }
 
-    /** Whether a node's pmxcfs reports quorum. Asking writes nothing, so an idle node stays idle. */
+    /** Returns whether a node's pmxcfs reports quorum. The query writes nothing, so an idle node stays idle. */
     boolean isQuorate(int id) {
         return members(id).stream().anyMatch(line -> line.contains("\"quorate\": 1"));
     }
 
-    /** Whether each of these nodes reports quorum, and so many nodes online. */
+    /** Returns whether each of these nodes reports quorum, and as many nodes online as are in the list. */
     boolean areQuorateTogether(List<Integer> ids) {
         return ids.stream()
                 .allMatch(id -> isQuorate(id)
@@ -111,7 +116,10 @@ final class FilesCluster implements AutoCloseable {
         }
     }
 
-    /** Waits until all nodes are merged and each has made a change, which is ordered behind all earlier calls on that node. */
+    /**
+     * Waits until all nodes are merged and each has made a change, which is ordered after all earlier calls on that
+     * node.
+     */
     void awaitRecovery() {
         awaitMerge();
         mounts.forEach(mount -> await(mount.process() + " to be writable", mount.process()::isWritable));

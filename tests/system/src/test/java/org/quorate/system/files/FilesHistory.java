@@ -26,10 +26,10 @@ record FilesHistory(
     }
 
     /**
-     * A time in which these nodes were certainly cut off from every quorum.
+     * A period in which these nodes were certainly cut off from every quorum.
      *
-     * @param fromNanos after the fault took effect
-     * @param untilNanos before its repair began
+     * @param fromNanos a time after the fault took effect
+     * @param untilNanos a time before its repair began
      */
     record Isolation(Set<Integer> nodes, long fromNanos, long untilNanos) {
         /** A call that is still waiting when the fault ends may rightly succeed, so it is not contained. */
@@ -46,12 +46,12 @@ record FilesHistory(
         }
     }
 
-    /** The final tree of the first node; the others must have the same. */
+    /** Returns the final tree of the first node. The other nodes must have the same. */
     SortedMap<String, String> tree() {
         return trees.firstEntry().getValue();
     }
 
-    /** The calls of these kinds by their path, each list in the order in which they began. */
+    /** Returns the calls of these kinds by their path, each list in the order in which they began. */
     Map<String, List<Attempt>> byTarget(Attempt.Kind... kinds) {
         Map<String, List<Attempt>> all = new TreeMap<>();
         Set<Attempt.Kind> wanted = Set.of(kinds);

@@ -13,29 +13,30 @@ import org.quorate.system.RealCorosync;
 import org.quorate.system.files.Workload.Mode;
 
 /**
- * Injects one random fault after the other. Every kind of fault occurs once before any occurs again.
+ * Injects random faults in sequence. Every kind of fault occurs once before any occurs again.
  *
- * <p>The manual allows a loss if all nodes that have a change are away while voters without a running pmxcfs give the others quorum. To
- * stay clear of that case, the cluster recovers fully before and after each kill. Other faults may hit nodes that are still synchronizing.
+ * <p>The manual allows a loss if all nodes that have a change are unreachable while voters without a running pmxcfs
+ * give the others quorum. To avoid that case, the cluster recovers fully before and after each kill. Other faults may
+ * hit nodes that are still synchronizing.
  */
 final class FilesSoak {
     private static final int FAULTS_IN_A_ROUND = 3;
 
-    /** This is longer than the 5 s after which a node that is appending loses its turn. */
+    /** This is longer than the 5 s after which a node that is appending loses the append lock. */
     private static final int APPENDER_STALL_MILLIS = 8000;
 
     private enum Fault {
-        /** kill -9 of pmxcfs, which is restarted later. */
+        /** pmxcfs gets SIGKILL and is restarted later. */
         KILL_PMXCFS,
-        /** kill -9 of the daemon, which is restarted later. */
+        /** The daemon gets SIGKILL and is restarted later. */
         KILL_NODE,
-        /** kill -9 of most daemons: nobody may write until they are back. */
+        /** A majority of the daemons gets SIGKILL. No node may write until they are back. */
         KILL_MAJORITY,
-        /** SIGSTOP of the daemon. */
+        /** The daemon gets SIGSTOP. */
         STOP_DAEMON,
-        /** SIGSTOP of pmxcfs alone. */
+        /** Only pmxcfs gets SIGSTOP. */
         STOP_PMXCFS,
-        /** SIGSTOP of pmxcfs alone for 8 s, while all nodes append. */
+        /** Only pmxcfs gets SIGSTOP, for 8 s, while all nodes append. */
         STOP_APPENDER,
         /** Every node loses 5 to 30 % of its datagrams. */
         PACKET_LOSS,

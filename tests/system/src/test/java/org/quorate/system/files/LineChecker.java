@@ -27,7 +27,7 @@ final class LineChecker {
     private final List<Violation> found;
     private final Map<String, Attempt> writes = new LinkedHashMap<>();
     private final List<Attempt> reads = new ArrayList<>();
-    /** The offset behind each call's line in the final content, in the order of the file. */
+    /** The offset after each call's line in the final content, in the order of the file. */
     private final Map<Attempt, Integer> ends = new LinkedHashMap<>();
 
     private LineChecker(String path, String content, List<Violation> found) {
@@ -75,7 +75,7 @@ final class LineChecker {
                 .forEach(write -> report(ACKNOWLEDGED_CHANGE_LOST, write.toString()));
     }
 
-    /** Splits a text behind each newline. */
+    /** Splits a text after each newline. */
     private static List<String> lines(String text) {
         List<String> lines = new ArrayList<>();
         for (int start = 0; start < text.length(); ) {

@@ -19,10 +19,10 @@ import org.quorate.system.NetworkCut;
 import org.quorate.system.RingSettings;
 
 /**
- * Cuts one node off again and again, with writes and locks on both sides before, during and after each cut, and has {@link FilesChecker}
- * check each partition. A cut lasts until the node has lost quorum and the others have gone on without it. The seed is printed. {@code
- * -Dinterop.seed=} repeats its cuts, and {@code -Dinterop.partitions=} sets their number. The tests can run at the same time in separate
- * JVMs.
+ * Repeatedly cuts one node off, with writes and locks on both sides before, during and after each cut, and has
+ * {@link FilesChecker} check each partition. A cut lasts until the node has lost quorum and the others have evicted it.
+ * The seed is printed. {@code -Dinterop.seed=} repeats its cuts, and {@code -Dinterop.partitions=} sets their number.
+ * The tests can run at the same time in separate JVMs.
  */
 class PartitionTest extends InteropTest {
     private static final int LONG_RUN = 200;
@@ -63,7 +63,7 @@ class PartitionTest extends InteropTest {
         partition("partitions-qdevice", LONG_RUN, RING_WITH_QDEVICE, List.of(QUORATE, QUORATE, QUORATE));
     }
 
-    /** A single node goes on, so it must have every change that the other one acknowledged. */
+    /** A single node continues, so it must have every change that the other one acknowledged. */
     @Tag("soak")
     @Test
     void onTwoNodesBehindAQdevice() throws Exception {
@@ -94,7 +94,7 @@ class PartitionTest extends InteropTest {
         round.pass(100, 250);
         round.partition(minority, cut, () -> {
             cluster.await(
-                    majority + " to go on without " + minority + ", and that node to lose quorum, after " + cut,
+                    majority + " to continue without " + minority + ", and that node to lose quorum, after " + cut,
                     () -> !cluster.isQuorate(minority.getFirst()) && cluster.areQuorateTogether(majority));
             round.note("only the majority has quorum");
             round.probe(minority);

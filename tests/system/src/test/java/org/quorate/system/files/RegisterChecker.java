@@ -66,7 +66,9 @@ final class RegisterChecker {
         return write != null && effectiveNanos.getOrDefault(value, Long.MAX_VALUE) < write.beginNanos();
     }
 
-    /** Whether the observation's node had shown the value before, and so had replaced it by the observed one. */
+    /**
+     * Returns whether the observation's node had shown the value before, and so had replaced it with the observed one.
+     */
     private boolean hasReplaced(Attempt observation, String value) {
         return !observation.value().equals(value)
                 && (isOlder(value, observation.value())

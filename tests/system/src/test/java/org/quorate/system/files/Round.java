@@ -30,7 +30,7 @@ final class Round {
                 .toList();
     }
 
-    /** Runs the workload during the faults, which must leave all processes running and the network whole. */
+    /** Runs the workload during the faults, which must leave all processes running and the network intact. */
     FilesHistory run(Runnable faults) {
         workloads.forEach(Workload::start);
         try {
@@ -46,7 +46,7 @@ final class Round {
         return new FilesHistory(attempts, isolations, cluster.trees(paths));
     }
 
-    /** What the test did, each line with its time. */
+    /** Returns what the test did, each line with its time. */
     List<String> events() {
         return events;
     }
@@ -64,7 +64,7 @@ final class Round {
         Deadline.in(Duration.ofMillis(random.nextInt(least, most + 1))).elapse();
     }
 
-    /** Picks so many nodes at random. */
+    /** Picks this many nodes at random. */
     List<Integer> someNodes(int count) {
         List<Integer> nodes = new ArrayList<>(cluster.ids());
         while (nodes.size() > count) {

@@ -2,7 +2,7 @@ package org.quorate.system.files;
 
 /** The paths in the mount that belong to one round. */
 record RoundPaths(int round) {
-    /** So many registers are replaced by renames. One more, with this number, is written in place. */
+    /** This many registers are replaced by renames. One more, with this number, is written in place. */
     static final int REGISTERS = 2;
 
     static final String LOCKS = "priv/lock";

@@ -16,14 +16,14 @@ final class Workload {
     private static final int SHORTEST_PAUSE_MILLIS = 20;
     private static final int LONGEST_PAUSE_MILLIS = 160;
 
-    /** A burst pauses after so many calls in a round, so that no file reaches the limit of 1 MiB. */
+    /** A burst pauses after this many calls in a round, so that no file reaches the limit of 1 MiB. */
     private static final int MOST_CALLS_IN_BURSTS = 5000;
 
     /** What the threads do. The reader works in all modes. */
     enum Mode {
         /** Nothing is changed. */
         IDLE,
-        /** Files, registers, lines, appends and locks, each about ten times a second. */
+        /** The threads change files, registers, lines, logs and locks, each about ten times per second. */
         STEADY,
         /** One thread writes without a pause, which is when the token lingers on its node. */
         WRITE_BURST,
@@ -60,8 +60,8 @@ final class Workload {
     }
 
     /**
-     * Has new threads take a lock for good, write and append, once each. After a cut the regular threads are stuck in earlier calls, so
-     * these are the calls that begin during the cut.
+     * Starts threads that take a lock and keep it, write, and append, once each. After a cut the regular threads are
+     * stuck in earlier calls, so these are the calls that begin during the cut.
      *
      * @param lock the name for which all nodes compete
      */
@@ -108,7 +108,7 @@ final class Workload {
         threads.forEach(LockSupport::unpark);
     }
 
-    /** Whether all threads have ended; throws what one of them has thrown. */
+    /** Returns whether all threads have ended, and rethrows any exception that one of them has thrown. */
     boolean hasEnded() {
         results.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
         return results.stream().allMatch(CompletableFuture::isDone);

@@ -1,2 +1,2 @@
-/** Histories of the mounted cluster file system while nodes fail, and what they have to satisfy. */
+/** Records the calls on the mounted cluster file system while nodes fail, and checks them against its guarantees. */
 package org.quorate.system.files;

@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** What a client is told of a group, or of the ring, follows from what it was told before and from who left and who joined. */
+/**
+ * Checks that each membership of a group or ring equals the previous one, minus the members that left, plus those that
+ * joined.
+ */
 final class ChangesAddUp implements Property {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {
@@ -26,13 +29,13 @@ final class ChangesAddUp implements Property {
             Set<String> now = names(run, change.members());
             Set<String> left = names(run, change.left());
             Set<String> joined = names(run, change.joined());
-            // one who joins is told of everybody at once
+            // A client that joins sees all existing members at once.
             if (isMember) {
                 before.removeAll(left);
                 before.addAll(joined);
                 if (!before.equals(now)) {
-                    wrong.accept("is told of the group " + sorted(now) + ", but with " + sorted(left) + " gone and "
-                            + sorted(joined) + " come it is " + sorted(before));
+                    wrong.accept("sees the group " + sorted(now) + ", but after " + sorted(left) + " left and "
+                            + sorted(joined) + " joined it should be " + sorted(before));
                 }
             }
             isMember = now.contains(client.name().toString());
@@ -56,8 +59,8 @@ final class ChangesAddUp implements Property {
                 expected.removeAll(now.left());
                 expected.addAll(now.joined());
                 if (!expected.equals(Set.copyOf(now.members()))) {
-                    wrong.accept("is told of the nodes " + now.members() + ", but with " + now.left() + " gone and "
-                            + now.joined() + " come they are "
+                    wrong.accept("sees the nodes " + now.members() + ", but after " + now.left() + " left and "
+                            + now.joined() + " joined they should be "
                             + expected.stream()
                                     .sorted(Comparator.naturalOrder())
                                     .toList());

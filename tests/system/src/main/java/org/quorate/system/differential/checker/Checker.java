@@ -3,7 +3,7 @@ package org.quorate.system.differential.checker;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Judges runs. */
+/** Checks the client histories of a run, and compares the runs of a script. */
 public final class Checker {
     private static final List<Property> PROPERTIES = List.of(
             new NoCreation(),
@@ -20,7 +20,7 @@ public final class Checker {
 
     private Checker() {}
 
-    /** What is wrong with one run by itself. */
+    /** Returns the violations within one run. */
     public static List<Finding> check(RunHistory run) {
         List<Finding> findings = new ArrayList<>();
         for (Property property : PROPERTIES) {
@@ -31,7 +31,7 @@ public final class Checker {
         return findings;
     }
 
-    /** What differs between runs of one script. */
+    /** Returns the differences between runs of one script. */
     public static List<Finding> compare(List<RunHistory> runs) {
         List<Finding> findings = new ArrayList<>();
         for (RunHistory other : runs.subList(1, runs.size())) {

@@ -4,26 +4,26 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Everything one client wrote down.
+ * All observations of one client.
  *
- * @param pid the process id other members see
+ * @param pid the process id that other members see
  */
 public record ClientHistory(ClientName name, int pid, List<Observation> observations) {
     public ClientHistory {
         observations = List.copyOf(observations);
     }
 
-    /** Whether it, or its node, ended before the script did. */
+    /** Returns whether the client or its node ended before the script did. */
     boolean isEnded() {
         return observations.contains(new Observation.End());
     }
 
-    /** What it wrote down of one kind, in order. */
+    /** Returns the observations of one type, in order. */
     <T extends Observation> List<T> all(Class<T> kind) {
         return observations.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    /** The file of this history. */
+    /** Returns the history in its file format. */
     public String text() {
         return "client " + name + " pid " + Integer.toUnsignedString(pid) + "\n"
                 + observations.stream().map(Observation::text).collect(Collectors.joining("\n", "", "\n"));

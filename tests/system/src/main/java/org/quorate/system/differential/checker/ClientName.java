@@ -3,10 +3,10 @@ package org.quorate.system.differential.checker;
 import java.util.Comparator;
 
 /**
- * A client as all runs of a script call it, whatever its process id was.
+ * The name of a client, which is the same in all runs of a script regardless of its process id.
  *
- * @param client 1 and up on its node
- * @param life   1 and up; another one after each start of it
+ * @param client the number of the client on its node, from 1
+ * @param life the incarnation, which starts at 1 and grows with each restart of the client
  */
 public record ClientName(int node, int client, int life) implements Comparable<ClientName> {
     private static final Comparator<ClientName> ORDER = Comparator.comparingInt(ClientName::node)
@@ -18,7 +18,7 @@ public record ClientName(int node, int client, int life) implements Comparable<C
         return ORDER.compare(this, other);
     }
 
-    /** {@code 3.1.2}: node 3, client 1, life 2. */
+    /** Returns a name such as {@code 3.1.2}, for node 3, client 1, incarnation 2. */
     @Override
     public String toString() {
         return node + "." + client + "." + life;

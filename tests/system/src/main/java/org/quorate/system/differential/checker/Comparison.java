@@ -9,15 +9,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Two runs of one script, phase by phase, as each client sees it when the phase has settled. Left out is what no two runs share:
+ * Compares two runs of one script phase by phase, as each client sees them when the phase has settled. It ignores what
+ * differs between any two runs:
  *
  * <ul>
- *   <li>when something happened, and process ids: clients go by their names instead;
- *   <li>the order of messages of different senders: each run has its own, checked within it;
- *   <li>how many rings there were on the way to the settled one, hence the sequence in its name, and who left and came back
- *       meanwhile: links come up one by one. A member's leaving and coming counts only if it lasted;
- *   <li>which ring a message fell into that was sent while the ring was changing: it counts for the checks within a run;
- *   <li>what a client saw in the phase in which it or its node ended: how far it got is chance.
+ *   <li>Times and process ids. Clients are identified by their names instead.
+ *   <li>The order of messages from different senders. Each run has its own order, which is checked within that run.
+ *   <li>The number of intermediate rings, and therefore the ring sequence number and who left and rejoined meanwhile,
+ *       because links come up one by one. A member's leave or join counts only if it lasted.
+ *   <li>The ring in which a message was delivered if it was sent during a membership change. The checks within a run
+ *       cover it.
+ *   <li>What a client saw in the phase in which it or its node ended, because that depends on timing.
  * </ul>
  */
 final class Comparison {
@@ -88,7 +90,7 @@ final class Comparison {
                 .toString();
     }
 
-    /** As cpg.h has them. */
+    /** Returns the name that cpg.h gives to a reason. */
     private static String word(int reason) {
         return switch (reason) {
             case 0 -> "(already there)";
@@ -126,7 +128,7 @@ final class Comparison {
                 .toString();
     }
 
-    /** The first message one got in the same place that the other did not. */
+    /** Names the first message that one run delivered at this point and the other did not. */
     private static String missing(PhaseEnd end, PhaseEnd otherEnd) {
         return end.calmMessages().entrySet().stream()
                 .flatMap(sender -> sender.getValue().stream()

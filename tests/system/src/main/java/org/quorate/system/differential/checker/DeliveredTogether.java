@@ -10,19 +10,25 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Clients that go from one ring to the next together got the same messages before, with the same members in the group (virtual
- * synchrony). At the end of the run they are in a ring together too. What a client got that ended in between is not demanded of
- * others: delivery is agreed, not safe. Neither is a message whose first packets are of an older ring demanded of those who were not in
- * that with its sender ({@link Transmissions}), nor do the last messages have to be the same where clients may have been apart before
- * they were told of the next ring ({@link RingPaths}).
+ * Checks virtual synchrony: clients that move from one ring to the next together have received the same messages
+ * before, with the same members in the group. The end of the run counts as a further ring.
+ *
+ * <p>There are three exceptions. Others need not have what a client received that ended in between, because delivery is
+ * agreed, not safe. A message whose first packets were sent in an older ring is not required of clients that were not
+ * in that ring with its sender ({@link Transmissions}). The last messages may differ if the clients may have been
+ * partitioned before they saw the next ring ({@link RingPaths}).
  */
 final class DeliveredTogether implements Property {
     private static final String END = "the end";
 
-    /** A stretch in which nothing changes, told by what came before and after. */
+    /** An interval without membership changes, identified by its ring, the next ring and the members of the group. */
     private record Stretch(String ring, String next, Set<Observation.Member> group) {}
 
-    /** @param known nodes that the client had heard of in this ring before */
+    /**
+     * The messages that one client received in one interval.
+     *
+     * @param known the nodes from which the client had already received messages in this ring
+     */
     private record Seen(ClientHistory client, boolean isOnCorosync, Set<Integer> known, List<String> ids) {}
 
     @Override
@@ -61,7 +67,7 @@ final class DeliveredTogether implements Property {
         }
     }
 
-    /** Cuts what a client got into stretches. */
+    /** Splits the deliveries of a client into intervals. */
     private static final class Reading {
         private final ClientHistory client;
         private final boolean isOnCorosync;
@@ -96,7 +102,7 @@ final class DeliveredTogether implements Property {
                         known.add(transmissions.node(message.id()));
                     }
                     default -> {
-                        // says nothing about messages
+                        // The other observations do not concern messages.
                     }
                 }
             }
@@ -105,7 +111,10 @@ final class DeliveredTogether implements Property {
             }
         }
 
-        /** Of the stretch of this moment; who got nothing in it has been in it too. */
+        /**
+         * Returns the record of the current interval. A client that received nothing in an interval has still been in
+         * it.
+         */
         private Seen seen() {
             return inRing.computeIfAbsent(
                     group, key -> new Seen(client, isOnCorosync, Set.copyOf(known), new ArrayList<>()));
@@ -122,7 +131,7 @@ final class DeliveredTogether implements Property {
         }
     }
 
-    /** Two clients in one stretch. */
+    /** Compares the deliveries of two clients in one interval. */
     private static final class Comparing {
         private final Transmissions transmissions;
         private final String ring;
@@ -138,7 +147,7 @@ final class DeliveredTogether implements Property {
             this.other = new Side(other);
         }
 
-        /** The first difference that nothing excuses. */
+        /** Returns the first difference that none of the exceptions allows. */
         Optional<String> difference() {
             while (!one.isAtEnd() || !other.isAtEnd()) {
                 if (!one.isAtEnd() && !other.isAtEnd() && one.next().equals(other.next())) {
@@ -200,8 +209,9 @@ final class DeliveredTogether implements Property {
             }
 
             /**
-             * Whether the next message of another client needs not have come: only before anything else from its node in this ring. A
-             * client of Quorate may lack only the first one, which was half sent.
+             * Returns whether this client may lack the other client's next message. That is allowed only before any
+             * other message from that node in this ring. A client of Quorate may lack only the first message, which was
+             * partly sent.
              */
             boolean mayLack(Side another) {
                 String id = another.next();

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * A ring has the same members for everybody. At the end of a phase the clients on the members of a ring are told of that very ring,
- * and see the same group. Nodes that do not answer then, because they are paused, are not asked.
+ * Checks that all clients see the same members for a ring. At the end of a phase, the clients on all members of a ring
+ * must see that same ring and the same group. Nodes that do not answer then, because they are suspended, are skipped.
  */
 final class EqualViews implements Property {
     private record Told(ClientName client, List<Integer> members) {}
@@ -22,7 +22,7 @@ final class EqualViews implements Property {
                     case Observation.Nodes ring -> compare(rings, ring.ring(), ring.members(), client, wrong);
                     case Observation.Quorum ring -> compare(rings, ring.ring(), ring.members(), client, wrong);
                     default -> {
-                        // says nothing about rings
+                        // The other observations do not concern rings.
                     }
                 }
             }

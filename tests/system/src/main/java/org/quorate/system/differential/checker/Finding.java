@@ -1,9 +1,9 @@
 package org.quorate.system.differential.checker;
 
 /**
- * Something that is wrong.
+ * A violation of a property.
  *
- * @param property what was demanded: the simple name of the class that demands it
+ * @param property the simple name of the class that checks the property
  */
 public record Finding(String property, String text) {
     @Override

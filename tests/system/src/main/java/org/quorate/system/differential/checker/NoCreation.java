@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A message that is delivered was sent by the process it is said to be from, with the same bytes. */
+/** Checks that each delivered message was sent by the process that is named as its sender, with the same bytes. */
 final class NoCreation implements Property {
     private record Origin(ClientHistory sender, Observation.Sent sent) {}
 

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A message comes to a client once. */
+/** Checks that no message is delivered to a client twice. */
 final class NoDuplicates implements Property {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {

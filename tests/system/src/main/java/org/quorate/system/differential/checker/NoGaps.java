@@ -8,11 +8,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * As long as a client sees a sender in the group, it gets each message of that sender after the one before; from the first on, if it
- * saw the sender join. A client of corosync may miss some where the two may have been apart without being told ({@link RingPaths}).
+ * Checks that a client receives a sender's messages without gaps as long as it sees the sender in the group, and from
+ * the first message on if it saw the sender join. A client of corosync may miss messages where the two may have been
+ * partitioned without being notified ({@link RingPaths}).
  */
 final class NoGaps implements Property {
-    /** Reason of cpg.h. */
+    /** The reason code of a join in cpg.h. */
     private static final int JOIN = 1;
 
     @Override
@@ -25,7 +26,7 @@ final class NoGaps implements Property {
         }
     }
 
-    /** Numbers what a client sent. */
+    /** Numbers the messages that a client sent. */
     private static void number(ClientHistory sender, Map<String, Integer> places, Set<String> firsts) {
         int place = 0;
         boolean isFirst = false;
@@ -41,7 +42,7 @@ final class NoGaps implements Property {
                     isFirst = false;
                 }
                 default -> {
-                    // sends nothing
+                    // The other observations do not concern sending.
                 }
             }
         }
@@ -52,11 +53,11 @@ final class NoGaps implements Property {
         private final ClientHistory client;
         private final Map<String, Integer> places;
         private final Set<String> firsts;
-        /** What last came from each sender that has been in the group ever since. */
+        /** The last message from each sender that has stayed in the group since. */
         private final Map<Observation.Member, String> last = new HashMap<>();
 
         private String ring = RingPaths.BEGINNING;
-        /** Senders that joined and have sent nothing yet. */
+        /** The senders that have joined and from which no message has arrived yet. */
         private final Set<Observation.Member> fresh = new HashSet<>();
 
         Receiver(RunHistory run, ClientHistory client, Map<String, Integer> places, Set<String> firsts) {
@@ -73,7 +74,7 @@ final class NoGaps implements Property {
                     case Observation.Ring next -> take(next);
                     case Observation.Delivered message -> check(message, wrong);
                     default -> {
-                        // brings no message and changes no group
+                        // The other observations neither deliver a message nor change the group.
                     }
                 }
             }
@@ -111,7 +112,7 @@ final class NoGaps implements Property {
         private void check(Observation.Delivered message, Consumer<String> wrong) {
             Integer place = places.get(message.id());
             if (place == null) {
-                return; // nobody sent it
+                return; // Nobody sent it, which NoCreation reports.
             }
             String before = last.put(message.sender(), message.id());
             if (before != null && place > places.getOrDefault(before, place) + 1) {

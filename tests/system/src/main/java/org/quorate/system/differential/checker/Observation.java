@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * One line of what a client writes down. What it is told by one service is in order; two services are two connections, so nothing
- * follows from the order of their lines.
+ * One line of a client's history. The events of one service are in order. Two services use two connections, so the
+ * order between their lines means nothing.
  */
 public sealed interface Observation {
-    /** As histories are written; {@link #parse} reads it back. */
+    /** Returns the line as it appears in a history. {@link #parse} reads it back. */
     String text();
 
-    /** A process that sends or is a member, with the reason why it is in a list, 0 for none. */
+    /** A process that is a sender or a member, with the reason why it is in a list, or 0 for no reason. */
     record Member(int node, int pid, int reason) {
         static Member parse(String word) {
             String[] parts = word.split("/");
@@ -28,7 +28,7 @@ public sealed interface Observation {
         }
     }
 
-    /** From here on the script's step with this number has been taken; 0 is the start. */
+    /** Marks the start of the script's phase with this number. Phase 0 is the start of the run. */
     record Phase(int number) implements Observation {
         @Override
         public String text() {
@@ -36,7 +36,7 @@ public sealed interface Observation {
         }
     }
 
-    /** The client asked to be a member of the group. */
+    /** The client requested to join the group. */
     record Join() implements Observation {
         @Override
         public String text() {
@@ -44,7 +44,7 @@ public sealed interface Observation {
         }
     }
 
-    /** The client asked to leave the group. */
+    /** The client requested to leave the group. */
     record Leave() implements Observation {
         @Override
         public String text() {
@@ -52,7 +52,7 @@ public sealed interface Observation {
         }
     }
 
-    /** The client, or the node it is on, is gone. */
+    /** The client or its node has exited. */
     record End() implements Observation {
         @Override
         public String text() {
@@ -61,10 +61,10 @@ public sealed interface Observation {
     }
 
     /**
-     * The node took a message from the client, or may have taken it before it was gone.
+     * The node accepted a message from the client, or may have accepted it before it exited.
      *
-     * @param id   unique in the run
-     * @param hash of all bytes, hexadecimal
+     * @param id an id that is unique in the run
+     * @param hash the hash of all bytes, in hexadecimal
      */
     record Sent(String id, int length, String hash) implements Observation {
         @Override
@@ -73,7 +73,7 @@ public sealed interface Observation {
         }
     }
 
-    /** A message of the group. */
+    /** A message was delivered to the client. */
     record Delivered(Member sender, String id, int length, String hash) implements Observation {
         @Override
         public String text() {
@@ -93,7 +93,7 @@ public sealed interface Observation {
         }
     }
 
-    /** libcpg's word on the ring, in order with messages and groups. */
+    /** The ring as libcpg reports it, in order with messages and group changes. */
     record Ring(RingName ring, List<Integer> members) implements Observation {
         @Override
         public String text() {
@@ -101,7 +101,7 @@ public sealed interface Observation {
         }
     }
 
-    /** libquorum's word on the ring. */
+    /** The ring as libquorum reports it. */
     record Nodes(RingName ring, List<Integer> members, List<Integer> joined, List<Integer> left)
             implements Observation {
         @Override
@@ -111,7 +111,7 @@ public sealed interface Observation {
         }
     }
 
-    /** libquorum's decision. */
+    /** The quorum state as libquorum reports it. */
     record Quorum(boolean quorate, RingName ring, List<Integer> members) implements Observation {
         @Override
         public String text() {
@@ -119,7 +119,7 @@ public sealed interface Observation {
         }
     }
 
-    /** What libvotequorum says of the client's own node at the end of a phase. */
+    /** The votes that libvotequorum reports for the client's own node at the end of a phase. */
     record Votes(int expected, int total, int needed, int flags) implements Observation {
         @Override
         public String text() {
@@ -134,9 +134,9 @@ public sealed interface Observation {
     }
 
     /**
-     * Reads a line.
+     * Parses a line of a history.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the line is not a valid observation
      */
     static Observation parse(String line) {
         String[] words = line.split(" ");
@@ -163,10 +163,10 @@ public sealed interface Observation {
                             Integer.parseInt(words[4]),
                             Integer.parseInt(words[6]),
                             Integer.parseInt(words[8]));
-                default -> throw new IllegalArgumentException("no client writes '" + line + "'");
+                default -> throw new IllegalArgumentException("unknown observation: '" + line + "'");
             };
         } catch (ArrayIndexOutOfBoundsException | NumberFormatException e) {
-            throw new IllegalArgumentException("cut off or garbled: '" + line + "'", e);
+            throw new IllegalArgumentException("truncated or malformed observation: '" + line + "'", e);
         }
     }
 
@@ -178,7 +178,7 @@ public sealed interface Observation {
         return listed(words, list).stream().map(Integer::parseUnsignedInt).toList();
     }
 
-    /** The words after the name of a list, up to the next name. */
+    /** Returns the words after the name of a list, up to the next name. */
     private static List<String> listed(String[] words, String list) {
         List<String> found = new ArrayList<>();
         boolean isInside = false;

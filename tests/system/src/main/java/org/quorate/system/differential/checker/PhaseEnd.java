@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** How things stand for one client when a phase has settled, and what the phase brought it. */
+/** The state of one client when a phase has settled, and what it received during the phase. */
 final class PhaseEnd {
-    /** In front of the number in the id of a message that was sent when the phase had settled. */
+    /** This marker precedes the number in the id of a message that was sent after the phase had settled. */
     static final String CALM = "-c";
 
     private final ClientHistory client;
@@ -31,7 +31,7 @@ final class PhaseEnd {
         this.client = client;
     }
 
-    /** Of all clients there are in a phase. */
+    /** Returns the states of all clients that exist in a phase. */
     static List<PhaseEnd> of(RunHistory run, int phase) {
         List<PhaseEnd> ends = new ArrayList<>();
         for (ClientHistory client : run.clients()) {
@@ -88,16 +88,16 @@ final class PhaseEnd {
             case Observation.End ignored -> isEnded = true;
             case Observation.Phase next -> throw new IllegalArgumentException(next.text() + " has its own method");
             case Observation.Ring ignored -> {
-                // libquorum says it too
+                // libquorum reports the ring too.
             }
             case Observation.Join ignored -> {
-                // told by the group
+                // The group change shows the result.
             }
             case Observation.Leave ignored -> {
-                // told by the group
+                // The group change shows the result.
             }
             case Observation.Sent ignored -> {
-                // told by its delivery
+                // The delivery shows the result.
             }
         }
     }
@@ -106,7 +106,7 @@ final class PhaseEnd {
         return client;
     }
 
-    /** Whether the node was there to be asked for its votes. */
+    /** Returns whether the node answered the query for its votes. */
     boolean hasAnswered() {
         return votes != null && !isEnded;
     }
@@ -119,7 +119,7 @@ final class PhaseEnd {
         return Optional.ofNullable(ring);
     }
 
-    /** Of the ring, ascending. */
+    /** Returns the members of the ring, in ascending order. */
     List<Integer> members() {
         return members;
     }
@@ -132,7 +132,7 @@ final class PhaseEnd {
         return votes == null ? "did not answer" : votes;
     }
 
-    /** Names of the clients in the group. */
+    /** Returns the names of the clients in the group. */
     List<String> group() {
         return group;
     }
@@ -141,12 +141,15 @@ final class PhaseEnd {
         return group.contains(client.name().toString());
     }
 
-    /** Who is not in the group any more, and why. */
+    /** Returns the clients that left the group, each with its reason. */
     SortedMap<String, Integer> left() {
         return changes(groupBefore, group, leftReasons);
     }
 
-    /** Who came into the group, and why; 0 for those that were there when this client came itself. */
+    /**
+     * Returns the clients that joined the group, each with its reason. The reason is 0 for those that were members when
+     * this client joined.
+     */
     SortedMap<String, Integer> joined() {
         return changes(group, groupBefore, joinedReasons);
     }
@@ -162,7 +165,7 @@ final class PhaseEnd {
         return all;
     }
 
-    /** The messages sent when all was calm, by sender and the group they came to. */
+    /** Returns the messages that were sent after the phase had settled, by sender and the group that received them. */
     SortedMap<String, SortedSet<String>> calmMessages() {
         return calmMessages;
     }

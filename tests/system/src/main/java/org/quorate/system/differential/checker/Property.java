@@ -2,8 +2,8 @@ package org.quorate.system.differential.checker;
 
 import java.util.function.Consumer;
 
-/** Something every run has to keep, whatever happens to it. */
+/** An invariant that every run must satisfy, whatever faults occur. */
 interface Property {
-    /** Tells what is wrong. */
+    /** Reports each violation in a run to the consumer. */
     void check(RunHistory run, Consumer<String> wrong);
 }

@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Nodes are quorate only with the votes that the configuration demands of them. Unless all are there, with {@code wait_for_all} one
- * of them has to come from a quorate ring, and for a tie breaker one has to have been quorate at some time.
+ * Checks that nodes are quorate only with the votes that the configuration requires. Unless all nodes are present,
+ * {@code wait_for_all} requires that one of them comes from a quorate ring, and a tie breaker requires that one of them
+ * has been quorate at some time.
  */
 final class QuorumByVotes implements Property {
     @Override
@@ -24,7 +25,7 @@ final class QuorumByVotes implements Property {
                         if (run.rules().lastManStanding()
                                 && before.isPresent()
                                 && before.get().quorate()) {
-                            // the window is over when a phase is
+                            // The last_man_standing window has expired by the end of a phase.
                             expected = Math.min(
                                     expected, run.rules().votesOf(before.get().members()));
                         }
@@ -40,7 +41,7 @@ final class QuorumByVotes implements Property {
                         before = Optional.of(now);
                     }
                     default -> {
-                        // decides nothing
+                        // The other observations do not affect quorum.
                     }
                 }
             }
@@ -56,17 +57,17 @@ final class QuorumByVotes implements Property {
         }
         Past past = pasts.getOrDefault(now.ring(), new Past());
         if (rules.waitForAll() && !past.isContinued) {
-            return "none of them comes from a quorate ring, and not all nodes are there";
+            return "none of them comes from a quorate ring, and not all nodes are present";
         }
         boolean isTie = 2 * rules.votesOf(now.members()) <= expected && !rules.twoNode();
         return isTie && !past.isRemembered ? "none of them was ever quorate, so that a tie decides nothing" : "";
     }
 
-    /** Where the members of a ring come from. */
+    /** The quorum history of the members of a ring. */
     private static final class Past {
-        /** One of them was quorate in the ring before. */
+        /** Whether one of the members was quorate in its previous ring. */
         private boolean isContinued;
-        /** One of them was quorate in an earlier ring: it may have been without quorum on the way. */
+        /** Whether one of the members was quorate in any earlier ring, even if it has lost quorum since. */
         private boolean isRemembered;
     }
 
@@ -75,7 +76,7 @@ final class QuorumByVotes implements Property {
         for (ClientHistory client : run.clients()) {
             boolean wasQuorate = false;
             boolean wasEver = false;
-            // what a client is told first is how things stood when it came
+            // The first notification of a client gives the state at the time it connected.
             for (Observation.Quorum now : client.all(Observation.Quorum.class)) {
                 Past past = pasts.computeIfAbsent(now.ring(), key -> new Past());
                 past.isContinued |= wasQuorate;

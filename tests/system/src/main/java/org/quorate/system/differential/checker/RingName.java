@@ -1,9 +1,9 @@
 package org.quorate.system.differential.checker;
 
 /**
- * A ring id as clients are told it.
+ * A ring id as clients see it.
  *
- * @param sequence unsigned
+ * @param sequence the unsigned sequence number
  */
 public record RingName(int representative, long sequence) {
     static RingName parse(String text) {

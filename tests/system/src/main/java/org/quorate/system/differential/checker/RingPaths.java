@@ -8,15 +8,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The rings that clients were told of, one after the other. They are not told of one that changes again before its nodes have
- * synchronised. Nodes may have been apart in that, and then have different last messages of the ring before, and lose what was half sent;
- * corosync does not tell its clients, and it shows only in the sequence of the next ring. Quorate tells its clients that the others left.
+ * The sequence of rings that each client saw. Clients do not see a ring that changes again before its nodes have
+ * synchronized. Nodes may have been partitioned in such a ring. They then have different last messages of the previous
+ * ring, and lose partly sent messages. corosync does not notify its clients of this, so it shows only in the sequence
+ * number of the next ring. Quorate notifies its clients that the others left.
  */
 final class RingPaths {
-    /** In the place of the ring that a client was in before it was told of one. */
+    /** The placeholder for the ring that a client was in before it saw its first ring. */
     static final String BEGINNING = "the beginning";
 
-    /** What the sequence grows by, from the highest in the rings that come together (spec 20 §5). */
+    /** The increment of the ring sequence number, counted from the highest one among the merging rings (spec 20 §5). */
     private static final long STEP = 4;
 
     private final Map<ClientName, List<String>> paths = new HashMap<>();
@@ -54,7 +55,7 @@ final class RingPaths {
                 for (Observation.Member member : change.left()) {
                     steady.remove(member.node());
                     if (member.node() == client.name().node() && member.pid() == client.pid()) {
-                        // A client that has left the group hears of nobody else's leaving.
+                        // A client that has left the group is not notified when others leave.
                         group.clear();
                         steady.clear();
                     }
@@ -63,7 +64,10 @@ final class RingPaths {
         }
     }
 
-    /** Whether a client's node was certainly never apart from another node on the way from one ring of its path to the next. */
+    /**
+     * Returns whether a client's node was certainly never partitioned from another node between two consecutive rings
+     * of its path.
+     */
     boolean stayedWith(ClientHistory client, int node, String ring, String next) {
         return isDirect(ring, next)
                 || steadyNodes
@@ -71,14 +75,15 @@ final class RingPaths {
                         .contains(node);
     }
 
-    /** Beginning with {@link #BEGINNING}, without repetitions. */
+    /** Returns the rings that a client saw, beginning with {@link #BEGINNING} and without repetitions. */
     List<String> of(ClientHistory client) {
         return paths.getOrDefault(client.name(), List.of());
     }
 
     /**
-     * Whether nodes of one ring have been in no other before they came to the next. The sequence tells only if nobody of a higher one came
-     * too, as in three of four changes; else the answer is no.
+     * Returns whether the nodes of one ring certainly went to the next without an intermediate ring. The sequence
+     * number proves this only if no node from a ring with a higher number joined too, which holds for three of four
+     * changes. Otherwise the result is false.
      */
     static boolean isDirect(String ring, String next) {
         return !ring.equals(BEGINNING)
@@ -88,7 +93,7 @@ final class RingPaths {
                         <= 0;
     }
 
-    /** As {@link #stayedWith(ClientHistory, int, String, String)}, for all the way. */
+    /** Works like {@link #stayedWith(ClientHistory, int, String, String)}, for a whole sequence of rings. */
     boolean stayedWith(ClientHistory client, int node, List<String> way) {
         for (int i = 1; i < way.size(); i++) {
             if (!stayedWith(client, node, way.get(i - 1), way.get(i))) {

@@ -5,14 +5,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The sequence in a ring's name never falls for the clients of a node, over restarts too, and grows from one ring to the next. */
+/**
+ * Checks that the ring sequence number that the clients of a node see grows from one ring to the next, and never
+ * decreases, even across restarts.
+ */
 final class RingSequence implements Property {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {
         Map<Integer, RingName> highestOfNode = new HashMap<>();
         for (ClientHistory client : run.clients()) {
             if (client.name().client() != 1) {
-                continue; // lives at the same time as the first
+                continue; // It runs at the same time as the first client.
             }
             int node = client.name().node();
             RingName before = highestOfNode.get(node);
@@ -36,8 +39,8 @@ final class RingSequence implements Property {
     }
 
     /**
-     * Three: a client that begins to track quorum while the ring synchronises is told of the nodes of the new ring and of the
-     * decision of the old one.
+     * Returns the rings of each notification type separately. A client that starts to track quorum during a
+     * synchronization sees the nodes of the new ring, but the quorum state of the old one.
      */
     private static List<List<RingName>> streams(ClientHistory client) {
         return List.of(

@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What all clients of one run wrote down.
+ * The histories of all clients of one run.
  *
- * @param ring    what ran, for findings
- * @param corosyncNodes the nodes that ran corosync; some allowances of the checker are for their clients only
- * @param steps   the script's words for each phase; the first is the start
- * @param clients by name
+ * @param ring a description of the ring, for use in findings
+ * @param corosyncNodes the nodes that ran corosync; some exceptions of the checker apply only to their clients
+ * @param steps the script's text for each phase; the first is the start
+ * @param clients the histories, sorted by client name
  */
 public record RunHistory(
         String ring, Set<Integer> corosyncNodes, VotingRules rules, List<String> steps, List<ClientHistory> clients) {
@@ -21,7 +21,7 @@ public record RunHistory(
                 clients.stream().sorted((a, b) -> a.name().compareTo(b.name())).toList();
     }
 
-    /** Messages delivered to all clients. */
+    /** Returns the total number of messages delivered to all clients. */
     public long deliveries() {
         return clients.stream()
                 .mapToLong(client -> client.all(Observation.Delivered.class).size())
@@ -32,19 +32,19 @@ public record RunHistory(
         return corosyncNodes.contains(client.name().node());
     }
 
-    /** The client behind a process id. */
+    /** Returns the client that has a member's node id and process id. */
     Optional<ClientHistory> client(Observation.Member member) {
         return clients.stream()
                 .filter(client -> client.name().node() == member.node() && client.pid() == member.pid())
                 .findFirst();
     }
 
-    /** Its name, or its process id if nobody has that. */
+    /** Returns the name of a member's client, or its node id and process id if no client matches. */
     String nameOf(Observation.Member member) {
         return client(member).map(client -> client.name().toString()).orElse(member.text());
     }
 
-    /** A phase with its step, as findings have it. */
+    /** Describes a phase and its step, for use in findings. */
     String phaseText(int phase) {
         return "phase " + phase + " (" + steps.get(phase) + ")";
     }

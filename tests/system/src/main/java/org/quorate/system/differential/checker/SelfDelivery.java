@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** A client that lives to the end gets all its own messages. */
+/** Checks that a client that survives to the end receives all its own messages. */
 final class SelfDelivery implements Property {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {

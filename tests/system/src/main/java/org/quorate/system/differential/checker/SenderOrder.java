@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Messages of one sender come in the order in which it sent them. */
+/** Checks that the messages of one sender are delivered in the order in which it sent them. */
 final class SenderOrder implements Property {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Any two clients agree on the order of what both got. */
+/** Checks that any two clients agree on the order of the messages that both received. */
 final class TotalOrder implements Property {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {

@@ -7,13 +7,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which messages may have been half sent when the ring changed. A message that does not fit into what is left of a packet goes on in the
- * next, and the rest of a long one may be sent in the next ring. Who was in both rings with the sender delivers it, who is new has its
- * end only. corosync then drops what lies behind that end in the same packets too, and Quorate does not; but from where on a node delivers what another
- * one sends, it delivers everything.
+ * Determines which messages may have been partly sent when the ring changed. A message that does not fit into the rest
+ * of a packet continues in the next, and the rest of a long message may be sent in the next ring. A node that was in
+ * both rings with the sender delivers the message, but a new node has only its end. corosync then also drops the
+ * messages that follow that end in the same packets, and Quorate does not. Once a node has delivered one message of
+ * another node, it delivers all later ones.
  */
 final class Transmissions {
-    /** @param ring place in its client's path of what that was last told when it was sent */
+    /**
+     * The origin of a message.
+     *
+     * @param ring the index, in the sender's path, of the last ring that it had seen when it sent the message
+     */
     private record Sending(ClientHistory sender, int ring) {}
 
     private final RingPaths paths;
@@ -35,19 +40,22 @@ final class Transmissions {
                 }
                 case Observation.Sent message -> sendings.put(message.id(), new Sending(client, place));
                 default -> {
-                    // neither sends nor changes a ring
+                    // The other observations neither send a message nor change the ring.
                 }
             }
         }
     }
 
-    /** Which node sent a message, 0 if none did. */
+    /** Returns the node that sent a message, or 0 if none did. */
     int node(String id) {
         Sending sending = sendings.get(id);
         return sending == null ? 0 : sending.sender.name().node();
     }
 
-    /** Whether a message that others got in a ring may have begun before it, in a ring in which this client was not with the sender. */
+    /**
+     * Returns whether a message that others received in a ring may have begun in an earlier ring that this client did
+     * not share with the sender.
+     */
     boolean mayLack(ClientHistory client, String id, String ring) {
         Sending sending = sendings.get(id);
         if (sending == null) {

@@ -7,12 +7,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The quorum section, as votequorum(5) explains it to operators.
+ * Models the quorum section as votequorum(5) describes it.
  *
- * @param votes by node, of all nodes there are
- * @param waitForAll also implied by two_node unless switched off
- * @param tieBreaker an exact half is enough if the lowest node is in it
- * @param lastManStanding what is expected falls to those that stayed quorate
+ * @param votes the votes of every configured node
+ * @param waitForAll whether wait_for_all is on; two_node implies it unless it is switched off
+ * @param tieBreaker whether exactly half of the votes suffice if they include the lowest node
+ * @param lastManStanding whether the expected votes drop to those of the nodes that stayed quorate
  */
 public record VotingRules(
         SortedMap<Integer, Integer> votes,
@@ -24,7 +24,7 @@ public record VotingRules(
         votes = Collections.unmodifiableSortedMap(new TreeMap<>(votes));
     }
 
-    /** Every node has a vote, and more than half are needed. */
+    /** Returns rules in which every node has one vote, and more than half of the votes are needed. */
     public static VotingRules majorityOf(int nodes) {
         SortedMap<Integer, Integer> one = new TreeMap<>();
         for (int id = 1; id <= nodes; id++) {
@@ -34,9 +34,9 @@ public record VotingRules(
     }
 
     /**
-     * Takes an option of the quorum section.
+     * Applies an option of the quorum section.
      *
-     * @throws IllegalArgumentException if this checker does not know what follows from it
+     * @throws IllegalArgumentException if the checker has no rule for the option
      */
     public VotingRules with(String option, String value) {
         boolean on = value.equals("1");
@@ -51,7 +51,7 @@ public record VotingRules(
         };
     }
 
-    /** Gives nodes other than one vote. */
+    /** Overrides the votes of some nodes. */
     public VotingRules withVotes(Map<Integer, Integer> some) {
         SortedMap<Integer, Integer> all = new TreeMap<>(votes);
         all.putAll(some);
@@ -70,7 +70,7 @@ public record VotingRules(
         return members.containsAll(votes.keySet());
     }
 
-    /** Whether these nodes have the votes to be quorate when so many are expected. */
+    /** Returns whether these nodes have enough votes for quorum, given the expected votes. */
     boolean isEnough(List<Integer> members, int expected) {
         int present = votesOf(members);
         if (twoNode && votes.size() == 2 && present >= 1) {

@@ -1,6 +1,6 @@
 /**
- * Judges what clients of a ring wrote down: each run by itself, then runs of one script against each other. Depends on nothing but
- * the JDK, so that it cannot share a mistake with what it judges.
+ * Checks the histories that the clients of a ring have recorded: first each run by itself, then the runs of one script
+ * against each other. The package depends only on the JDK, so that it cannot share a bug with the code that it checks.
  */
 @NullMarked
 package org.quorate.system.differential.checker;

@@ -10,7 +10,7 @@ import org.quorate.client.GroupChange;
 import org.quorate.client.GroupListener;
 import org.quorate.client.GroupMessage;
 
-/** Hears what any greeter says. */
+/** Collects the greetings of all members of the group. */
 public final class Greeter implements GroupListener {
     private final List<String> heard = new ArrayList<>();
     private final Group group;
