@@ -31,12 +31,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/** The rules of docs/internals/architecture.md. They are stated by folder, so a new module or package falls under them by its place. */
+/**
+ * Enforces the rules of docs/internals/architecture.md. They are stated by folder, so they apply to a new module or
+ * package automatically.
+ */
 class ArchitectureTest {
-    /** Each uses only itself and those before it. */
+    /** Each group may use only itself and the groups before it. */
     private static final List<String> GROUPS = List.of("core", "platform", "api", "daemons", "ops", "tests");
 
-    /** The ways out of a deterministic object, by the start of the name of a class or of one of its members. */
+    /** Matches the classes and members that would make an object nondeterministic, by the start of their names. */
     private static final Pattern IMPURE = Pattern.compile(String.join(
             "|",
             "java\\.(net|sql|nio\\.channels|nio\\.file|util\\.concurrent|util\\.logging|lang\\.foreign)\\.",
@@ -100,7 +103,7 @@ class ArchitectureTest {
                 "org.quorate.diagnosis.history..");
     }
 
-    /** Paths and the exceptions of files are only data there, so this rule is narrower than that of {@code core}. */
+    /** Paths and file exceptions are only data in management, so this rule is narrower than that of {@code core}. */
     @Test
     void theOperationsOfManagementReachTheMachineOnlyThroughItsInterfaces() {
         Pattern direct = Pattern.compile(String.join(
@@ -159,7 +162,10 @@ class ArchitectureTest {
                 .because("every native call is in posix"));
     }
 
-    /** The table of docs/internals/architecture.md: the folder of each module, with the names of those that it may use. */
+    /**
+     * Reads the table in docs/internals/architecture.md, which maps the folder of each module to the modules that it
+     * may use.
+     */
     private static Map<String, List<String>> table() throws IOException {
         Map<String, List<String>> table = new LinkedHashMap<>();
         Matcher row = Pattern.compile("(?m)^\\| `([a-z]+/[a-z-]+)` \\|.*\\| ([a-z, -]+) \\|$")
@@ -207,7 +213,10 @@ class ArchitectureTest {
         assertAll(rules);
     }
 
-    /** ArchUnit's own predicate matches a pattern for each package, which is slow for so many. */
+    /**
+     * Selects the classes of these packages. ArchUnit's own predicate matches a pattern for each package, which is slow
+     * for so many.
+     */
     private static DescribedPredicate<JavaClass> in(String... packages) {
         Set<String> names = Set.of(packages);
         return describe("are of these modules", type -> names.contains(type.getPackageName()));

@@ -16,13 +16,13 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
-/** What comes along with the artifacts applications depend on. */
+/** Checks the transitive dependencies of the artifacts that applications use. */
 class ArtifactsTest {
     private static final String OWN = "org.quorate";
 
     private static final String LOGGING_FACADE = "org.slf4j:slf4j-api";
 
-    /** Applications that are modules do not compile without. */
+    /** Modular applications do not compile without this dependency. */
     private static final String ANNOTATIONS = "org.jspecify:jspecify";
 
     @ParameterizedTest
@@ -31,7 +31,7 @@ class ArtifactsTest {
         assertThat(comingAlongWith(artifact)).containsExactly(ANNOTATIONS, LOGGING_FACADE);
     }
 
-    /** Artifacts that are not ours. */
+    /** Returns the third-party artifacts that an artifact pulls in. */
     private static Set<String> comingAlongWith(String artifact) throws Exception {
         Set<String> others = new TreeSet<>();
         Set<String> own = new LinkedHashSet<>();
@@ -55,7 +55,10 @@ class ArtifactsTest {
         return others;
     }
 
-    /** Dependencies that whoever depends on the module gets; every module has those of the parent too. */
+    /**
+     * Returns the dependencies that a module passes on to its users, including those that it inherits from the parent
+     * POM.
+     */
     private static Set<String> transitive(Path pom) throws Exception {
         Set<String> found = new TreeSet<>(direct(pom));
         found.addAll(direct(Path.of("../..", "pom.xml")));

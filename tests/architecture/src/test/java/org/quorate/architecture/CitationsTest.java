@@ -24,8 +24,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * What comments and pages cite is there: {@code spec 20 §5.4} is a section of the page in docs/internals/protocol that begins with 20, {@code
- * docs/operating/differences.md 3} a row of that page.
+ * Checks that everything that comments and pages cite exists. {@code spec 20 §5.4} is a section of the page in
+ * docs/internals/protocol whose name begins with 20, and {@code docs/operating/differences.md 3} is a row of that page.
  */
 class CitationsTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
@@ -34,7 +34,7 @@ class CitationsTest {
     private static final Set<String> NOT_OURS = Set.of(".git", "target", "dist", "vectors");
     private static final Pattern MAY_CITE = Pattern.compile(".*\\.(java|md|sh|c|txt)|[a-z]+");
 
-    /** With what a line of a comment begins, so that a citation may go on in the next one. */
+    /** Matches a line break and the comment marker after it, so that a citation may continue on the next line. */
     private static final Pattern LINE_BREAK = Pattern.compile("\\R\\s*(\\*(?!/)|//|#(?!#))?\\s*");
 
     private static final String SECTIONS = "((?:(?:[\\s,–-]|and|to)*§\\d+(?:\\.\\d+)*)*)";
@@ -50,10 +50,10 @@ class CitationsTest {
 
     private static final Pattern CODE = Pattern.compile("`[^`]*`");
 
-    /** Texts that cite something or can be linked to, by their paths. */
+    /** The contents of the files that cite something or can be linked to, by path. */
     private static final Map<Path, String> TEXTS = new TreeMap<>();
 
-    /** Numbers of sections by that of the page. */
+    /** The section numbers of each protocol page, by the number of the page. */
     private static final Map<String, Set<String>> PAGES = new TreeMap<>();
 
     @BeforeAll
@@ -179,7 +179,7 @@ class CitationsTest {
         assertThat(broken).isEmpty();
     }
 
-    /** To what a link can lead in a page: its headings, as GitHub names them, and anchors of its own. */
+    /** Returns the link targets in a page: its headings, as GitHub names them, and its explicit anchors. */
     private static Set<String> anchors(Path file) {
         String page = TEXTS.getOrDefault(file, "");
         Set<String> anchors = new HashSet<>(all(ANCHOR, page));

@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs Error Prone and NullAway on the code of all modules, tests included. One compiler checks everything, because Maven would load the
- * checkers anew for each of its compilations, which takes longer than the checks. {@code -Dquorate.modules=FOLDER,…} limits the modules.
+ * Runs Error Prone and NullAway on the code of all modules, tests included. One compiler checks everything, because
+ * Maven would load the checkers again for each of its compilations, which takes longer than the checks.
+ * {@code -Dquorate.modules=FOLDER,…} limits the modules.
  */
 class ErrorProneTest {
     private static final String CHECKERS = String.join(

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record SourceModule(String group, String name, Set<String> packages) {
     static final Path ROOT = Path.of("../..");
 
-    /** In the order of the build. */
+    /** All modules, in the order of the build. */
     static final List<SourceModule> ALL = readAll();
 
     private static List<SourceModule> readAll() {

@@ -1,4 +1,4 @@
-/** Tests of the rules that hold between all modules. */
+/** Tests the rules that hold between all modules. */
 @NullMarked
 package org.quorate.architecture;
 

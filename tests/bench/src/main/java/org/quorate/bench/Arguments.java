@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A command line as options and their values. What is wrong with one is an {@link IllegalArgumentException} that names it. */
+/**
+ * Parses a command line into options and their values. An invalid option causes an {@link IllegalArgumentException}
+ * that names it.
+ */
 final class Arguments {
     private static final double LEAST_SECONDS = 0.01;
     private static final int MOST_SECONDS = 86_400;
@@ -53,31 +56,32 @@ final class Arguments {
 
     private static int number(String option, String word, int least, int most) {
         if (!word.matches("\\d{1,9}") || Integer.parseInt(word) < least || Integer.parseInt(word) > most) {
-            throw new IllegalArgumentException(option + ": '" + word + "' is no number from " + least + " to " + most);
+            throw new IllegalArgumentException(
+                    option + ": '" + word + "' is not a number from " + least + " to " + most);
         }
         return Integer.parseInt(word);
     }
 
-    /** Given in seconds. */
+    /** Parses a value in seconds, and returns it in ms. */
     Optional<Long> millis(String option) {
         return text(option).map(word -> {
             double seconds = word.matches("\\d*\\.?\\d+") ? Double.parseDouble(word) : 0;
             if (seconds < LEAST_SECONDS || seconds > MOST_SECONDS) {
-                throw new IllegalArgumentException(option + ": '" + word + "' is no time from " + LEAST_SECONDS + " to "
-                        + MOST_SECONDS + " seconds");
+                throw new IllegalArgumentException(option + ": '" + word + "' is not a duration from " + LEAST_SECONDS
+                        + " to " + MOST_SECONDS + " seconds");
             }
             return Math.round(seconds * 1000);
         });
     }
 
-    /** Given with commas, in any case. */
+    /** Parses a comma-separated list, ignoring case. */
     <T> Optional<List<T>> list(String option, Function<String, T> meaning) {
         return text(option).map(text -> {
             List<T> all = Stream.of(text.toLowerCase(Locale.ROOT).split(",", -1))
                     .map(meaning)
                     .toList();
             if (Set.copyOf(all).size() < all.size()) {
-                throw new IllegalArgumentException(option + ": " + text + " names something twice");
+                throw new IllegalArgumentException(option + ": " + text + " contains a duplicate");
             }
             return all;
         });

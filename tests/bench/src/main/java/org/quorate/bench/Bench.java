@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.quorate.bench.micro.MicroRun;
 import org.quorate.system.Prerequisites;
 
-/** The command {@code tests/bench/run}. */
+/** Implements the command {@code tests/bench/run}. */
 public final class Bench {
     private static final int USAGE_ERROR = 64;
 
@@ -21,7 +21,7 @@ public final class Bench {
         try {
             options = Options.parse(args);
         } catch (IllegalArgumentException e) {
-            System.err.println("bench: " + e.getMessage() + "\nbench/run --help lists the options");
+            System.err.println("bench: " + e.getMessage() + "\ntests/bench/run --help lists the options");
             System.exit(USAGE_ERROR);
             return;
         }
@@ -51,7 +51,7 @@ public final class Bench {
             }
         }
         System.out.printf(
-                "%d nodes in namespaces on one bridge, %d CPUs, %d round(s), %.1f s a measurement%n%s%n",
+                "%d nodes in namespaces on one bridge, %d CPUs, %d round(s), %.1f s per measurement%n%s%n",
                 options.nodes(),
                 Runtime.getRuntime().availableProcessors(),
                 options.rounds(),
@@ -62,17 +62,18 @@ public final class Bench {
 
     private static String fileSystems(Options options) {
         return options.originalPmxcfs()
-                        .map(program -> program + " beside real corosync, quorate pmxcfs beside Quorate")
-                        .orElse("quorate pmxcfs on each node, beside real corosync or Quorate")
+                        .map(program -> program + " on corosync nodes, quorate pmxcfs on Quorate nodes")
+                        .orElse("quorate pmxcfs on each node, with corosync or Quorate")
                 + "; through the mount of node 1";
     }
 
     private static String clients(Options options) {
         String ofDaemons = options.controlSocket()
-                ? "clients of daemons: corosync by libcpg, Quorate by the control socket's cpg stream"
+                ? "clients of daemons: corosync through libcpg, Quorate through the control socket's cpg stream"
                 : "clients of daemons: the same C program on libcpg";
         return options.kinds().stream().allMatch(kind -> kind.program().isDaemon())
                 ? ofDaemons
-                : ofDaemons + "; embedded and JGroups: a Java program that is the node, JGroups always without crypto";
+                : ofDaemons
+                        + "; embedded and JGroups: a Java program that embeds the node, JGroups always without crypto";
     }
 }

@@ -7,7 +7,10 @@ import org.quorate.system.Cluster;
 import org.quorate.system.Deadline;
 import org.quorate.system.NativeCpgClient;
 
-/** What the program on libcpg could do if daemons cost nothing, beside what it does in a ring. */
+/**
+ * Measures the rate that the libcpg client could reach if the daemons cost nothing, and compares it with the rate in a
+ * ring.
+ */
 final class ClientLimitRun {
     private static final String GROUP = "bench";
 
@@ -35,14 +38,17 @@ final class ClientLimitRun {
         }
     }
 
-    /** Messages a second: one client sends, all take, and the sender does both in one thread. */
+    /**
+     * Returns the upper bound in messages per second. One client sends, all clients receive, and the sender does both
+     * in one thread.
+     */
     static double bound(NativeCpgClient.Cost cost, int clients, int processors) {
         double ofSender = 1e9 / (cost.sendingNanos() + cost.takingNanos());
         double ofMachine = processors * 1e9 / (cost.sendingNanos() + clients * cost.takingNanos());
         return Math.min(ofSender, ofMachine);
     }
 
-    /** By size, on a ring of the sender's node alone. */
+    /** Measures the client's CPU time for each message size, on a ring of only the sender's node. */
     private static Map<Integer, NativeCpgClient.Cost> costs(Trial trial) {
         long millis = trial.options().floodMillis();
         Map<Integer, NativeCpgClient.Cost> costs = new LinkedHashMap<>();
@@ -57,11 +63,11 @@ final class ClientLimitRun {
                                 () -> !client.members().isEmpty());
                 for (int size : trial.options().sizes()) {
                     client.expect(size);
-                    // the virtual machine compiles
+                    // The first run warms up the JVM.
                     client.cost(millis, size);
                     costs.put(size, client.cost(millis, size));
                 }
-                // fails if a message was damaged
+                // This call fails if a message was corrupted.
                 client.account();
             }
         }

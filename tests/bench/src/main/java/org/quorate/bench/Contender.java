@@ -6,22 +6,22 @@ import java.util.stream.Stream;
 import org.quorate.system.Kind;
 
 /**
- * What is compared: one column.
+ * A configuration that the benchmark compares, shown as one column.
  *
- * @param kinds of the nodes, from node 1 on
+ * @param kinds the implementation of each node, starting with node 1
  */
 record Contender(String heading, Program program, List<Kind> kinds) {
 
-    /** What runs on each node. */
+    /** The program that runs on each node. */
     enum Program {
         DAEMON,
-        /** What the flight recorder costs. */
+        /** The daemon without its flight recorder, which shows what the recorder costs. */
         UNRECORDED_DAEMON,
-        /** Applications that are the nodes themselves. */
+        /** An application that embeds a Quorate node. */
         EMBEDDED,
-        /** The sender is a member like most: its messages go by the sequencer on the last node. */
+        /** JGroups with an ordinary member as the sender. Its messages go through the sequencer on the last node. */
         JGROUPS,
-        /** The sender is the sequencer, and has its own messages back without the network. */
+        /** JGroups with the sequencer as the sender, which receives its own messages without the network. */
         JGROUPS_SEQUENCER;
 
         boolean isDaemon() {
@@ -29,7 +29,7 @@ record Contender(String heading, Program program, List<Kind> kinds) {
         }
     }
 
-    /** By its word in {@code --kinds}. */
+    /** Parses a word of {@code --kinds}. */
     static Contender named(String word, int nodes) {
         List<Kind> ours = Collections.nCopies(nodes, Kind.QUORATE);
         return switch (word) {
@@ -57,7 +57,7 @@ record Contender(String heading, Program program, List<Kind> kinds) {
                     .toList();
         }
         if (!word.matches("\\d\\d?\\+\\d\\d?")) {
-            throw new IllegalArgumentException("--kinds: there is no kind '" + word + "'");
+            throw new IllegalArgumentException("--kinds: unknown kind '" + word + "'");
         }
         String[] counts = word.split("\\+");
         return Stream.concat(

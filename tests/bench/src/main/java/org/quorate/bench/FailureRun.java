@@ -11,7 +11,7 @@ import org.quorate.system.Deadline;
 import org.quorate.system.RingSettings;
 import org.quorate.system.Streams;
 
-/** Rings of three nodes, at default timeouts, while links, packets, processes and machines fail. */
+/** Measures rings of three nodes, at default timeouts, while links, packets, processes and machines fail. */
 final class FailureRun {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration YOUTH = Duration.ofSeconds(10);
@@ -81,9 +81,12 @@ final class FailureRun {
         return cluster.joinGroupByLibcpg("bench", 1, 2, 3);
     }
 
-    /** Starts as many rings as the young cuts need; the last of them gets the old ones. */
+    /**
+     * Measures link cuts. It starts as many rings as the cuts of new links need, and cuts old links in the last of
+     * them.
+     */
     private void measureCuts(RingSettings settings) {
-        // corosync needs seconds for each
+        // corosync needs several seconds for each cut.
         int cuts = trial.options().cuts().orElse(trial.contender().hasCorosync() ? 2 : 10);
         int youngLeft = Math.ceilDiv(cuts, 2);
         int youngRings = 0;
@@ -103,7 +106,7 @@ final class FailureRun {
                     trial.putWorst("young link cut: new rings", youngRings);
                     cutOld(cluster, clients, cuts / 2, YOUTH.minus(age(linksReady)));
                 }
-                // Across rings that not all were in, streams may differ.
+                // The streams may differ after a membership change in which not all nodes took part.
                 if (rings(cluster) == ringsBefore) {
                     Streams.awaitDelivered(clients, clients.getFirst().account().count(), LIMIT);
                     Streams.assertEqual(clients);
@@ -128,7 +131,10 @@ final class FailureRun {
         trial.putWorst("old link cut: new rings", rings(cluster) - ringsBefore);
     }
 
-    /** The link that carries the data is cut while node 1 sends one message after the other, and mended when messages flow again. */
+    /**
+     * Cuts the link that carries the data while node 1 sends one message at a time, and restores it when messages flow
+     * again.
+     */
     private void cut(Cluster cluster, List<CpgClient> clients, String when) {
         AtomicBoolean isCut = new AtomicBoolean();
         CompletableFuture<Long> longest =
@@ -141,7 +147,7 @@ final class FailureRun {
         cluster.awaitLinks(LIMIT, BOTH_LINKS);
     }
 
-    /** In ns, up to a series that was begun after the cut. */
+    /** Returns the longest round trip in ns, up to the end of a series that began after the cut. */
     private static long longestRoundTrip(CpgClient client, AtomicBoolean isCut) {
         long longest = 0;
         boolean isLast = false;
@@ -184,7 +190,10 @@ final class FailureRun {
         trial.putWorst("loss: links down", (double) (linkDowns(cluster) - downsBefore));
     }
 
-    /** Messages a second at node 2 while node 1 sends flat out. What is left then gets a clean network, and must arrive. */
+    /**
+     * Returns the messages per second at node 2 while node 1 sends as fast as possible. The remaining messages are then
+     * sent without loss, and must arrive.
+     */
     private static double rate(Cluster cluster, Traffic traffic, int size, int percent, long millis) {
         cluster.faults().losePercent(percent);
         long started = traffic.startFlood(millis, size);
@@ -196,7 +205,10 @@ final class FailureRun {
         return count / seconds;
     }
 
-    /** Of an idle ring, at any moment of its heartbeats, until the others say that they have quorum without node 3. */
+    /**
+     * Measures the time from a fault of node 3 until the others log quorum without it. The ring is idle, and the fault
+     * comes at a random point of the heartbeat interval.
+     */
     private void measureLeaving(Cluster cluster, String row, Runnable fault) {
         Deadline.in(Duration.ofMillis(ThreadLocalRandom.current().nextLong(1000, 2000)))
                 .elapse();

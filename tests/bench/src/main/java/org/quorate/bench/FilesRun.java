@@ -17,8 +17,8 @@ import org.quorate.system.PmxcfsNode;
 import org.quorate.system.RealCorosync;
 
 /**
- * The cluster file system of three nodes, through the mount of node 1: what a program on a node waits for, and how long a node takes that
- * comes with nothing into a tree of 100 MB.
+ * Measures pmxcfs on three nodes through the mount of node 1: the latencies that a local program sees, and how long an
+ * empty node takes to join a database of 100 MB.
  */
 final class FilesRun {
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -64,7 +64,7 @@ final class FilesRun {
     private void measureRows(PmxcfsNode node, PmxcfsNode newcomer) throws IOException {
         Path directory = Files.createDirectory(node.path("bench"));
         byte[] small = new byte[SMALL];
-        // the virtual machines compile
+        // This warms up the JVMs.
         repeat(count -> Files.write(directory.resolve("warm" + count % WRITERS), small));
 
         if (trial.wants(Row.NEW)) {
@@ -147,7 +147,7 @@ final class FilesRun {
         return trial.options().floodMillis() / 1e3;
     }
 
-    /** Once after the other for the length of a measurement; what each took, in ns. */
+    /** Repeats an access for the length of one measurement, and returns the duration of each in ns. */
     private List<Long> repeat(Access access) {
         List<Long> times = new ArrayList<>();
         long end = System.nanoTime() + trial.options().floodMillis() * 1_000_000;

@@ -7,7 +7,7 @@ import org.quorate.simulation.SimulatedClusterBuilder;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.SimulationObserver;
 
-/** How long the checks take that a node makes after each input; tests/bench/README.md says how to run it. */
+/** Measures the invariant checks that a node runs after each input. tests/bench/README.md says how to run it. */
 public final class InvariantCost {
     private static final int CHECKS = 20_000_000;
     private static final int ROUNDS = 7;

@@ -10,18 +10,18 @@ import org.quorate.system.FloodCheck;
 import org.quorate.system.MessagePattern;
 
 /**
- * What to measure.
+ * The options of a benchmark run.
  *
- * @param rounds         rings of each kind for each crypto setting
- * @param floodMillis    length of one measurement
- * @param pings          round trips measured in each ring
- * @param sizes          message sizes of the floods, bytes
- * @param kinds          kinds of ring, alternated
- * @param controlSocket  whether Quorate is driven by its control socket instead of libcpg
- * @param cuts           of a link in each round; empty for as many as suit the kind
- * @param lossPercents   shares of datagrams that are dropped
- * @param lossMillis     length of one flood under loss
- * @param originalPmxcfs what runs beside real corosync in place of our file system
+ * @param rounds the number of rings of each kind for each crypto setting
+ * @param floodMillis the length of one measurement
+ * @param pings the number of round trips measured in each ring
+ * @param sizes the message sizes of the floods, in bytes
+ * @param kinds the kinds of ring, which are measured in alternation
+ * @param controlSocket whether Quorate is driven through its control socket instead of libcpg
+ * @param cuts the number of link cuts in each round, or empty for the default of each kind
+ * @param lossPercents the percentages of datagrams that are dropped
+ * @param lossMillis the length of one flood under loss
+ * @param originalPmxcfs the program that runs on corosync nodes instead of Quorate's pmxcfs
  */
 record Options(
         Suite suite,
@@ -41,29 +41,29 @@ record Options(
 
     static final String USAGE = """
             usage: tests/bench/run [--failures | --files | --client-limit | --micro] [OPTION…]
-              (none of them)    the speed of a sound ring; rows start, idle, round-trip, throughput, memory
-              --failures        cut links, loss, stopped, killed and vanished nodes; rows cut, stop, kill, loss, cable, silence
+              (none of them)    the speed of a healthy ring; rows start, idle, round-trip, throughput, memory
+              --failures        link cuts, packet loss, and stopped, killed or unplugged nodes; rows cut, stop, kill, loss, cable, silence
               --files           the cluster file system; rows new, replaced, writers, read (these four: small), pieces, large
-              --client-limit    what the program on libcpg can itself send and take, beside the rate reached
-              --micro           codecs, crypto and assembly by JMH; takes only --seconds and --quick
+              --client-limit    the highest rate of the libcpg client itself, compared with the rate in a ring
+              --micro           codecs, crypto and reassembly, with JMH; takes only --seconds and --quick
 
               --rows LIST       only these rows
-              --kinds LIST      a column each, with ratios to the first; default real,quorate
+              --kinds LIST      one column each, with ratios to the first; default real,quorate
                                   real, quorate, unrecorded (Quorate without its flight recorder)
-                                  1+2, 2+1, …: so many of corosync, then so many of Quorate; or a letter a node, as qcc
-                                  for a sound ring also embedded, jgroups, jgroups-sequencer: applications that are the nodes
+                                  1+2, 2+1, …: the numbers of corosync and Quorate nodes; or one letter per node, such as qcc
+                                  for a healthy ring also embedded, jgroups, jgroups-sequencer: applications that embed a node
               --crypto LIST     none, aes256 (with sha256), aes128 (with sha1); default none,aes256
               --rounds N        rings of each kind and crypto setting, default 3; medians over them are printed
               --seconds S       length of one measurement, default 3
               --quick           one round of one second each
               --sizes LIST      message sizes in bytes, default 64,1400,8192,61440,1048576; fewer for other tables
-              --nodes N         3 to 16, default 3; for a sound ring and --client-limit
+              --nodes N         3 to 16, default 3; for a healthy ring and --client-limit
               --pings N         round trips measured in each ring, default 2000
-              --control         drive Quorate by its control socket's cpg stream instead of the program on libcpg
-              --cuts N          link cuts a round, half of them within 10 s of a start; default 10, with corosync 2
-              --loss LIST       per cent of datagrams lost, default 1,5
+              --control         drive Quorate through its control socket's cpg stream instead of the libcpg client
+              --cuts N          link cuts per round, half of them within 10 s of a start; default 10, with corosync 2
+              --loss LIST       percentages of datagrams lost, default 1,5
               --loss-seconds S  length of each flood under loss, default as --seconds
-              --original-pmxcfs FILE  with --files: nodes of real corosync run this program
+              --original-pmxcfs FILE  with --files: corosync nodes run this pmxcfs
             """;
 
     private static final Set<String> FLAGS =
@@ -82,7 +82,7 @@ record Options(
             "--loss-seconds",
             "--original-pmxcfs");
 
-    /** A crypto setting by its cipher. */
+    /** A crypto setting, named after its cipher. */
     enum Crypto {
         NONE("none", "none"),
         AES256("aes256", "sha256"),
@@ -100,8 +100,8 @@ record Options(
             return Stream.of(values())
                     .filter(crypto -> crypto.cipher.equals(word))
                     .findAny()
-                    .orElseThrow(() ->
-                            new IllegalArgumentException("--crypto: '" + word + "' is none of none, aes256, aes128"));
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "--crypto: '" + word + "' is not one of none, aes256, aes128"));
         }
     }
 
@@ -141,7 +141,7 @@ record Options(
                 .orElse(Suite.RING);
         for (String option : arguments.given()) {
             if (!suite.takes(option)) {
-                throw new IllegalArgumentException(option + " does not go with " + suite.title());
+                throw new IllegalArgumentException(option + " cannot be used with " + suite.title());
             }
         }
         return suite;
@@ -163,10 +163,10 @@ record Options(
     private static Path originalPmxcfs(String file, List<Contender> kinds) {
         Path program = Path.of(file).toAbsolutePath();
         if (!Files.isRegularFile(program) || !Files.isExecutable(program)) {
-            throw new IllegalArgumentException("--original-pmxcfs: " + file + " is no executable file");
+            throw new IllegalArgumentException("--original-pmxcfs: " + file + " is not an executable file");
         }
         if (kinds.stream().noneMatch(Contender::hasCorosync)) {
-            throw new IllegalArgumentException("--original-pmxcfs: none of --kinds has a node of real corosync");
+            throw new IllegalArgumentException("--original-pmxcfs: no ring in --kinds has a corosync node");
         }
         return program;
     }

@@ -8,13 +8,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Every number measured, and their medians side by side. */
+/** Collects all measured values, and prints their medians side by side. */
 final class Results {
     private final List<Contender> contenders;
     private final Map<Options.Crypto, Map<String, Map<Contender, List<Double>>>> values =
             new EnumMap<>(Options.Crypto.class);
 
-    /** @param contenders in the order of their columns; ratios are to the first */
+    /**
+     * Creates an empty table.
+     *
+     * @param contenders the columns in order; ratios are relative to the first
+     */
     Results(List<Contender> contenders) {
         this.contenders = List.copyOf(contenders);
     }
@@ -29,7 +33,7 @@ final class Results {
                 .computeIfAbsent(contender, k -> new ArrayList<>());
     }
 
-    /** For a row that shows the highest of all values, not their median. */
+    /** Adds a value to a row that shows the maximum instead of the median. */
     void addWorst(Options.Crypto crypto, String what, Contender contender, double value) {
         List<Double> row = row(crypto, "worst " + what, contender);
         double worst = row.isEmpty() ? value : Math.max(value, row.removeFirst());

@@ -12,7 +12,7 @@ import org.quorate.system.ClusterNode;
 import org.quorate.system.CpgClient;
 import org.quorate.system.Deadline;
 
-/** One sound ring, measured from its start. Applications that are the nodes have only the rows that need no daemon. */
+/** Measures one healthy ring from its start. Applications that embed a node have only the rows that need no daemon. */
 final class RingRun {
     private static final String GROUP = "bench";
 
@@ -46,7 +46,8 @@ final class RingRun {
         if (trial.wants(Row.THROUGHPUT)) {
             trial.options().sizes().forEach(size -> measureThroughput(traffic, size));
         }
-        // Seconds after its start a JVM still compiles; a node that runs for months does not.
+        // A JVM is still compiling seconds after its start, unlike a node that has run for months, so these rows are
+        // measured again.
         measureIdle("later idle CPU a node, %");
         measureRoundTrip(traffic, "later round trip 64 B");
         if (hasDaemons && trial.wants(Row.MEMORY)) {
@@ -65,7 +66,7 @@ final class RingRun {
         }
     }
 
-    /** A client on each node, that of node 1 first. */
+    /** Joins one client on each node to the group, and returns them with that of node 1 first. */
     private List<CpgClient> join() {
         int nodes = trial.options().nodes();
         int[] ids = IntStream.rangeClosed(1, nodes).toArray();
@@ -84,7 +85,11 @@ final class RingRun {
         };
     }
 
-    /** @param ids the sequencer first */
+    /**
+     * Joins the JGroups applications.
+     *
+     * @param ids the node ids, with the sequencer first
+     */
     private List<CpgClient> joinJGroups(int[] ids) {
         String sequencer = cluster.node(ids[0]).address();
         return cluster

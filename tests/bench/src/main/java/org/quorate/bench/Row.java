@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What {@code --rows} chooses: a measurement, with all lines of the table that come of it. */
+/** A measurement that {@code --rows} can select. It may produce several lines of the table. */
 enum Row {
     START(Suite.RING),
     IDLE(Suite.RING),
@@ -35,7 +35,7 @@ enum Row {
         return Stream.of(values()).filter(row -> row.suite == suite).toList();
     }
 
-    /** Those that a word of {@code --rows} stands for. */
+    /** Returns the rows that a word of {@code --rows} stands for. */
     static List<Row> named(String word, Suite suite) {
         if (suite == Suite.FILES && word.equals("small")) {
             return List.of(NEW, REPLACED, WRITERS, READ);
@@ -43,7 +43,7 @@ enum Row {
         List<Row> found =
                 of(suite).stream().filter(row -> row.word().equals(word)).toList();
         if (found.isEmpty()) {
-            throw new IllegalArgumentException("--rows: '" + word + "' is none of "
+            throw new IllegalArgumentException("--rows: '" + word + "' is not one of "
                     + of(suite).stream().map(Row::word).collect(Collectors.joining(", ")));
         }
         return found;

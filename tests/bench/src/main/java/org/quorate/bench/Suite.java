@@ -2,7 +2,7 @@ package org.quorate.bench;
 
 import java.util.List;
 
-/** The tables that there are; a run makes one. */
+/** The benchmark suites. A run measures one suite and prints its table. */
 enum Suite {
     RING(
             "",
@@ -16,7 +16,7 @@ enum Suite {
     CLIENT_LIMIT("--client-limit", List.of(64, 1400), "--kinds --crypto --rounds --sizes --nodes"),
     MICRO("--micro", List.of(), "");
 
-    /** That asks for it. */
+    /** The option that selects this suite. */
     final String option;
 
     final List<Integer> defaultSizes;
@@ -33,8 +33,8 @@ enum Suite {
                 || List.of(option, "--seconds", "--quick").contains(given);
     }
 
-    /** For messages. */
+    /** Returns the name of the suite for error messages. */
     String title() {
-        return this == RING ? "the ring's rows" : option;
+        return this == RING ? "the default benchmark" : option;
     }
 }

@@ -6,28 +6,34 @@ import org.quorate.system.CpgClient;
 import org.quorate.system.Deadline;
 import org.quorate.system.Streams;
 
-/** Messages from the first client of a group. Each client verifies their order, size and content, and must get all of them. */
+/**
+ * Sends messages from the first client of a group. Each client verifies their order, size and content, and must receive
+ * all of them.
+ */
 record Traffic(List<CpgClient> clients) {
     static final int PING_BYTES = 64;
 
     private static final Duration DRAIN_LIMIT = Duration.ofMinutes(2);
     private static final long WARM_UP_MILLIS = 3000;
 
-    /** What arrived at the second client, and in how long from the start of sending. */
+    /** What arrived at the second client, and the time from the start of sending until the last delivery. */
     record Flood(long messages, long bytes, double seconds) {
         double rate() {
             return messages / seconds;
         }
     }
 
-    /** A size as rows have it. */
+    /** Formats a message size for a row label. */
     static String name(int size) {
         return size % (1 << 20) == 0
                 ? size / (1 << 20) + " MiB"
                 : size % 1024 == 0 ? size / 1024 + " KiB" : size + " B";
     }
 
-    /** Every kind gets it: page faults, slow start of the window and compilation are not what is compared. */
+    /**
+     * Warms up the ring. Every kind gets this, because page faults, the slow start of the window and JIT compilation
+     * are not what is compared.
+     */
     void warmUp(Options options) {
         long millis = options.floodMillis();
         flood(Math.clamp(WARM_UP_MILLIS, millis, 3 * millis), options.sizes().getFirst());
@@ -40,17 +46,18 @@ record Traffic(List<CpgClient> clients) {
         return times;
     }
 
-    /** Sends flat out and waits until every client has everything. */
+    /** Sends as fast as possible, and waits until every client has received everything. */
     Flood flood(long millis, int size) {
         long started = startFlood(millis, size);
         Deadline.in(Duration.ofMillis(millis)).elapse();
         drain();
         CpgClient.Account account = clients.get(1).account();
-        // All kinds of client read the monotonic clock. From the first delivery on would flatter one that reads late.
+        // All kinds of client read the monotonic clock. Measuring from the first delivery would favor a client that
+        // starts reading late.
         return new Flood(account.count(), account.bytes(), (account.lastNanos() - started) / 1e9);
     }
 
-    /** Returns the monotonic time of the start; {@link #drain} must follow. */
+    /** Starts a flood, and returns the monotonic time of its start. The caller must call {@link #drain} afterwards. */
     long startFlood(long millis, int size) {
         prepare(size);
         long started = System.nanoTime();
@@ -58,7 +65,7 @@ record Traffic(List<CpgClient> clients) {
         return started;
     }
 
-    /** Messages of this flood at the second client so far. */
+    /** Returns how many messages of this flood the second client has received so far. */
     long delivered() {
         return clients.get(1).account().count();
     }
@@ -81,7 +88,7 @@ record Traffic(List<CpgClient> clients) {
             long count = client.account().count();
             if (count != sent) {
                 throw new AssertionError(
-                        "the client of " + client.node() + " was delivered " + count + " messages of " + sent);
+                        "the client of " + client.node() + " received " + count + " of " + sent + " messages");
             }
         }
     }

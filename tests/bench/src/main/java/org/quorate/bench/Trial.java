@@ -5,21 +5,21 @@ import org.quorate.system.Cluster;
 import org.quorate.system.Kind;
 import org.quorate.system.RingSettings;
 
-/** One turn of one contender with one crypto setting, and where its figures go. */
+/** One round of one contender with one crypto setting, and the table that collects its results. */
 record Trial(Options options, Contender contender, Options.Crypto crypto, Results results) {
 
-    /** Default timeouts. */
+    /** Returns the ring's settings, with default timeouts. */
     RingSettings settings() {
         RingSettings settings = RingSettings.defaults().withCrypto("nss", crypto.cipher, crypto.hash);
         return contender.program() == Contender.Program.UNRECORDED_DAEMON ? settings.withoutRecording() : settings;
     }
 
-    /** The contender's nodes, not started. */
+    /** Returns a cluster of the contender's nodes, which are not started yet. */
     Cluster cluster(RingSettings settings) {
         return Cluster.of("bench", settings, contender.kinds().toArray(Kind[]::new));
     }
 
-    /** Whether any of these rows is asked for. */
+    /** Returns whether any of these rows is selected. */
     boolean wants(Row... rows) {
         return Stream.of(rows).anyMatch(options.rows()::contains);
     }

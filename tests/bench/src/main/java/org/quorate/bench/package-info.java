@@ -1,4 +1,4 @@
-/** Measures rings of both kinds in equal namespaces, alternating, and prints medians and ratios. */
+/** Measures corosync and Quorate rings alternately in identical namespaces, and prints medians and ratios. */
 @NullMarked
 package org.quorate.bench;
 

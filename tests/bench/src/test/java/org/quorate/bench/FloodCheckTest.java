@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.system.FloodCheck;
 import org.quorate.system.MessagePattern;
 
-/** Here, where it needs neither root nor a ring. */
+/** Tests {@link FloodCheck} in this module, where a test needs neither root nor a ring. */
 class FloodCheckTest {
     private final MessagePattern pattern = new MessagePattern(FloodCheck.MAX_SIZE);
     private final FloodCheck check = new FloodCheck();

@@ -43,17 +43,17 @@ class OptionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            --crypto rot13                  | --crypto: 'rot13' is none of
+            --crypto rot13                  | --crypto: 'rot13' is not one of
             --rounds                        | --rounds needs a value
-            --nodes 17                      | --nodes: '17' is no number from 3 to 16
-            --seconds NaN                   | --seconds: 'NaN' is no time
+            --nodes 17                      | --nodes: '17' is not a number from 3 to 16
+            --seconds NaN                   | --seconds: 'NaN' is not a duration
             --nodes 4 --kinds 1+2           | 1+2 has 3 nodes, but the rings have 4
-            --kinds real,real               | names something twice
-            --files --nodes 4               | --nodes does not go with --files
-            --files --failures              | --files does not go with --failures
+            --kinds real,real               | contains a duplicate
+            --files --nodes 4               | --nodes cannot be used with --files
+            --files --failures              | --files cannot be used with --failures
             --failures --kinds jgroups      | jgroups has no daemon
-            --rows kill                     | 'kill' is none of start, idle
-            --files --original-pmxcfs /     | / is no executable file
+            --rows kill                     | 'kill' is not one of start, idle
+            --files --original-pmxcfs /     | / is not an executable file
             """)
     void saysWhatIsWrong(String words, String message) {
         assertThatIllegalArgumentException()

@@ -21,8 +21,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Lists all commands with their options. Picocli and pvecm have tables of them. The parsers of corosync's tools and of the daemons have
- * none, so they are asked about each candidate: every letter and digit, every long option in the help text, and every stored option.
+ * Lists all commands with their options. Picocli and pvecm have tables of them. The parsers of corosync's tools and of
+ * the daemons have none, so they are probed with each candidate: every letter and digit, every long option in the help
+ * text, and every stored option.
  */
 final class CommandNames {
     /** These commands parse the whole command line before they act. */

@@ -11,7 +11,7 @@ import org.quorate.embedded.EmbeddedNode;
 import org.quorate.embedded.EmbeddedSettings;
 import org.quorate.system.CpgClient;
 
-/** An application that is a node of Quorate itself. */
+/** A benchmark application that embeds a Quorate node. */
 public final class EmbeddedApplication implements GroupListener {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -19,7 +19,7 @@ public final class EmbeddedApplication implements GroupListener {
 
     private EmbeddedApplication() {}
 
-    /** Argument: the corosync.conf. */
+    /** Takes the path of the corosync.conf as its only argument. */
     public static void main(String[] arguments) throws Exception {
         EmbeddedApplication application = new EmbeddedApplication();
         try (EmbeddedNode node = EmbeddedNode.start(EmbeddedSettings.of(Path.of(arguments[0])))) {

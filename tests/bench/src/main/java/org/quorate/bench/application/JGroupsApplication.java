@@ -9,15 +9,19 @@ import org.jgroups.Receiver;
 import org.jgroups.View;
 import org.quorate.system.CpgClient;
 
-/** An application with total order by JGroups. The member that joins first is the coordinator, and so the sequencer. */
+/**
+ * A benchmark application that gets total order from JGroups. The member that joins first is the coordinator, and
+ * therefore the sequencer.
+ */
 public final class JGroupsApplication implements Receiver {
     /**
-     * What may be sent and not have come back. SEQUENCER keeps all of that, and nothing else holds a sender back for the sake of the
-     * sequencer's own queue. Twice the credits of the stack's flow control, so that the window is not what sets the pace.
+     * The limit of bytes that have been sent but not yet delivered back. SEQUENCER buffers all of them, and nothing
+     * else throttles a sender to protect the sequencer's queue. The limit is twice the credits of the stack's flow
+     * control, so that this window does not set the pace.
      */
     private static final int WINDOW_BYTES = 4 << 20;
 
-    /** What a message takes of the window beside its content: headers and objects. */
+    /** The bytes of the window that a message uses in addition to its content, for headers and objects. */
     private static final int OVERHEAD_BYTES = 256;
 
     private final LineProtocol lines = new LineProtocol();
@@ -28,10 +32,10 @@ public final class JGroupsApplication implements Receiver {
         this.channel = channel;
     }
 
-    /** Arguments: a name, its address, the coordinator's address. */
+    /** Takes three arguments: a name, its own address and the coordinator's address. */
     public static void main(String[] arguments) throws Exception {
         System.setProperty("java.net.preferIPv4Stack", "true");
-        // else it finds SLF4J, which has no provider here, and its warnings are lost
+        // Otherwise JGroups would use SLF4J, which has no provider here, and its warnings would be lost.
         System.setProperty("jgroups.use.jdk_logger", "true");
         System.setProperty("bench.address", arguments[1]);
         System.setProperty("bench.coordinator", arguments[2]);

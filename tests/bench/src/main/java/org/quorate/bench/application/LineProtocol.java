@@ -13,7 +13,10 @@ import org.quorate.system.CpgClient;
 import org.quorate.system.FloodCheck;
 import org.quorate.system.MessagePattern;
 
-/** Speaks as cpg-client.c does by standard input and output, as far as a benchmark asks: join, expect, flood, ping, reset, report. */
+/**
+ * Implements the line protocol of cpg-client.c on standard input and output, as far as the benchmark needs it: join,
+ * expect, flood, ping, reset and report.
+ */
 final class LineProtocol {
     /** Joins a group, whose events then go to {@link #onMessage} and {@link #onMembers}. */
     interface Joining {
@@ -21,7 +24,9 @@ final class LineProtocol {
     }
 
     interface Sender {
-        /** Waits while senders are held back; the array is the caller's again afterwards. */
+        /**
+         * Sends a message, and blocks while flow control holds senders back. The caller may reuse the array afterwards.
+         */
         void send(byte[] content) throws Exception;
     }
 
@@ -31,16 +36,16 @@ final class LineProtocol {
     private @Nullable Sender sender;
     private long sequence;
 
-    // ---- under this object's lock
+    // This object's lock guards the following fields.
     private final FloodCheck check = new FloodCheck();
     private long count;
     private long bytes;
     private long firstNanos;
     private long lastNanos;
 
-    /** Obeys until the input ends. */
+    /** Executes commands until the input ends. */
     void serve(Joining joining) throws Exception {
-        // The harness learns of a failure by the end of the process.
+        // The harness detects a failure by the exit of the process.
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
             failure.printStackTrace();
             Runtime.getRuntime().halt(1);
@@ -137,7 +142,10 @@ final class LineProtocol {
                                 nanos[times - 1]));
     }
 
-    /** A group has one sender, so what is delivered to one who pings is the echo. */
+    /**
+     * Counts and verifies a delivery. A group has only one sender, so a message that is delivered during a ping is the
+     * ping's own.
+     */
     synchronized void onMessage(byte[] buffer, int offset, int length) {
         lastNanos = System.nanoTime();
         if (count++ == 0) {

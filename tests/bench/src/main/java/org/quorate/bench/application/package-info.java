@@ -1,4 +1,4 @@
-/** Programs that are a node and its client in one process, and speak as cpg-client.c does. */
+/** Contains programs that are a node and its client in one process, and speak the line protocol of cpg-client.c. */
 @NullMarked
 package org.quorate.bench.application;
 

@@ -8,7 +8,7 @@ import org.quorate.base.wire.CpgMessageReassembler;
 import org.quorate.knet.packet.DataPacket;
 import org.quorate.knet.receive.PeerReceiveState;
 
-/** One message put together from fragments that come in order. */
+/** Measures the reassembly of one message from fragments that arrive in order. */
 @State(Scope.Thread)
 public class AssemblyBenchmark {
     private static final int DATAGRAMS = 48;
@@ -25,7 +25,7 @@ public class AssemblyBenchmark {
             new CpgMessageReassembler(new CpgMessageReassembler.MemoryBudget(1 << 24));
     private final byte[] part = new byte[PART_BYTES];
 
-    /** With the headers and the window of duplicates. */
+    /** Reassembles a knet message, including the headers and the duplicate check. */
     @Benchmark
     public byte[] knet60KiB() {
         seq = seq % 0xFFFF + 1;
@@ -37,7 +37,7 @@ public class AssemblyBenchmark {
             }
         }
         if (length != DATAGRAMS * DATAGRAM_PAYLOAD) {
-            throw new IllegalStateException("message " + seq + " is not whole: " + length);
+            throw new IllegalStateException("message " + seq + " is incomplete: " + length);
         }
         sender.markDelivered(seq);
         return sender.message();
@@ -52,6 +52,6 @@ public class AssemblyBenchmark {
                     : i < PARTS ? CpgMessageReassembler.CONTINUED : CpgMessageReassembler.LAST;
             whole = assembly.add(1, 1, PARTS * PART_BYTES, type, part, 0, PART_BYTES);
         }
-        return Objects.requireNonNull(whole, "the message is not whole");
+        return Objects.requireNonNull(whole, "the message is incomplete");
     }
 }

@@ -9,7 +9,7 @@ import org.quorate.totem.wire.DecodeResult;
 import org.quorate.totem.wire.McastMessage;
 import org.quorate.totem.wire.OrfToken;
 
-/** The headers that every packet of a sound ring has, each encoded and decoded again. */
+/** Measures encoding and decoding the headers that every packet of a healthy ring has. */
 @State(Scope.Thread)
 public class CodecBenchmark {
     private final byte[] buffer = new byte[1400];
@@ -41,7 +41,7 @@ public class CodecBenchmark {
 
     private static void demand(boolean isDecoded) {
         if (!isDecoded) {
-            throw new IllegalStateException("what was encoded is refused");
+            throw new IllegalStateException("the encoded header cannot be decoded");
         }
     }
 }

@@ -9,10 +9,10 @@ import org.quorate.base.RandomSource;
 import org.quorate.config.CryptoParameters;
 import org.quorate.knet.crypto.PacketCrypto;
 
-/** One packet with aes256 and sha256. */
+/** Measures encrypting and decrypting one packet with aes256 and sha256. */
 @State(Scope.Thread)
 public class CryptoBenchmark {
-    /** That sealing overwrites before and behind the packet. */
+    /** The number of bytes before and after the packet that sealing overwrites. */
     private static final int MARGIN = 16;
 
     private static final int BUFFER_BYTES = 1 << 16;
@@ -47,7 +47,7 @@ public class CryptoBenchmark {
     @Benchmark
     public int open() {
         int length = crypto.open(wire, 0, wireLength, clear);
-        // a refusal would be quicker
+        // A rejected packet would be faster, and falsify the result.
         if (length != bytes) {
             throw new IllegalStateException("opening " + bytes + " bytes gave " + length);
         }

@@ -16,20 +16,26 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** Runs the benchmarks of this package, each in a virtual machine that compiles as the daemon's does, and OpenSSL beside the crypto. */
+/**
+ * Runs the benchmarks of this package, each in a JVM with the daemon's compiler settings, and compares the crypto with
+ * OpenSSL.
+ */
 public final class MicroRun {
     private static final int WARM_UPS = 2;
     private static final int ITERATIONS = 3;
 
     private MicroRun() {}
 
-    /** @param millis that each benchmark is measured for, after two thirds of that to warm up */
+    /**
+     * Runs the benchmarks and prints their results.
+     *
+     * @param millis how long each benchmark is measured, after a warm-up of two thirds of that time
+     */
     public static void measure(long millis, PrintStream out) {
         Collection<RunResult> results = run(TimeValue.milliseconds(millis / ITERATIONS));
         long seconds = Math.max(1, millis / ITERATIONS / 1000);
         Map<Integer, Double> hmacNanos = new HashMap<>();
-        out.printf(
-                "one core, the daemon's compiler settings; OpenSSL: aes-256-cbc, hmac(sha256), one after the other%n%n");
+        out.printf("one core, the daemon's compiler settings; OpenSSL: aes-256-cbc, hmac(sha256), in sequence%n%n");
         out.printf("  %-22s %10s %8s %8s %8s %8s %7s%n", "", "ns", "MB/s", "AES", "HMAC", "both", "ratio");
         for (RunResult result : results) {
             String name = result.getParams().getBenchmark().replaceFirst(".*\\.(\\w+)Benchmark\\.", "$1 ");
@@ -76,7 +82,7 @@ public final class MicroRun {
                         "@" + jvm.resolve("common.args"),
                         "@" + jvm.resolve("daemon.args"),
                         "-XX:CompilerDirectivesFile=" + jvm.resolve("compiler.json"),
-                        // JMH's own use
+                        // JMH itself uses sun.misc.Unsafe.
                         "--sun-misc-unsafe-memory-access=allow")
                 .build();
         try {

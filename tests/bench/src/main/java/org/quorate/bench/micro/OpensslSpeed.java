@@ -6,11 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What {@code openssl speed} does on one core, by the clock on the wall as JMH measures. */
+/** Runs {@code openssl speed} on one core. It measures wall-clock time, as JMH does. */
 final class OpensslSpeed {
     private OpensslSpeed() {}
 
-    /** For one block of so many bytes, in ns. */
+    /** Returns the time for one block of this size, in ns. */
     static double nanos(int bytes, long seconds, String... algorithm) {
         List<String> command = new ArrayList<>(List.of(
                 "openssl",
@@ -26,13 +26,13 @@ final class OpensslSpeed {
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            // +F:number:algorithm:bytes a second
+            // The result line has the form +F:number:algorithm:bytes per second.
             return output.lines()
                     .filter(line -> line.startsWith("+F:"))
                     .map(line -> bytes * 1e9 / Double.parseDouble(line.substring(line.lastIndexOf(':') + 1)))
                     .findFirst()
-                    .orElseThrow(
-                            () -> new IllegalStateException(String.join(" ", command) + " gave no figure: " + output));
+                    .orElseThrow(() ->
+                            new IllegalStateException(String.join(" ", command) + " printed no result: " + output));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot run " + String.join(" ", command), e);
         }

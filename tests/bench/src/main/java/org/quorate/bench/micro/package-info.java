@@ -1,4 +1,4 @@
-/** Microbenchmarks by JMH of what a node does for each packet. */
+/** Contains JMH microbenchmarks of the work that a node does for each packet. */
 @NullMarked
 package org.quorate.bench.micro;
 
