@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.quorate.agent.ReadOnlyHttpServer;
 import org.quorate.diagnosis.fact.ClusterFacts;
 
-/** The page in a real browser, with imagined clusters. Pictures of it are left in target/dashboard. */
+/**
+ * Tests the dashboard in a real browser, with the facts of fake clusters. Screenshots are saved in target/dashboard.
+ */
 class DashboardTest {
     private static final String HOSTILE =
             "<img src=//192.0.2.1/x onerror=\"window.hacked=1\"></script>'&amp;" + "W".repeat(60);
@@ -43,7 +45,7 @@ class DashboardTest {
         }
     }
 
-    /** First, so that the page does not ask a server that is gone. */
+    /** Leaves the page first, so that it does not query a server that has been closed. */
     @AfterEach
     void leave() {
         browser.open("about:blank");
@@ -81,7 +83,7 @@ class DashboardTest {
                     .isLessThanOrEqualTo(screen.width);
             assertThat(browser.evaluate("document.querySelector('#next').getBoundingClientRect().bottom + scrollY")
                             .asInt())
-                    .as("end of the five answers, %s", screen)
+                    .as("bottom of the five tiles, %s", screen)
                     .isBetween(100, screen.height);
         }
     }
@@ -92,17 +94,17 @@ class DashboardTest {
         browser.await("#quorate[data-level=ok]", "3 of 3 votes");
         browser.await("#members[data-level=ok]", "All 3 nodes");
         browser.await("#links[data-level=ok]", "None");
-        browser.await("#changed", "read corosync.conf again");
+        browser.await("#changed", "reloaded corosync.conf");
         browser.await("#next", "the loss of any 1 node");
         assertFitsEachScreen("healthy");
 
         cluster.set(new ImaginedCluster(3, true, "pve"));
-        browser.await("#members[data-level=failure]", "pve3 is out: the engine does not run");
+        browser.await("#members[data-level=failure]", "pve3 is missing: corosync is not running");
         browser.await("#quorate", "2 of 3 votes");
         browser.await("#links[data-level=failure]", "Links 0 and 1 to pve3 are down");
-        browser.await("#changed", "went on without pve3");
-        browser.await("#next[data-level=warning]", "One more node lost means no quorum");
-        browser.await("[data-node='2']", "the file system of pve2");
+        browser.await("#changed", "continued without pve3");
+        browser.await("#next[data-level=warning]", "Losing one more node means no quorum");
+        browser.await("[data-node='2']", "pmxcfs on pve2");
         browser.await("#matrix [data-level=warning]", "24% lost");
         browser.await("[data-code] .command", "corosync");
         browser.click("[data-code] [data-copy]");
@@ -150,7 +152,7 @@ class DashboardTest {
                         .asInt())
                 .isZero();
         assertThat(browser.requests()).contains(url + "events").allMatch(request -> request.startsWith(url));
-        // other tests change this machine's interfaces, upon which a browser drops its connections
+        // Other tests change this machine's interfaces, which makes the browser drop its connections.
         assertThat(browser.complaints()).allMatch(complaint -> complaint.contains(Browser.NETWORK_CHANGED));
     }
 
@@ -158,7 +160,7 @@ class DashboardTest {
     void withoutItsNodeThePageKnowsNothing() throws IOException {
         show(new ImaginedCluster(3, false, "pve"));
         servers.removeLast().close();
-        browser.await("#outage", "What stands below is from");
+        browser.await("#outage", "The data below is from");
         assertThat(browser.evaluate("document.querySelectorAll('.answers > [data-level=unknown]').length")
                         .asInt())
                 .isEqualTo(5);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.client.FencingToken;
 
-/** The examples of docs/java/examples do what they are said to do, on a ring of both kinds. */
+/** The examples in docs/java/examples work as documented, on a ring of corosync and Quorate nodes. */
 class ExamplesTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(60);
 
@@ -35,8 +35,8 @@ class ExamplesTest extends InteropTest {
                 second.tell("2");
                 first.await("17");
                 third.await(
-                        "not now: 1000 (map 'example-counter': given up before all members confirmed the operation; "
-                                + "this part of the cluster has no quorum)");
+                        "not now: 1000 (map 'example-counter': timed out before all members confirmed the operation; "
+                                + "this partition has no quorum)");
                 cluster.healAndAwaitRingOfAll(CHANGE);
                 third.await("17");
 

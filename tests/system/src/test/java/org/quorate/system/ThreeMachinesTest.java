@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** From three bare machines to a cluster, and what its first days bring. */
+/** Builds a cluster from three bare machines, and tests the common operations on it. */
 class ThreeMachinesTest extends MachineStory {
     private static final String CLASSIC = "PVECM_CLASSIC=1 ";
 
@@ -24,7 +24,7 @@ class ThreeMachinesTest extends MachineStory {
         three.output("printf '127.0.0.1 localhost\\n127.0.1.1 pvhp3\\n' >/etc/hosts");
         MachineRoom.inParallel(room.all(), MachineRoom::install);
         assertThat(refused(three, "pvecm create lab"))
-                .contains("In line 2 of /etc/hosts replace 127.0.1.1 by this machine's address, such as 10.77.0.3");
+                .contains("In line 2 of /etc/hosts replace 127.0.1.1 with this machine's address, such as 10.77.0.3");
         three.output("sed -i s/127.0.1.1/10.77.0.3/ /etc/hosts; systemctl enable --now pve-cluster");
 
         one.output(
@@ -48,7 +48,8 @@ class ThreeMachinesTest extends MachineStory {
     @Step(from = "installed", to = "installed")
     @Order(2)
     void aMachineAloneAnswersAsRecorded() throws IOException {
-        // its service has the machine's lock while it makes the first keys, and a command says so if it has to wait
+        // The service holds the machine's lock while it creates the first keys, and a command prints a line if it has
+        // to wait for it.
         one.await("test -e /etc/pve/local/pve-ssl.pem");
         assertThat(RecordedCommand.of("cli-standalone.txt"))
                 .hasSize(32)
@@ -71,9 +72,9 @@ class ThreeMachinesTest extends MachineStory {
         List<RecordedCommand> join = RecordedCommand.of("live-join.txt");
         join.stream().takeWhile(command -> command.exit() != 0).forEach(command -> command.replay(room, ""));
         two.output(add(two) + " --classic");
-        // the service copies the joiner's key under the machine's lock, which no recorded command has waited for
+        // The service copies the new node's key under the machine's lock, which no recorded command had to wait for.
         one.await("grep -q root@pvhp2 /root/.ssh/authorized_keys2");
-        // from the joiner's first look to where the recorded run stops a node
+        // This replays from the new node's first command up to where the recorded run stops a node.
         join.stream()
                 .dropWhile(command -> command.machine() != 2)
                 .takeWhile(command -> !command.line().contains("--force"))
@@ -115,7 +116,7 @@ class ThreeMachinesTest extends MachineStory {
     @Step(from = "oneNode", to = "oneNode")
     @Order(5)
     void aJoinThatMustFailNamesTheCauseAndChangesNothing() {
-        assertRefused(two, typed("wrong") + "pvecm add 10.77.0.1" + links(two), "not root's password");
+        assertRefused(two, typed("wrong") + "pvecm add 10.77.0.1" + links(two), "wrong root password");
         assertThat(one.journal()).contains("authentication failure; rhost=10.77.0.2 user=root@pam");
         assertRefused(two, add(two) + " --fingerprint " + "AB:".repeat(31) + "AB", "Fingerprint not verified");
         assertRefused(two, add(two) + " --nodeid 1", "nodeid 1 already used by node 'pvhp1'");
@@ -144,7 +145,7 @@ class ThreeMachinesTest extends MachineStory {
         assertRefused(two, add(two), "link 1 from pvhp1: nothing arrives");
         two.network().filterInput(List.of());
         two.network().setMtu(0, 1400);
-        assertRefused(two, add(two), "link 0 from pvhp1: 1500 bytes, its MTU, do not arrive");
+        assertRefused(two, add(two), "link 0 from pvhp1: 1500 bytes (that node's MTU) do not arrive");
         two.network().setMtu(0, 1500);
         one.network().filterInput(List.of("udp dport 5406 drop"));
         assertRefused(two, add(two), "link 1 to pvhp1: no answer from UDP port 5406");
@@ -265,13 +266,13 @@ class ThreeMachinesTest extends MachineStory {
         two.pullThePlug();
         three.pullThePlug();
         one.await("corosync-quorumtool -s | grep -q '^Nodes: *1$'");
-        // the file system hears of it after the engine
+        // pmxcfs learns of the loss of quorum later than corosync.
         one.await("grep -q '\"quorate\": 0' /etc/pve/.members");
         assertThat(refused(one, "touch /etc/pve/alone")).contains("Permission denied");
         assertThat(refused(one, "pvecm delnode pvhp3")).contains("run 'pvecm expected 1'");
-        assertThat(refused(one, "pvecm expected 1")).contains("could split the cluster");
+        assertThat(refused(one, "pvecm expected 1")).contains("could cause a split brain");
         assertInTheManual(one.output("echo yes | pvecm expected 1 && touch /etc/pve/alone"));
-        // the third machine misses this version, and would end with its old one
+        // The third machine misses this version, and its corosync would exit with the old one.
         one.output(
                 "perl -pe 's/(config_version: )(\\d+)/$1.($2+1)/e' /etc/pve/corosync.conf >/etc/pve/corosync.conf.new");
         two.powerOn();
@@ -283,7 +284,7 @@ class ThreeMachinesTest extends MachineStory {
         three.powerOn();
         three.awaitBoot();
         assertOneCluster(one, two, three);
-        three.output("test -e /etc/pve/alone && journalctl -u corosync | grep 'took version'");
+        three.output("test -e /etc/pve/alone && journalctl -u corosync | grep 'fetched version'");
     }
 
     @Test
@@ -301,7 +302,7 @@ class ThreeMachinesTest extends MachineStory {
         assertGoesOnWithout(two, one);
         one.powerOn();
         one.awaitBoot();
-        // the file system looks for its engine once a second
+        // pmxcfs tries to connect to corosync once per second.
         one.await("grep -q '\"quorate\": 1' /etc/pve/.members");
         assertGoesOnWithout(one, two);
         two.powerOn();
@@ -319,7 +320,7 @@ class ThreeMachinesTest extends MachineStory {
         one.await("! test -e /etc/corosync/qdevice && ! systemctl is-active corosync-qdevice");
     }
 
-    /** docs/operating/pvecm.md shows this output. */
+    /** Asserts that docs/operating/pvecm.md shows this output. */
     private static void assertInTheManual(String output) throws IOException {
         UnaryOperator<String> steady = text -> text.replaceAll(
                         "(?m)(?<=^Date:|^Ring ID:|^Config Version:|fingerprint is|/backup/config-).*|(?<=: |\\? )yes$| +$",
