@@ -7,14 +7,14 @@ import org.quorate.engine.NodeEvent;
 import org.quorate.runtime.HostNodeOutputs;
 import org.quorate.runtime.NodeLog;
 import org.quorate.runtime.host.StateDirectory;
-import org.quorate.runtime.net.LinkSocketManager;
+import org.quorate.runtime.net.LinkSockets;
 
 /** Carries out the side effects of an embedded node on its machine. */
 final class EmbeddedNodeOutputs extends HostNodeOutputs {
     EmbeddedNodeOutputs(
             NodeLog log,
             StateDirectory state,
-            LinkSocketManager sockets,
+            LinkSockets sockets,
             String configurationFile,
             HostEnvironment host,
             ConfigurationResult.Accepted accepted) {

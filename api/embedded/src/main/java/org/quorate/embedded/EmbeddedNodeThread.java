@@ -27,7 +27,7 @@ import org.quorate.runtime.SlowClientBackpressure;
 import org.quorate.runtime.host.SecureRandomSource;
 import org.quorate.runtime.host.StateDirectory;
 import org.quorate.runtime.ipc.InProcessSessions;
-import org.quorate.runtime.net.LinkSocketManager;
+import org.quorate.runtime.net.LinkSockets;
 
 /** The thread that runs an embedded node from start to stop, together with all of the node's resources. */
 final class EmbeddedNodeThread {
@@ -111,7 +111,7 @@ final class EmbeddedNodeThread {
         EpollDescriptorPoller readiness = new EpollDescriptorPoller(epoll);
         NodeTaskQueue queue = opened(resources, new NodeTaskQueue(readiness));
         ForwardingLinkSocketListener linkEvents = new ForwardingLinkSocketListener();
-        LinkSocketManager sockets = opened(resources, new LinkSocketManager(epoll, log, linkEvents));
+        LinkSockets sockets = opened(resources, new LinkSockets(epoll, log, linkEvents));
         MonotonicClock clock = new MonotonicClock();
         EmbeddedNodeOutputs outputs = new EmbeddedNodeOutputs(log, state, sockets, file, machine, accepted);
         Node node = new Node(

@@ -4,7 +4,7 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
-import org.quorate.services.ServiceManager;
+import org.quorate.services.ServiceEngines;
 import org.quorate.totem.Totem;
 
 /**
@@ -30,7 +30,7 @@ final class GracefulShutdown {
     private final Totem totem;
     private final IntConsumer leave;
     private final Timer step;
-    private @Nullable ServiceManager services;
+    private @Nullable ServiceEngines services;
     private boolean begun;
     private int status;
     private long drainEndNanos = -1;
@@ -48,7 +48,7 @@ final class GracefulShutdown {
         this.step = timers.create("unload services", this::step);
     }
 
-    void connect(ServiceManager allServices) {
+    void connect(ServiceEngines allServices) {
         services = allServices;
     }
 

@@ -24,7 +24,7 @@ import org.quorate.knet.DatagramSender;
 import org.quorate.knet.HostStatus;
 import org.quorate.knet.Knet;
 import org.quorate.knet.SendError;
-import org.quorate.services.ServiceManager;
+import org.quorate.services.ServiceEngines;
 import org.quorate.services.ServiceStartResult;
 import org.quorate.services.cfg.ShutdownNegotiation;
 import org.quorate.services.framework.MemberLeases;
@@ -62,7 +62,7 @@ public final class Node {
     private final SchedulingGaps schedulingGaps = new SchedulingGaps();
     private final RingNetwork network;
     private final Totem totem;
-    private final ServiceManager services;
+    private final ServiceEngines services;
     private final ConfigurationApplier configurationApplier;
     private final GracefulShutdown gracefulShutdown;
     private final CpgClients cpgClients;
@@ -166,7 +166,7 @@ public final class Node {
                 configurationApplier,
                 gracefulShutdown,
                 this::exit);
-        services = new ServiceManager(nodeId, cmap, addresses, timers, log, totem, host, allowsUnsafeQuorum(cmap));
+        services = new ServiceEngines(nodeId, cmap, addresses, timers, log, totem, host, allowsUnsafeQuorum(cmap));
         if (leases != null) {
             leases.connect(services.votequorum().lease());
         }
@@ -611,7 +611,7 @@ public final class Node {
     }
 
     /** Returns the services, for handling the requests of local clients. */
-    public ServiceManager services() {
+    public ServiceEngines services() {
         return services;
     }
 

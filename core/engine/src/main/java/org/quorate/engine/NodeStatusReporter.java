@@ -12,7 +12,7 @@ import org.quorate.config.Transport;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.knet.HostStatus;
 import org.quorate.knet.LinkStatus;
-import org.quorate.services.ServiceManager;
+import org.quorate.services.ServiceEngines;
 import org.quorate.services.framework.ServiceId;
 
 /** Builds the quorum and link status of this node for the tools. */
@@ -22,7 +22,7 @@ final class NodeStatusReporter {
     private final Cmap cmap;
     private final ConfiguredAddresses addresses;
     private final RingNetwork network;
-    private final ServiceManager services;
+    private final ServiceEngines services;
 
     NodeStatusReporter(
             int nodeId,
@@ -30,7 +30,7 @@ final class NodeStatusReporter {
             Cmap cmap,
             ConfiguredAddresses addresses,
             RingNetwork network,
-            ServiceManager services) {
+            ServiceEngines services) {
         this.nodeId = nodeId;
         this.configuration = configuration;
         this.cmap = cmap;

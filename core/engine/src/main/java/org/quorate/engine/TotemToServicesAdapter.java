@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
-import org.quorate.services.ServiceManager;
+import org.quorate.services.ServiceEngines;
 import org.quorate.totem.ConfigurationChange;
 import org.quorate.totem.TotemGroup;
 import org.quorate.totem.TotemListener;
@@ -12,7 +12,7 @@ import org.quorate.totem.TotemListener;
 /** Passes Totem's deliveries to the services, and membership changes to subscribers. */
 final class TotemToServicesAdapter implements TotemListener {
     private final NodeOutputs outputs;
-    private @Nullable ServiceManager services;
+    private @Nullable ServiceEngines services;
     private @Nullable GracefulShutdown gracefulShutdown;
     private int[] left = {};
 
@@ -20,7 +20,7 @@ final class TotemToServicesAdapter implements TotemListener {
         this.outputs = outputs;
     }
 
-    void connect(ServiceManager allServices, GracefulShutdown orderlyStop) {
+    void connect(ServiceEngines allServices, GracefulShutdown orderlyStop) {
         services = allServices;
         gracefulShutdown = orderlyStop;
     }

@@ -311,9 +311,11 @@ final class ReloadTest {
         inMemoryNodeNetwork.run(12_000);
         assertThat(inMemoryNodeNetwork.station(1).members()).containsExactly(1, 2);
         assertThat(inMemoryNodeNetwork.station(1).lines)
-                .anySatisfy(line -> assertThat(line)
-                        .contains("node 3 (10.0.0.3 link 0)")
-                        .contains("packets that fail authentication: the sender has a different authkey, or has crypto disabled"));
+                .anySatisfy(
+                        line -> assertThat(line)
+                                .contains("node 3 (10.0.0.3 link 0)")
+                                .contains(
+                                        "packets that fail authentication: the sender has a different authkey, or has crypto disabled"));
     }
 
     @Test

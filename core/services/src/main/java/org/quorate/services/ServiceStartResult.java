@@ -2,7 +2,7 @@ package org.quorate.services;
 
 import org.quorate.config.error.ConfigurationError;
 
-/** The result of {@link ServiceManager#start}. */
+/** The result of {@link ServiceEngines#start}. */
 public sealed interface ServiceStartResult {
     /** All services are loaded. */
     record Started() implements ServiceStartResult {}

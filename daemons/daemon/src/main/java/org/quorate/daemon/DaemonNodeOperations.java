@@ -19,7 +19,7 @@ import org.quorate.engine.Node;
 import org.quorate.engine.PeerStatus;
 import org.quorate.runtime.EventLoopHook;
 import org.quorate.runtime.MonotonicClock;
-import org.quorate.runtime.net.LinkSocketManager;
+import org.quorate.runtime.net.LinkSockets;
 import org.quorate.services.report.VoteSummary;
 import org.quorate.services.votequorum.VotequorumInfo;
 
@@ -27,7 +27,7 @@ import org.quorate.services.votequorum.VotequorumInfo;
 final class DaemonNodeOperations implements NodeOperations, EventLoopHook {
     private final Node node;
     private final DaemonNodeOutputs outputs;
-    private final LinkSocketManager sockets;
+    private final LinkSockets sockets;
     private final LogSinks log;
     private final MonotonicClock clock;
     private final boolean simulatedFaults;
@@ -38,7 +38,7 @@ final class DaemonNodeOperations implements NodeOperations, EventLoopHook {
     DaemonNodeOperations(
             Node node,
             DaemonNodeOutputs outputs,
-            LinkSocketManager sockets,
+            LinkSockets sockets,
             LogSinks log,
             MonotonicClock clock,
             boolean simulatedFaults,

@@ -23,7 +23,7 @@ import org.quorate.posix.PosixException;
 import org.quorate.posix.local.SystemdNotify;
 import org.quorate.runtime.HostNodeOutputs;
 import org.quorate.runtime.host.StateDirectory;
-import org.quorate.runtime.net.LinkSocketManager;
+import org.quorate.runtime.net.LinkSockets;
 
 /**
  * Implements the outputs of the daemon's node: its effects on this machine, and the notifications for control socket
@@ -47,7 +47,7 @@ final class DaemonNodeOutputs extends HostNodeOutputs {
     };
 
     private final SystemdNotify systemd;
-    private final LinkSocketManager sockets;
+    private final LinkSockets sockets;
     private final @Nullable ExitWatcher exitWatcher;
     private final List<@Nullable CpgListener> cpgListeners = new ArrayList<>();
     private final Map<Long, Completion> completions = new HashMap<>();
@@ -59,7 +59,7 @@ final class DaemonNodeOutputs extends HostNodeOutputs {
     DaemonNodeOutputs(
             LogSinks log,
             StateDirectory state,
-            LinkSocketManager sockets,
+            LinkSockets sockets,
             SystemdNotify systemd,
             @Nullable ExitWatcher exitWatcher,
             String configurationFile,

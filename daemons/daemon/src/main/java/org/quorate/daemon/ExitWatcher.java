@@ -19,7 +19,7 @@ import org.quorate.base.log.LogSubsystem;
 import org.quorate.knet.PreparedDatagram;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.file.ExclusiveFileLock;
-import org.quorate.runtime.net.LinkSocketManager;
+import org.quorate.runtime.net.LinkSockets;
 
 /**
  * Keeps the exit notice in a file, and starts the process that sends it when this one has exited
@@ -108,11 +108,11 @@ final class ExitWatcher {
      * Replaces the notice. If the process dies during the update, the file is empty or has some complete lines of the
      * new notice.
      */
-    void update(List<PreparedDatagram> datagrams, LinkSocketManager sockets) {
+    void update(List<PreparedDatagram> datagrams, LinkSockets sockets) {
         HexFormat hex = HexFormat.of();
         StringBuilder lines = new StringBuilder();
         for (PreparedDatagram datagram : datagrams) {
-            LinkSocketManager.Route route = sockets.route(datagram.link(), datagram.hostId());
+            LinkSockets.Route route = sockets.route(datagram.link(), datagram.hostId());
             if (route != null) {
                 hex.formatHex(lines, route.local().toSockaddr()).append(' ');
                 hex.formatHex(lines, route.peer().toSockaddr()).append(' ');

@@ -34,7 +34,7 @@ import org.quorate.runtime.SlowClientBackpressure;
 import org.quorate.runtime.host.SecureRandomSource;
 import org.quorate.runtime.host.StateDirectory;
 import org.quorate.runtime.ipc.ServiceIpcServers;
-import org.quorate.runtime.net.LinkSocketManager;
+import org.quorate.runtime.net.LinkSockets;
 
 /**
  * Assembles and runs a node with everything that connects it to this machine, from the link sockets to the control
@@ -49,7 +49,7 @@ final class RunningNode implements AutoCloseable {
     private final LogSinks log;
     private final Epoll epoll;
     private final NodeTaskQueue requests;
-    private final LinkSocketManager sockets;
+    private final LinkSockets sockets;
     private final DaemonNodeOutputs outputs;
     private final NodeEventLoop loop;
     private final SystemdNotify systemd;
@@ -61,7 +61,7 @@ final class RunningNode implements AutoCloseable {
             LogSinks log,
             Epoll epoll,
             NodeTaskQueue requests,
-            LinkSocketManager sockets,
+            LinkSockets sockets,
             DaemonNodeOutputs outputs,
             NodeEventLoop loop,
             SystemdNotify systemd,
@@ -95,7 +95,7 @@ final class RunningNode implements AutoCloseable {
         EpollDescriptorPoller readiness = new EpollDescriptorPoller(epoll);
         NodeTaskQueue requests = new NodeTaskQueue(readiness);
         ForwardingLinkSocketListener linkEvents = new ForwardingLinkSocketListener();
-        LinkSocketManager sockets = new LinkSocketManager(epoll, log, linkEvents);
+        LinkSockets sockets = new LinkSockets(epoll, log, linkEvents);
         SystemdNotify systemd = SystemdNotify.fromEnvironment();
         DaemonNodeOutputs outputs = new DaemonNodeOutputs(
                 log,

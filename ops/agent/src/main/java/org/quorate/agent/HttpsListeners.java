@@ -36,7 +36,7 @@ final class HttpsListeners {
     private final OperatorConsole log;
     private final NodeAddresses nodes;
     private final Router router;
-    private final NodeCertificateKeyManager identity;
+    private final NodeCertificateSelector identity;
     private final SSLContext tls = SSLContext.getInstance("TLS");
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<IpAddress, HttpsServer> servers = new HashMap<>();
@@ -48,7 +48,7 @@ final class HttpsListeners {
         this.log = log;
         this.nodes = nodes;
         this.router = router;
-        this.identity = new NodeCertificateKeyManager(
+        this.identity = new NodeCertificateSelector(
                 () -> new ClusterCertificates(LinuxManagedHost.INSTANCE).served(LinuxManagedHost.INSTANCE.name()), log);
         tls.init(new KeyManager[] {identity}, new TrustManager[0], null);
     }

@@ -28,7 +28,7 @@ class BrokenNodeTest {
         this.directory = directory;
     }
 
-    private static String shown(NodeCertificateKeyManager identity) {
+    private static String shown(NodeCertificateSelector identity) {
         String alias = Objects.requireNonNull(identity.chooseEngineServerAlias("EC", null, null));
         return identity.getCertificateChain(alias)[0].getSubjectX500Principal().getName();
     }
@@ -37,7 +37,7 @@ class BrokenNodeTest {
     void theCertificateFollowsTheTreeAndOutlastsItsSilence() throws Exception {
         Path served = directory.resolve("pve-ssl.pem");
         AtomicReference<CompletableFuture<Path>> tree = new AtomicReference<>(new CompletableFuture<>());
-        NodeCertificateKeyManager identity = new NodeCertificateKeyManager(
+        NodeCertificateSelector identity = new NodeCertificateSelector(
                 () -> Objects.requireNonNull(tree.get()).join(), log::add);
         identity.prepare(directory.resolve("own.pem"), "lonely");
         assertThat(shown(identity)).contains("CN=lonely");

@@ -205,9 +205,7 @@ final class FsBackupTest {
                 assertThat(offline("restore", how)).isEqualTo(ExitCode.ERROR);
                 assertThat(console.err())
                         .containsAnyOf(
-                                bad + " is damaged: ",
-                                bad + " is empty: ",
-                                bad + " does not exist or is not readable");
+                                bad + " is damaged: ", bad + " is empty: ", bad + " does not exist or is not readable");
             }
         }
         assertThat(offline("restore", damaged.toString())).isEqualTo(ExitCode.ERROR);

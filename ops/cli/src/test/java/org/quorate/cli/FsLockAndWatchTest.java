@@ -142,7 +142,8 @@ final class FsLockAndWatchTest {
         Files.createFile(end);
         assertThat(status.get(20, TimeUnit.SECONDS)).isEqualTo(3);
         assertThat(warnings)
-                .contains("lock 'priv/lock/x' was lost while the command was running: another process may have taken it")
+                .contains(
+                        "lock 'priv/lock/x' was lost while the command was running: another process may have taken it")
                 .endsWith("lock 'priv/lock/x' is no longer held by this process, so it was not released");
         assertThat(other.list("priv/lock")).extracting(Listing.Line::path).containsExactly(LOCK);
     }

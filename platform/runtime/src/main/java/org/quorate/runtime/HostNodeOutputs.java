@@ -15,7 +15,7 @@ import org.quorate.engine.NodeOutputs;
 import org.quorate.engine.ReloadReadResult;
 import org.quorate.posix.PosixException;
 import org.quorate.runtime.host.StateDirectory;
-import org.quorate.runtime.net.LinkSocketManager;
+import org.quorate.runtime.net.LinkSockets;
 import org.quorate.services.framework.ServiceId;
 
 /**
@@ -28,7 +28,7 @@ public abstract class HostNodeOutputs implements NodeOutputs {
 
     private final NodeLog log;
     private final StateDirectory state;
-    private final LinkSocketManager sockets;
+    private final LinkSockets sockets;
     private final String configurationFile;
     private final HostEnvironment host;
     private final Cmap cmap;
@@ -49,7 +49,7 @@ public abstract class HostNodeOutputs implements NodeOutputs {
     protected HostNodeOutputs(
             NodeLog log,
             StateDirectory state,
-            LinkSocketManager sockets,
+            LinkSockets sockets,
             String configurationFile,
             HostEnvironment host,
             Cmap cmap,

@@ -8,7 +8,7 @@ import org.quorate.knet.SendError;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
 import org.quorate.runtime.net.LinkSocketListener;
-import org.quorate.runtime.net.LinkSocketManager;
+import org.quorate.runtime.net.LinkSockets;
 
 /**
  * The event loop of the single thread that owns the node. Each iteration waits for datagrams, requests or the next
@@ -26,7 +26,7 @@ public final class NodeEventLoop implements LinkSocketListener {
     private final Epoll epoll;
     private final EpollDescriptorPoller readiness;
     private final Node node;
-    private final LinkSocketManager sockets;
+    private final LinkSockets sockets;
     private final MonotonicClock clock;
     private final EventLoopHook[] parts;
     private final SchedulingStallDetector watch = new SchedulingStallDetector();
@@ -41,7 +41,7 @@ public final class NodeEventLoop implements LinkSocketListener {
             Epoll epoll,
             EpollDescriptorPoller readiness,
             Node node,
-            LinkSocketManager sockets,
+            LinkSockets sockets,
             MonotonicClock clock,
             List<EventLoopHook> parts) {
         this.epoll = epoll;

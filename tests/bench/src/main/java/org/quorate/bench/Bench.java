@@ -3,8 +3,8 @@ package org.quorate.bench;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.quorate.bench.micro.MicroRun;
-import org.quorate.system.Prerequisites;
+import org.quorate.bench.micro.MicrobenchmarkRunner;
+import org.quorate.system.SystemTestPrerequisites;
 
 /** Implements the command {@code tests/bench/run}. */
 public final class Bench {
@@ -14,39 +14,40 @@ public final class Bench {
 
     public static void main(String[] args) {
         if (List.of(args).contains("--help")) {
-            System.out.print(Options.USAGE);
+            System.out.print(BenchOptions.USAGE);
             return;
         }
-        Options options;
+        BenchOptions options;
         try {
-            options = Options.parse(args);
+            options = BenchOptions.parse(args);
         } catch (IllegalArgumentException e) {
             System.err.println("bench: " + e.getMessage() + "\ntests/bench/run --help lists the options");
             System.exit(USAGE_ERROR);
             return;
         }
         switch (options.suite()) {
-            case RING -> compare(options, RingRun::measure, clients(options));
-            case FAILURES -> compare(options, FailureRun::measure, clients(options));
-            case CLIENT_LIMIT -> compare(options, ClientLimitRun::measure, clients(options));
-            case FILES -> compare(options, FilesRun::measure, fileSystems(options));
-            case MICRO -> MicroRun.measure(options.floodMillis(), System.out);
+            case RING -> compare(options, RingBenchmark::measure, clients(options));
+            case FAILURES -> compare(options, FailoverBenchmark::measure, clients(options));
+            case CLIENT_LIMIT -> compare(options, ClientLimitBenchmark::measure, clients(options));
+            case FILES -> compare(options, PmxcfsBenchmark::measure, fileSystems(options));
+            case MICRO -> MicrobenchmarkRunner.measure(options.floodMillis(), System.out);
         }
         System.exit(0);
     }
 
-    private static void compare(Options options, Consumer<Trial> run, String method) {
-        Optional<String> missing = Prerequisites.missing();
+    private static void compare(BenchOptions options, Consumer<BenchRound> run, String method) {
+        Optional<String> missing = SystemTestPrerequisites.missing();
         if (missing.isPresent()) {
             System.err.println("bench: " + missing.get());
             System.exit(1);
         }
-        Results results = new Results(options.kinds());
-        for (Options.Crypto crypto : options.cryptos()) {
+        BenchResultTable results = new BenchResultTable(options.kinds());
+        for (BenchOptions.Crypto crypto : options.cryptos()) {
             for (int round = 1; round <= options.rounds(); round++) {
-                for (Contender contender : options.kinds()) {
-                    System.err.printf("round %d of %d, %s, %s%n", round, options.rounds(), crypto, contender.heading());
-                    run.accept(new Trial(options, contender, crypto, results));
+                for (BenchCandidate benchCandidate : options.kinds()) {
+                    System.err.printf(
+                            "round %d of %d, %s, %s%n", round, options.rounds(), crypto, benchCandidate.heading());
+                    run.accept(new BenchRound(options, benchCandidate, crypto, results));
                 }
             }
         }
@@ -60,14 +61,14 @@ public final class Bench {
         results.print(System.out);
     }
 
-    private static String fileSystems(Options options) {
+    private static String fileSystems(BenchOptions options) {
         return options.originalPmxcfs()
                         .map(program -> program + " on corosync nodes, quorate pmxcfs on Quorate nodes")
                         .orElse("quorate pmxcfs on each node, with corosync or Quorate")
                 + "; through the mount of node 1";
     }
 
-    private static String clients(Options options) {
+    private static String clients(BenchOptions options) {
         String ofDaemons = options.controlSocket()
                 ? "clients of daemons: corosync through libcpg, Quorate through the control socket's cpg stream"
                 : "clients of daemons: the same C program on libcpg";

@@ -6,13 +6,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.system.FloodCheck;
+import org.quorate.system.DeliveryVerifier;
 import org.quorate.system.MessagePattern;
 
-/** Tests {@link FloodCheck} in this module, where a test needs neither root nor a ring. */
+/** Tests {@link DeliveryVerifier} in this module, where a test needs neither root nor a ring. */
 class FloodCheckTest {
-    private final MessagePattern pattern = new MessagePattern(FloodCheck.MAX_SIZE);
-    private final FloodCheck check = new FloodCheck();
+    private final MessagePattern pattern = new MessagePattern(DeliveryVerifier.MAX_SIZE);
+    private final DeliveryVerifier check = new DeliveryVerifier();
 
     private byte[] message(long sequence, int size) {
         byte[] message = new byte[size];

@@ -23,11 +23,11 @@ final class BootedMachine implements AutoCloseable {
 
     private final Path image;
     private final Path directory;
-    private final Namespace namespace;
+    private final TestNetworkNamespace namespace;
     private @Nullable Process container;
     private @Nullable ProcessHandle leader;
 
-    BootedMachine(Path image, Path directory, Namespace namespace) {
+    BootedMachine(Path image, Path directory, TestNetworkNamespace namespace) {
         this.image = image;
         this.directory = directory;
         this.namespace = namespace;
@@ -37,7 +37,7 @@ final class BootedMachine implements AutoCloseable {
         return namespace.address(link);
     }
 
-    Namespace network() {
+    TestNetworkNamespace network() {
         return namespace;
     }
 
@@ -131,7 +131,8 @@ final class BootedMachine implements AutoCloseable {
     }
 
     private String console() {
-        return Command.of("tail", "-n", "30", directory.resolve("console").toString())
+        return ExternalCommand.of(
+                        "tail", "-n", "30", directory.resolve("console").toString())
                 .output();
     }
 
@@ -149,10 +150,10 @@ final class BootedMachine implements AutoCloseable {
     }
 
     /** Runs a command line in a root shell on the machine. */
-    Command.Outcome run(String line) {
+    ExternalCommand.Outcome run(String line) {
         // The line is encoded because Java would corrupt non-ASCII characters in an argument.
         String encoded = Base64.getEncoder().encodeToString(line.getBytes(UTF_8));
-        return Command.of(
+        return ExternalCommand.of(
                         "nsenter",
                         "-t",
                         Long.toString(Objects.requireNonNull(leader, "the machine is powered off")
@@ -172,7 +173,7 @@ final class BootedMachine implements AutoCloseable {
 
     /** Runs a command line that must succeed, and returns its standard output. */
     String output(String line) {
-        Command.Outcome outcome = run(line);
+        ExternalCommand.Outcome outcome = run(line);
         if (!outcome.succeeded()) {
             throw new AssertionError(this + "# " + line + '\n' + outcome.stdout() + outcome.stderr()
                     + "exited with status " + outcome.exit() + '\n' + journal());
@@ -200,10 +201,11 @@ final class BootedMachine implements AutoCloseable {
     public void close() throws IOException {
         pullThePlug();
         for (Path group : controlGroups()) {
-            Command.of("find", group.toString(), "-depth", "-type", "d", "-delete")
+            ExternalCommand.of("find", group.toString(), "-depth", "-type", "d", "-delete")
                     .run();
         }
-        Command.of("rm", "-rf", "--one-file-system", directory.toString()).output();
+        ExternalCommand.of("rm", "-rf", "--one-file-system", directory.toString())
+                .output();
     }
 
     @Override

@@ -62,8 +62,9 @@ final class Browser implements AutoCloseable {
     /** Returns why no browser can be started, or nothing if one can. */
     static Optional<String> missing() {
         return Stream.of("chromium", "chromedriver", "curl")
-                .filter(name ->
-                        !Command.of("sh", "-c", "command -v " + name).run().succeeded())
+                .filter(name -> !ExternalCommand.of("sh", "-c", "command -v " + name)
+                        .run()
+                        .succeeded())
                 .findFirst()
                 .map(name -> "it needs " + name);
     }
@@ -89,8 +90,9 @@ final class Browser implements AutoCloseable {
     }
 
     private void begin() {
-        Supplier<String> log = () ->
-                Command.of("cat", directory.resolve("driver.log").toString()).output();
+        Supplier<String> log =
+                () -> ExternalCommand.of("cat", directory.resolve("driver.log").toString())
+                        .output();
         Deadline.seconds(PATIENCE_SECONDS)
                 .await(
                         "chromedriver to listen",
@@ -238,7 +240,7 @@ final class Browser implements AutoCloseable {
                 .matcher(JSON.valueToTree(body).toString())
                 .replaceAll(found ->
                         found.group().chars().mapToObj("\\\\u%04x"::formatted).collect(Collectors.joining()));
-        Command.Outcome outcome = new Command(prefixed(
+        ExternalCommand.Outcome outcome = new ExternalCommand(prefixed(
                         "curl",
                         "-sS",
                         "--noproxy",
@@ -278,7 +280,7 @@ final class Browser implements AutoCloseable {
         Deadline.seconds(PATIENCE_SECONDS)
                 .await(
                         "the browser's files to be deleted",
-                        () -> Command.of("rm", "-rf", directory.toString())
+                        () -> ExternalCommand.of("rm", "-rf", directory.toString())
                                 .run()
                                 .succeeded());
     }

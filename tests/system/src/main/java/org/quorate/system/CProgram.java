@@ -48,7 +48,7 @@ enum CProgram {
             Path program = directory.resolve(name);
             List<String> command = new ArrayList<>(List.of("gcc", "-O2", "-o", program.toString(), file.toString()));
             command.addAll(libraries);
-            new Command(command).output();
+            new ExternalCommand(command).output();
             return program;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

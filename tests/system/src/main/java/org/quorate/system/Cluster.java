@@ -37,22 +37,22 @@ public final class Cluster implements AutoCloseable {
 
     private static final Map<String, Integer> USES = new ConcurrentHashMap<>();
 
-    private final Network network;
+    private final BridgedTestNetwork network;
     private final RingSettings settings;
     private final SequencedMap<Integer, ClusterNode> nodes = new LinkedHashMap<>();
     private final List<CpgClient> clients = new ArrayList<>();
-    private final List<Qnetd> arbiters = new ArrayList<>();
-    private final Map<Integer, Namespace> serverMachines = new HashMap<>();
-    private final List<Qdevice> devices = new ArrayList<>();
+    private final List<QnetdTestProcess> arbiters = new ArrayList<>();
+    private final Map<Integer, TestNetworkNamespace> serverMachines = new HashMap<>();
+    private final List<QdeviceTestProcess> devices = new ArrayList<>();
 
-    private Cluster(Network network, RingSettings settings) {
+    private Cluster(BridgedTestNetwork network, RingSettings settings) {
         this.network = network;
         this.settings = settings;
     }
 
     /** Prepares a ring whose files go to the directory {@code name}. */
-    public static Cluster of(String name, RingSettings settings, Kind... kinds) {
-        Network network = Network.withLinks(settings.links());
+    public static Cluster of(String name, RingSettings settings, NodeImplementation... kinds) {
+        BridgedTestNetwork network = BridgedTestNetwork.withLinks(settings.links());
         Cluster cluster = new Cluster(network, settings);
         try {
             cluster.addNodes(workDirectory().resolve(unique(name)), Arrays.asList(kinds));
@@ -77,7 +77,7 @@ public final class Cluster implements AutoCloseable {
                 .toAbsolutePath();
     }
 
-    private void addNodes(Path directory, List<Kind> kinds) {
+    private void addNodes(Path directory, List<NodeImplementation> kinds) {
         deleteTree(directory);
         byte[] authkey = authkey(1);
         List<Integer> ids = new ArrayList<>();
@@ -85,13 +85,13 @@ public final class Cluster implements AutoCloseable {
             ids.add(id);
         }
         for (int id : ids) {
-            Namespace namespace = network.addNamespace(id);
+            TestNetworkNamespace namespace = network.addNamespace(id);
             if (settings.ipv6()) {
                 namespace.addIpv6();
             }
             Path own = directory.resolve("node" + id);
-            ClusterNode node = switch (ORACLE_ONLY ? Kind.REAL : kinds.get(id - 1)) {
-                case REAL -> new RealCorosync(id, namespace, own);
+            ClusterNode node = switch (ORACLE_ONLY ? NodeImplementation.REAL : kinds.get(id - 1)) {
+                case REAL -> new CorosyncTestNode(id, namespace, own);
                 case QUORATE -> new QuorateNode(id, namespace, own);
             };
             node.writeFiles(settings.text(ids, own.toString()), authkey);
@@ -130,37 +130,38 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Starts corosync-qnetd for the ring's QDevices, on a separate machine. */
-    public Qnetd startQnetd() {
-        return startQnetd(Kind.REAL);
+    public QnetdTestProcess startQnetd() {
+        return startQnetd(NodeImplementation.REAL);
     }
 
     /** Works like {@link #startQnetd()}, but with the given implementation. */
-    public Qnetd startQnetd(Kind kind) {
-        return startQnetd(kind, Qnetd.MACHINE, "-s off");
+    public QnetdTestProcess startQnetd(NodeImplementation implementation) {
+        return startQnetd(implementation, QnetdTestProcess.MACHINE, "-s off");
     }
 
-    Qnetd startQnetd(Kind kind, int machine, String options) {
-        Qnetd arbiter = new Qnetd(
+    QnetdTestProcess startQnetd(NodeImplementation implementation, int machine, String options) {
+        QnetdTestProcess arbiter = new QnetdTestProcess(
                 serverMachines.computeIfAbsent(machine, network::addNamespace),
                 node(1).directory().resolveSibling("qnetd" + machine),
-                Qdevice.command(kind, "qnetd -f " + options));
+                QdeviceTestProcess.command(implementation, "qnetd -f " + options));
         arbiters.add(arbiter);
         return arbiter;
     }
 
     /** Starts the QDevice of a running node that is in a ring. */
-    public Qdevice startQdevice(int id) {
-        return startQdevice(Kind.REAL, id);
+    public QdeviceTestProcess startQdevice(int id) {
+        return startQdevice(NodeImplementation.REAL, id);
     }
 
     /** Works like {@link #startQdevice(int)}, but with the given implementation. */
-    public Qdevice startQdevice(Kind kind, int id) {
-        return startQdevice(kind, id, "");
+    public QdeviceTestProcess startQdevice(NodeImplementation implementation, int id) {
+        return startQdevice(implementation, id, "");
     }
 
-    Qdevice startQdevice(Kind kind, int id, String options) {
+    QdeviceTestProcess startQdevice(NodeImplementation implementation, int id, String options) {
         node(id).awaitTakesClients();
-        Qdevice device = new Qdevice(node(id), Qdevice.command(kind, "qdevice -f " + options));
+        QdeviceTestProcess device =
+                new QdeviceTestProcess(node(id), QdeviceTestProcess.command(implementation, "qdevice -f " + options));
         devices.add(device);
         return device;
     }
@@ -181,16 +182,18 @@ public final class Cluster implements AutoCloseable {
         return node;
     }
 
-    public Stream<RealCorosync> realNodes() {
-        return nodes.values().stream().filter(RealCorosync.class::isInstance).map(RealCorosync.class::cast);
+    public Stream<CorosyncTestNode> realNodes() {
+        return nodes.values().stream()
+                .filter(CorosyncTestNode.class::isInstance)
+                .map(CorosyncTestNode.class::cast);
     }
 
     public Stream<QuorateNode> quorateNodes() {
         return nodes.values().stream().filter(QuorateNode.class::isInstance).map(QuorateNode.class::cast);
     }
 
-    public Faults faults() {
-        return new Faults(network, this);
+    public NetworkFaultInjector faults() {
+        return new NetworkFaultInjector(network, this);
     }
 
     public void startAll() {
@@ -204,7 +207,7 @@ public final class Cluster implements AutoCloseable {
      */
     public Duration form() {
         startAll();
-        Membership ring = awaitRingOfAll(Duration.ofMinutes(1));
+        LoggedMembership ring = awaitRingOfAll(Duration.ofMinutes(1));
         long linksReady = nodes.values().stream()
                 .flatMap(node -> node.log().linesWith("Configured link number"))
                 .mapToLong(NodeLog::millis)
@@ -218,7 +221,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Waits until each of these nodes reports a ring of exactly these nodes, and returns that membership. */
-    public Membership awaitRing(Duration limit, int... ids) {
+    public LoggedMembership awaitRing(Duration limit, int... ids) {
         List<Integer> members = Arrays.stream(ids).boxed().toList();
         Deadline.in(limit)
                 .await(
@@ -240,7 +243,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    public Membership awaitRingOfAll(Duration limit) {
+    public LoggedMembership awaitRingOfAll(Duration limit) {
         return awaitRing(limit, idsOfAll());
     }
 
@@ -249,7 +252,7 @@ public final class Cluster implements AutoCloseable {
      * moment, corosync can be left permanently without an active link to one of them ({@link NodeLog#isBlindTo}). Such
      * a path is cut once more, which makes it come up properly.
      */
-    public Membership healAndAwaitRingOfAll(Duration limit) {
+    public LoggedMembership healAndAwaitRingOfAll(Duration limit) {
         faults().heal();
         List<Integer> all = List.copyOf(nodes.keySet());
         if (!Deadline.in(USUAL_MERGE).isMetBy(() -> areOneRing(all))) {
@@ -259,7 +262,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     private void cutBlindPathsOnceMore() {
-        Map<Faults.Route, Double> blind = blindPaths();
+        Map<NetworkFaultInjector.LinkPath, Double> blind = blindPaths();
         if (!blind.isEmpty()) {
             System.out.println(
                     "[interop] a corosync node has no active link to a host although a link is up; cutting again: "
@@ -270,14 +273,14 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    private Map<Faults.Route, Double> blindPaths() {
-        Map<Faults.Route, Double> blind = new HashMap<>();
+    private Map<NetworkFaultInjector.LinkPath, Double> blindPaths() {
+        Map<NetworkFaultInjector.LinkPath, Double> blind = new HashMap<>();
         for (ClusterNode node : nodes.values()) {
             for (ClusterNode other : nodes.values()) {
                 if (node.log().isBlindTo(other.id())) {
                     for (int link = 0; link < node.namespace().links(); link++) {
-                        blind.put(new Faults.Route(node.id(), other.id(), link), 1.0);
-                        blind.put(new Faults.Route(other.id(), node.id(), link), 1.0);
+                        blind.put(new NetworkFaultInjector.LinkPath(node.id(), other.id(), link), 1.0);
+                        blind.put(new NetworkFaultInjector.LinkPath(other.id(), node.id(), link), 1.0);
                     }
                 }
             }
@@ -301,11 +304,11 @@ public final class Cluster implements AutoCloseable {
     }
 
     public boolean areOneRing(List<Integer> ids) {
-        Optional<Membership> first = node(ids.getFirst()).log().lastMembership();
+        Optional<LoggedMembership> first = node(ids.getFirst()).log().lastMembership();
         return first.isPresent()
                 && first.get().members().equals(ids)
                 && ids.stream().allMatch(id -> {
-                    Optional<Membership> own = node(id).log().lastMembership();
+                    Optional<LoggedMembership> own = node(id).log().lastMembership();
                     return node(id).isRunning() && own.isPresent() && own.get().isSameRing(first.get());
                 });
     }
@@ -354,8 +357,8 @@ public final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         clients.forEach(CpgClient::close);
-        devices.forEach(Qdevice::kill);
-        arbiters.forEach(Qnetd::end);
+        devices.forEach(QdeviceTestProcess::kill);
+        arbiters.forEach(QnetdTestProcess::end);
         nodes.values().forEach(ClusterNode::endBestEffort);
         network.close();
     }

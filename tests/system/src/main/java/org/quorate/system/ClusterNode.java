@@ -12,16 +12,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A corosync or Quorate node of a test ring: a process with its own network namespace and files. */
-public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
+public abstract sealed class ClusterNode permits CorosyncTestNode, QuorateNode {
     private static final int STOP_SECONDS = 20 * Deadline.BUSY_MACHINE_FACTOR;
 
     private final int id;
-    private final Namespace namespace;
+    private final TestNetworkNamespace namespace;
     private final Path directory;
     private @Nullable Process process;
     private long synchronizationsBeforeStart;
 
-    ClusterNode(int id, Namespace namespace, Path directory) {
+    ClusterNode(int id, TestNetworkNamespace namespace, Path directory) {
         this.id = id;
         this.namespace = namespace;
         this.directory = directory;
@@ -37,7 +37,7 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
     public final NativeCpgClient openLibcpg(String traceName) {
         return new NativeCpgClient(
                 this,
-                beside(List.of(
+                asLocalClient(List.of(
                         CProgram.CPG_CLIENT.path().toString(), trace(traceName).toString())));
     }
 
@@ -84,16 +84,16 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
     public abstract boolean isQuorate();
 
     /** Returns the command that runs {@code words} in the namespaces of this node's local clients. */
-    abstract List<String> beside(List<String> words);
+    abstract List<String> asLocalClient(List<String> words);
 
     /** Runs a program, such as one of corosync's tools, as a local client of this node. */
-    final Command.Outcome run(String... words) {
-        return new Command(beside(List.of(words))).run();
+    final ExternalCommand.Outcome run(String... words) {
+        return new ExternalCommand(asLocalClient(List.of(words))).run();
     }
 
     /** Sets the expected votes with {@code corosync-quorumtool -e}. */
     public final void setExpectedVotes(int votes) {
-        Command.Outcome outcome = run("corosync-quorumtool", "-e", Integer.toString(votes));
+        ExternalCommand.Outcome outcome = run("corosync-quorumtool", "-e", Integer.toString(votes));
         if (!outcome.succeeded()) {
             throw new IllegalStateException(this + " refuses to expect " + votes + " votes: " + outcome.stderr());
         }
@@ -110,7 +110,7 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         return directory;
     }
 
-    final Namespace namespace() {
+    final TestNetworkNamespace namespace() {
         return namespace;
     }
 
@@ -151,7 +151,7 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
         }
         synchronizationsBeforeStart = synchronizations();
         try {
-            process = new ProcessBuilder(Command.asService(daemonCommand()))
+            process = new ProcessBuilder(ExternalCommand.asService(daemonCommand()))
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(
@@ -208,7 +208,7 @@ public abstract sealed class ClusterNode permits RealCorosync, QuorateNode {
     }
 
     final void signal(String name) {
-        Command.of("kill", "-" + name, Long.toString(pid())).output();
+        ExternalCommand.of("kill", "-" + name, Long.toString(pid())).output();
     }
 
     /** Waits for the process to exit after it was told to, and returns its exit status. */

@@ -37,7 +37,7 @@ final class ControlCpgClient implements CpgClient {
     private long hash = OrderHash.START;
     private long firstNanos;
     private long lastNanos;
-    private @Nullable FloodCheck check;
+    private @Nullable DeliveryVerifier check;
     private boolean ended;
     private @Nullable Throwable failure;
 
@@ -209,7 +209,7 @@ final class ControlCpgClient implements CpgClient {
         });
     }
 
-    private interface Sending {
+    private interface SendTask {
         void run() throws ClusterAccessException, InterruptedException;
     }
 
@@ -221,7 +221,7 @@ final class ControlCpgClient implements CpgClient {
         }
     }
 
-    private void startSender(Sending work) {
+    private void startSender(SendTask work) {
         awaitSender();
         sent = 0;
         sending = true;
@@ -266,7 +266,7 @@ final class ControlCpgClient implements CpgClient {
     }
 
     @Override
-    public Account account() {
+    public DeliverySummary account() {
         demandHealthy();
         synchronized (lock) {
             try {
@@ -277,7 +277,7 @@ final class ControlCpgClient implements CpgClient {
             if (check != null && !check.damage().isEmpty()) {
                 throw new AssertionError("the client of " + node + " was delivered " + check.damage());
             }
-            return new Account(count, bytes, OrderHash.text(hash), firstNanos, lastNanos);
+            return new DeliverySummary(count, bytes, OrderHash.text(hash), firstNanos, lastNanos);
         }
     }
 
@@ -326,7 +326,7 @@ final class ControlCpgClient implements CpgClient {
     public void expect(int size) {
         synchronized (lock) {
             if (check == null) {
-                check = new FloodCheck();
+                check = new DeliveryVerifier();
             }
             check.expect(size);
         }

@@ -22,7 +22,7 @@ public sealed interface CpgClient extends AutoCloseable permits NativeCpgClient,
      * @param firstNanos the monotonic time of the first delivery, as in {@link System#nanoTime}
      * @param lastNanos the monotonic time of the last delivery
      */
-    record Account(long count, long bytes, String hash, long firstNanos, long lastNanos) {}
+    record DeliverySummary(long count, long bytes, String hash, long firstNanos, long lastNanos) {}
 
     /** The times from sending a message until it is delivered to its sender, in ns. */
     record RoundTrip(long count, long min, long p50, long p90, long p99, long max) {}
@@ -54,14 +54,14 @@ public sealed interface CpgClient extends AutoCloseable permits NativeCpgClient,
     /** Returns how many messages the last finished {@link #send} or {@link #flood} handed to the node. */
     long sentCount();
 
-    Account account();
+    DeliverySummary account();
 
     void reset();
 
     RoundTrip ping(long count, int size);
 
     /**
-     * Verifies further deliveries with a {@link FloodCheck} for this size instead of hashing them, because hashing
+     * Verifies further deliveries with a {@link DeliveryVerifier} for this size instead of hashing them, because hashing
      * would dominate a benchmark. {@link #account} fails after a delivery that does not pass the check.
      */
     void expect(int size);

@@ -22,8 +22,8 @@ public final class HistoryClient implements AutoCloseable {
      */
     HistoryClient(ClusterNode node, Consumer<String> lines) {
         this.node = node;
-        process = ClientProcess.start(new ProcessBuilder(
-                        node.beside(List.of(CProgram.HISTORY_CLIENT.path().toString())))
+        process = ClientProcess.start(new ProcessBuilder(node.asLocalClient(
+                        List.of(CProgram.HISTORY_CLIENT.path().toString())))
                 .redirectError(ProcessBuilder.Redirect.appendTo(
                         node.directory().resolve("history-client.err").toFile())));
         commands = process.process().outputWriter();
@@ -53,7 +53,7 @@ public final class HistoryClient implements AutoCloseable {
     }
 
     /** Sends a command line to the client. Does nothing if the client has exited. */
-    public void tell(String command) {
+    public void sendCommand(String command) {
         if (!process.isAlive()) {
             return;
         }

@@ -52,12 +52,12 @@ public final class MessagePattern {
     }
 
     /** Consumes a message. The bytes are valid only during the call. */
-    interface Use<E extends Exception> {
+    interface MessageConsumer<E extends Exception> {
         void of(byte[] buffer, int offset, int length) throws E;
     }
 
     /** Generates message number {@code sequence}, counted from 0, and passes it to the consumer. */
-    <E extends Exception> void use(long sequence, int size, Use<E> use) throws E {
+    <E extends Exception> void use(long sequence, int size, MessageConsumer<E> messageConsumer) throws E {
         int start = start(sequence);
         byte[] keep = new byte[STAMP_BYTES];
         System.arraycopy(bytes, start, keep, 0, STAMP_BYTES);
@@ -65,7 +65,7 @@ public final class MessagePattern {
             bytes[start + i] = (byte) (sequence >>> (8 * i));
         }
         try {
-            use.of(bytes, start, size);
+            messageConsumer.of(bytes, start, size);
         } finally {
             System.arraycopy(keep, 0, bytes, start, STAMP_BYTES);
         }

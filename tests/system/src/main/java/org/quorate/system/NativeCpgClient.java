@@ -153,13 +153,13 @@ public final class NativeCpgClient implements CpgClient {
     }
 
     @Override
-    public Account account() {
+    public DeliverySummary account() {
         JsonNode report = ask("report", "report", ANSWER_LIMIT);
         String damage = report.path("damage").asText();
         if (!damage.isEmpty()) {
             throw new AssertionError("the client of " + node + " was delivered " + damage);
         }
-        return new Account(
+        return new DeliverySummary(
                 report.path("count").asLong(),
                 report.path("bytes").asLong(),
                 report.path("hash").asText(),
@@ -219,7 +219,8 @@ public final class NativeCpgClient implements CpgClient {
     }
 
     private void signal(String name) {
-        Command.of("kill", "-" + name, Long.toString(process.process().pid())).output();
+        ExternalCommand.of("kill", "-" + name, Long.toString(process.process().pid()))
+                .output();
     }
 
     @Override

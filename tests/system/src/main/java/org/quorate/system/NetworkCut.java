@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 
 /**
  * The ways in which a node is cut off from other machines. All rules of a node take effect in one nft transaction, so a cut can fall
- * between any two packets. The rules are independent of those of {@link Faults}.
+ * between any two packets. The rules are independent of those of {@link NetworkFaultInjector}.
  */
 public enum NetworkCut {
     /** Packets vanish in both directions. */
@@ -33,8 +33,8 @@ public enum NetworkCut {
      */
     public void apply(ClusterNode node, Collection<Integer> peers, boolean fromQnetd) {
         String addresses = peers.stream()
-                .map(peer -> Namespace.address(peer, 0))
-                .collect(Collectors.joining(", ", "{ ", fromQnetd ? ", " + Qnetd.ADDRESS + " }" : " }"));
+                .map(peer -> TestNetworkNamespace.address(peer, 0))
+                .collect(Collectors.joining(", ", "{ ", fromQnetd ? ", " + QnetdTestProcess.ADDRESS + " }" : " }"));
         String from = "ip saddr " + addresses;
         String to = "ip daddr " + addresses;
         String deaf = chain("inet", "input", "", from + " drop");

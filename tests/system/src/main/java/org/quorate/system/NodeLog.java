@@ -95,8 +95,8 @@ public final class NodeLog {
     /**
      * Returns all memberships in the order of the log. The last one is omitted if its members have not been logged yet.
      */
-    public List<Membership> memberships() {
-        List<Membership> all = new ArrayList<>();
+    public List<LoggedMembership> memberships() {
+        List<LoggedMembership> all = new ArrayList<>();
         Matcher formed = null;
         long formedMillis = 0;
         for (String line : lines()) {
@@ -111,7 +111,7 @@ public final class NodeLog {
                 List<Integer> ids = Stream.of(members.group(1).trim().split(" "))
                         .map(Integer::parseUnsignedInt)
                         .toList();
-                all.add(new Membership(
+                all.add(new LoggedMembership(
                         Integer.parseUnsignedInt(formed.group(1), 16),
                         Long.parseLong(formed.group(2), 16),
                         ids,
@@ -122,8 +122,8 @@ public final class NodeLog {
         return all;
     }
 
-    public Optional<Membership> lastMembership() {
-        List<Membership> all = memberships();
+    public Optional<LoggedMembership> lastMembership() {
+        List<LoggedMembership> all = memberships();
         return all.isEmpty() ? Optional.empty() : Optional.of(all.getLast());
     }
 

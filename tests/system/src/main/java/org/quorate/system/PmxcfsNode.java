@@ -39,8 +39,8 @@ public final class PmxcfsNode implements AutoCloseable {
      * name from the host name.
      */
     public static PmxcfsNode original(ClusterNode node, Path program) {
-        PmxcfsNode files =
-                new PmxcfsNode(node, OriginalPaths.corosyncConf(node.directory().resolve("pmxcfs")));
+        PmxcfsNode files = new PmxcfsNode(
+                node, ProxmoxPathSandbox.corosyncConf(node.directory().resolve("pmxcfs")));
         files.original = program;
         return files;
     }
@@ -103,7 +103,7 @@ public final class PmxcfsNode implements AutoCloseable {
         try {
             Files.createDirectories(directory);
             Files.deleteIfExists(pidFile());
-            process = new ProcessBuilder(Command.asService(node.beside(
+            process = new ProcessBuilder(ExternalCommand.asService(node.asLocalClient(
                             Stream.concat(command().stream(), flags.stream()).toList())))
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectErrorStream(true)
@@ -124,7 +124,7 @@ public final class PmxcfsNode implements AutoCloseable {
 
     private List<String> command() {
         if (original != null) {
-            return OriginalPaths.around(directory, name(), node.address(), List.of(original.toString(), "-f"));
+            return ProxmoxPathSandbox.around(directory, name(), node.address(), List.of(original.toString(), "-f"));
         }
         return JavaCommand.pmxcfs(
                 Stream.concat(Stream.of("-f"), Stream.of(options())).toArray(String[]::new));
@@ -159,7 +159,7 @@ public final class PmxcfsNode implements AutoCloseable {
     }
 
     private Path pidFile() {
-        return original == null ? directory.resolve("pid") : OriginalPaths.pidFile(directory);
+        return original == null ? directory.resolve("pid") : ProxmoxPathSandbox.pidFile(directory);
     }
 
     private Process running() {
@@ -172,13 +172,13 @@ public final class PmxcfsNode implements AutoCloseable {
     /** Returns a path in the mount, reached through the root directory of the process in {@code /proc}. */
     public Path path(String name) {
         long pid = process == null ? node.pid() : process.pid();
-        Path mount = original == null ? directory.resolve("mnt") : OriginalPaths.MOUNT;
+        Path mount = original == null ? directory.resolve("mnt") : ProxmoxPathSandbox.MOUNT;
         return Path.of("/proc/" + pid + "/root" + mount).resolve(name);
     }
 
     /** Returns a client of the status service that uses the installed libqb. */
     public StatusClient statusClient() {
-        return new StatusClient("pve2", node.beside(List.of()), directory);
+        return new StatusClient("pve2", node.asLocalClient(List.of()), directory);
     }
 
     /** Returns whether a file can be created and deleted through the mount now. */
@@ -242,7 +242,7 @@ public final class PmxcfsNode implements AutoCloseable {
     }
 
     private void signal(String name) {
-        Command.of("kill", "-" + name, Long.toString(running().pid())).output();
+        ExternalCommand.of("kill", "-" + name, Long.toString(running().pid())).output();
     }
 
     /** Stops the process with SIGTERM, and returns its exit status. */

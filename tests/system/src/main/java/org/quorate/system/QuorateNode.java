@@ -19,7 +19,7 @@ public final class QuorateNode extends ClusterNode {
     private int clients;
     private List<String> optionsOfFiles = List.of();
 
-    QuorateNode(int id, Namespace namespace, Path directory) {
+    QuorateNode(int id, TestNetworkNamespace namespace, Path directory) {
         super(id, namespace, directory);
         // The socket is not in the node's directory, because the length of a socket path is limited.
         controlSocket = Path.of(System.getProperty("java.io.tmpdir"), namespace + ".sock");
@@ -49,12 +49,12 @@ public final class QuorateNode extends ClusterNode {
     }
 
     @Override
-    List<String> beside(List<String> words) {
+    List<String> asLocalClient(List<String> words) {
         return namespace().inside(words);
     }
 
     /** A query to the running daemon. */
-    private interface Question<T> {
+    private interface DaemonQuery<T> {
         T ask(ClusterAccess access) throws ClusterAccessException;
     }
 
@@ -72,11 +72,11 @@ public final class QuorateNode extends ClusterNode {
         }
     }
 
-    private <T> T ask(Question<T> question) {
+    private <T> T ask(DaemonQuery<T> daemonQuery) {
         Deadline limit = Deadline.in(ANSWER_LIMIT);
         while (true) {
             try (ClusterAccess access = connect()) {
-                return question.ask(access);
+                return daemonQuery.ask(access);
             } catch (ClusterAccessException e) {
                 // The daemon reports a timeout after half a second, which a node on a busy machine can exceed.
                 if (e.status() != StatusCode.TIMEOUT || limit.passed()) {

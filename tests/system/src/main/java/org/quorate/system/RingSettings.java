@@ -171,7 +171,7 @@ public record RingSettings(
             text.append("    device {\n    model: net\n    votes: 1\n    timeout: ")
                     .append(deviceTimeoutMs)
                     .append("\n    net {\n        tls: off\n        algorithm: ffsplit\n        host: ")
-                    .append(Qnetd.ADDRESS)
+                    .append(QnetdTestProcess.ADDRESS)
                     .append("\n    }\n    }\n");
         }
         text.append(
@@ -189,7 +189,10 @@ public record RingSettings(
                 text.append("\n        ring")
                         .append(link)
                         .append("_addr: ")
-                        .append(ipv6 ? Namespace.ipv6Address(node, link) : Namespace.address(node, link));
+                        .append(
+                                ipv6
+                                        ? TestNetworkNamespace.ipv6Address(node, link)
+                                        : TestNetworkNamespace.address(node, link));
             }
             text.append("\n    }\n");
         }

@@ -23,7 +23,7 @@ final class ShutdownTracker implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         process = ClientProcess.start(new ProcessBuilder(
-                        node.beside(List.of(CProgram.CFG_TRACKER.path().toString(), answer)))
+                        node.asLocalClient(List.of(CProgram.CFG_TRACKER.path().toString(), answer)))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile()));
         awaitLine("tracking");

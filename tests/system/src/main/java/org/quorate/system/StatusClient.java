@@ -67,7 +67,7 @@ public final class StatusClient {
 
     /** Sends the requests in sequence over one connection, and returns the responses. */
     public List<Response> ask(byte[]... messages) {
-        Command.Outcome outcome = run(messages);
+        ExternalCommand.Outcome outcome = run(messages);
         if (!outcome.succeeded()) {
             throw new AssertionError("the client of " + service + " failed: " + outcome);
         }
@@ -80,7 +80,7 @@ public final class StatusClient {
     }
 
     /** Sends the requests and returns the program's output and exit status, even if its connection is refused. */
-    Command.Outcome run(byte[]... messages) {
+    ExternalCommand.Outcome run(byte[]... messages) {
         try {
             Files.write(
                     requests,
@@ -93,7 +93,7 @@ public final class StatusClient {
         }
         List<String> words = new ArrayList<>(before);
         words.addAll(List.of(CProgram.STATUS_CLIENT.path().toString(), service, requests.toString()));
-        return new Command(words).run();
+        return new ExternalCommand(words).run();
     }
 
     private static Response response(String line) {

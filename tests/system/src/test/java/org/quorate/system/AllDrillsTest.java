@@ -13,30 +13,31 @@ import org.junit.jupiter.api.TestFactory;
  * rewrites the recordings instead.
  */
 @Tag("soak")
-class AllDrillsTest extends DoctorStory {
+class AllDrillsTest extends DoctorDrillTestBase {
     @TestFactory
-    @Step(from = "healthyCluster", to = "healthyCluster")
+    @MachineTestStep(from = "healthyCluster", to = "healthyCluster")
     @Order(1)
     Stream<DynamicTest> onARingOfQuorate() throws IOException {
-        return allDrills(Drill.Ring.QUORATE);
+        return allDrills(FaultInjectionDrill.Ring.QUORATE);
     }
 
     @TestFactory
-    @Step(from = "healthyCluster")
+    @MachineTestStep(from = "healthyCluster")
     @Order(2)
     Stream<DynamicTest> onARingOfCorosync() throws IOException {
         changeToRealCorosync();
-        return allDrills(Drill.Ring.COROSYNC);
+        return allDrills(FaultInjectionDrill.Ring.COROSYNC);
     }
 
-    private Stream<DynamicTest> allDrills(Drill.Ring ring) throws IOException {
-        DoctorVisit healthy = awaitHealth(one);
+    private Stream<DynamicTest> allDrills(FaultInjectionDrill.Ring ring) throws IOException {
+        DoctorRunResult healthy = awaitHealth(one);
         if (!DrillRecording.IS_ON) {
-            return tests(ring, Drill.all(), _ -> true);
+            return tests(ring, FaultInjectionDrill.all(), _ -> true);
         }
         DrillRecording.write(ring, "healthy", healthy.facts(), "");
-        List<Drill> recorded =
-                Drill.all().stream().filter(drill -> drill.isRecordedOn(ring)).toList();
+        List<FaultInjectionDrill> recorded = FaultInjectionDrill.all().stream()
+                .filter(drill -> drill.isRecordedOn(ring))
+                .toList();
         return recorded.isEmpty() ? Stream.empty() : tests(ring, recorded, _ -> false);
     }
 }

@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +35,7 @@ class ApiTest extends InteropTest {
     private static List<String> storiesInsideANode() {
         try (Cluster cluster = Cluster.of("api-embedded", RingSettings.steady(), QUORATE, REAL)) {
             cluster.node(2).start();
-            Command.Outcome outcome = cluster.node(1).run(embedded(cluster, 1, "stories"));
+            ExternalCommand.Outcome outcome = cluster.node(1).run(embedded(cluster, 1, "stories"));
             assertThat(outcome.exit()).as("%s", outcome).isZero();
             return outcome.stdout().lines().toList();
         }
@@ -54,12 +54,12 @@ class ApiTest extends InteropTest {
 
     @Test
     void oneOrderForApplicationsOnAllKinds() throws InterruptedException {
-        Kind[] kinds = {REAL, QUORATE, QUORATE};
+        NodeImplementation[] kinds = {REAL, QUORATE, QUORATE};
         try (Cluster cluster = Cluster.of("api-order", RingSettings.steady(), kinds)) {
             cluster.node(1).start();
             cluster.node(2).start();
             Deadline.in(CHANGE).await("clients", () -> takesClients(cluster.node(1)) && takesClients(cluster.node(2)));
-            List<Command.Outcome> outcomes = new ArrayList<>(Collections.nCopies(kinds.length, null));
+            List<ExternalCommand.Outcome> outcomes = new ArrayList<>(Collections.nCopies(kinds.length, null));
             List<Thread> runs = new ArrayList<>();
             for (int index = 0; index < kinds.length; index++) {
                 int at = index;
@@ -82,7 +82,7 @@ class ApiTest extends InteropTest {
                             assertThat(outcome.exit()).as("%s", outcome).isZero());
             assertThat(outcomes.get(0).stdout()).startsWith(3 * MESSAGES + " messages, ");
             assertThat(outcomes)
-                    .extracting(Command.Outcome::stdout)
+                    .extracting(ExternalCommand.Outcome::stdout)
                     .containsOnly(outcomes.get(0).stdout());
         }
     }
@@ -129,13 +129,13 @@ class ApiTest extends InteropTest {
         }
     }
 
-    private static List<String> stories(Kind kind) {
-        try (Cluster cluster = Cluster.of("api-" + kind, RingSettings.steady(), kind, REAL)) {
+    private static List<String> stories(NodeImplementation implementation) {
+        try (Cluster cluster = Cluster.of("api-" + implementation, RingSettings.steady(), implementation, REAL)) {
             cluster.form();
             Deadline.in(CHANGE).await("quorum", () -> cluster.node(1).isQuorate());
             Deadline.in(DISCOVERY).await("the path MTU", () -> cluster.node(1).pathMtu(2, 0) > 1300);
-            Command.Outcome outcome = cluster.node(1).run(javaCommand("org.quorate.system.api.ApiStories"));
-            assertThat(outcome.exit()).as("%s at %s", outcome, kind).isZero();
+            ExternalCommand.Outcome outcome = cluster.node(1).run(javaCommand("org.quorate.system.api.ApiStories"));
+            assertThat(outcome.exit()).as("%s at %s", outcome, implementation).isZero();
             return outcome.stdout().lines().toList();
         }
     }

@@ -67,7 +67,7 @@ class ApplicationBuildTest {
                 settings().toString(),
                 "-Dmaven.repo.local=" + directory.resolve("repository")));
         words.addAll(List.of(arguments));
-        Command.Outcome outcome = new Command(words).run(LIMIT_SECONDS);
+        ExternalCommand.Outcome outcome = new ExternalCommand(words).run(LIMIT_SECONDS);
         String errors = String.join(
                 "\n",
                 outcome.stdout()
@@ -99,12 +99,16 @@ class ApplicationBuildTest {
         assumeTrue(Files.exists(SOURCES.resolve(".git")), "these sources are no clone");
         for (String program : List.of("mvn", "git")) {
             assumeTrue(
-                    Command.of("sh", "-c", "command -v " + program).run().exit() == 0, program + " is not installed");
+                    ExternalCommand.of("sh", "-c", "command -v " + program)
+                                    .run()
+                                    .exit()
+                            == 0,
+                    program + " is not installed");
         }
         Path applications = directory.resolve("applications");
         copy(Path.of("src/test/applications"), Files.createDirectory(applications));
         Path clone = applications.resolve("quorate");
-        Command.Outcome cloned = Command.of(
+        ExternalCommand.Outcome cloned = ExternalCommand.of(
                         "git",
                         "-c",
                         "safe.directory=*",

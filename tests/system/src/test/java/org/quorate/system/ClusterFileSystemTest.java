@@ -2,8 +2,8 @@ package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,7 +48,7 @@ class ClusterFileSystemTest extends InteropTest {
                 writesAreSeenEverywhere(files);
                 statusIsKnownEverywhere(files);
                 aKilledProcessKeepsWhatWasAcknowledged(files);
-                ReadOrder.check(files, () -> {
+                MonotonicReadChecker.check(files, () -> {
                     files.getLast().kill();
                     files.getLast().start(CONF);
                     awaitWritable(files.getLast(), files);
@@ -194,7 +194,8 @@ class ClusterFileSystemTest extends InteropTest {
     private static String fs(String... words) {
         List<String> arguments = new ArrayList<>(List.of("fs"));
         arguments.addAll(List.of(words));
-        return Command.of(JavaCommand.quorate(arguments.toArray(String[]::new)).toArray(String[]::new))
+        return ExternalCommand.of(
+                        JavaCommand.quorate(arguments.toArray(String[]::new)).toArray(String[]::new))
                 .output();
     }
 

@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,7 @@ class ConfigVersionTest extends InteropTest {
 
     @Test
     void aJoiningNodeWithAnOlderVersionLeavesInOrder() {
-        CompletableFuture<List<LogLine>> other = Meanwhile.get(() -> lastWords(QUORATE, REAL));
+        CompletableFuture<List<LogLine>> other = BackgroundTasks.get(() -> lastWords(QUORATE, REAL));
         List<LogLine> ours = lastWords(REAL, QUORATE);
         List<LogLine> real = other.join();
         assertThat(ours).isEqualTo(real);
@@ -29,7 +29,7 @@ class ConfigVersionTest extends InteropTest {
     }
 
     /** Returns what the joining node logs from the moment it notices the mismatch. The node must exit with status 0. */
-    private static List<LogLine> lastWords(Kind established, Kind joining) {
+    private static List<LogLine> lastWords(NodeImplementation established, NodeImplementation joining) {
         try (Cluster cluster = Cluster.of("config-version-" + joining, NEW, established, joining)) {
             cluster.rewriteConfig(2, OLD);
             cluster.node(1).start();

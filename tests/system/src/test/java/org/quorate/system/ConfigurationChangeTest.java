@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ class ConfigurationChangeTest extends InteropTest {
 
     @Test
     @Tag("soak")
-    void whatBreaksTheRingIsTakenBack() throws IOException {
+    void aChangeThatBreaksTheRingIsRolledBack() throws IOException {
         play("configuration-revert", true);
     }
 
@@ -99,7 +99,7 @@ class ConfigurationChangeTest extends InteropTest {
             List<PmxcfsNode> files = onSharedFile(cluster, first);
             try {
                 cluster.form();
-                Membership before = cluster.awaitRingOfAll(LIMIT);
+                LoggedMembership before = cluster.awaitRingOfAll(LIMIT);
                 files.forEach(PmxcfsNode::start);
                 awaitReady(files);
 
@@ -115,7 +115,9 @@ class ConfigurationChangeTest extends InteropTest {
                 isKept(files, 4);
                 isWithdrawnIfOneRefuses(cluster, files, fourth);
                 for (ClusterNode node : cluster.nodes()) {
-                    assertThat(Histories.after(node, before)).as("%s", node).isEmpty();
+                    assertThat(MembershipAssertions.after(node, before))
+                            .as("%s", node)
+                            .isEmpty();
                 }
                 isRevertedByItself(cluster, files, fourth);
                 String seventh = shared(cluster, RING.with("token", "1800"), 7);

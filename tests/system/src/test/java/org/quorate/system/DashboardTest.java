@@ -29,7 +29,7 @@ class DashboardTest {
 
     private static Browser browser;
 
-    private final AtomicReference<ImaginedCluster> cluster = new AtomicReference<>();
+    private final AtomicReference<DashboardFactsFixture> cluster = new AtomicReference<>();
     private final List<ReadOnlyHttpServer> servers = new ArrayList<>();
 
     @BeforeAll
@@ -64,7 +64,7 @@ class DashboardTest {
         return Objects.requireNonNull(cluster.get()).facts();
     }
 
-    private String show(ImaginedCluster imagined) throws IOException {
+    private String show(DashboardFactsFixture imagined) throws IOException {
         cluster.set(imagined);
         String url = "http://127.0.0.1:" + serve() + '/';
         browser.resize(Browser.Screen.WIDE);
@@ -90,7 +90,7 @@ class DashboardTest {
 
     @Test
     void theFiveAnswersFollowTheCluster() throws IOException {
-        show(new ImaginedCluster(3, false, "pve"));
+        show(new DashboardFactsFixture(3, false, "pve"));
         browser.await("#quorate[data-level=ok]", "3 of 3 votes");
         browser.await("#members[data-level=ok]", "All 3 nodes");
         browser.await("#links[data-level=ok]", "None");
@@ -98,7 +98,7 @@ class DashboardTest {
         browser.await("#next", "the loss of any 1 node");
         assertFitsEachScreen("healthy");
 
-        cluster.set(new ImaginedCluster(3, true, "pve"));
+        cluster.set(new DashboardFactsFixture(3, true, "pve"));
         browser.await("#members[data-level=failure]", "pve3 is missing: corosync is not running");
         browser.await("#quorate", "2 of 3 votes");
         browser.await("#links[data-level=failure]", "Links 0 and 1 to pve3 are down");
@@ -115,12 +115,12 @@ class DashboardTest {
     @Test
     void whatTheKeyboardHasOpenedOutlastsAnUpdate() throws IOException {
         browser.preferDark(true);
-        show(new ImaginedCluster(16, true, "pve"));
+        show(new DashboardFactsFixture(16, true, "pve"));
         assertFitsEachScreen("sixteen");
         browser.preferDark(false);
 
         browser.type("[data-code] summary", ENTER);
-        cluster.set(new ImaginedCluster(16, true, "renamed"));
+        cluster.set(new DashboardFactsFixture(16, true, "renamed"));
         browser.await("#cluster", "renamed");
         assertThat(browser.evaluate("document.activeElement.matches('details[open] > summary')")
                         .asBoolean())
@@ -131,7 +131,7 @@ class DashboardTest {
     void foreignTextStaysTextAndNoRequestLeaves() throws IOException {
         List<String> _ = browser.requests();
         List<String> _ = browser.complaints();
-        String url = show(new ImaginedCluster(3, true, HOSTILE));
+        String url = show(new DashboardFactsFixture(3, true, HOSTILE));
         for (String id : List.of(
                 "cluster",
                 "members",
@@ -158,7 +158,7 @@ class DashboardTest {
 
     @Test
     void withoutItsNodeThePageKnowsNothing() throws IOException {
-        show(new ImaginedCluster(3, false, "pve"));
+        show(new DashboardFactsFixture(3, false, "pve"));
         servers.removeLast().close();
         browser.await("#outage", "The data below is from");
         assertThat(browser.evaluate("document.querySelectorAll('.answers > [data-level=unknown]').length")

@@ -57,7 +57,7 @@ final class DeviceCrowd implements QdeviceOutputs {
                         "quorum.device.votes",
                         "1",
                         "quorum.device.net.host",
-                        Qnetd.ADDRESS,
+                        QnetdTestProcess.ADDRESS,
                         "totem.cluster_name",
                         "c" + cluster,
                         "runtime.votequorum.this_node_id",

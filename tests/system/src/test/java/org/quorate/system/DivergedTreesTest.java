@@ -1,7 +1,7 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
+import static org.quorate.system.NodeImplementation.QUORATE;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -249,6 +249,6 @@ class DivergedTreesTest extends InteropTest {
     }
 
     private static String quorate(String... words) {
-        return new Command(JavaCommand.quorate(words)).output();
+        return new ExternalCommand(JavaCommand.quorate(words)).output();
     }
 }

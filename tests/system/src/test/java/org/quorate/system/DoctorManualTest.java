@@ -18,7 +18,7 @@ class DoctorManualTest {
 
     @Test
     void theReportIsThatOfABlockedPort() throws IOException {
-        ClusterFacts facts = DrillRecording.read(Drill.Ring.QUORATE, "03-firewall-port");
+        ClusterFacts facts = DrillRecording.read(FaultInjectionDrill.Ring.QUORATE, "03-firewall-port");
 
         assertThat(example(facts.own().name() + "# quorate doctor"))
                 .isEqualTo(new DoctorReportFormatter(false).of(facts, Doctor.examine(facts, false), false));
@@ -26,7 +26,7 @@ class DoctorManualTest {
 
     @Test
     void theHistoryIsThatOfANodeThatIsCutOff() throws IOException {
-        ClusterFacts facts = DrillRecording.read(Drill.Ring.QUORATE, "22-cut-off");
+        ClusterFacts facts = DrillRecording.read(FaultInjectionDrill.Ring.QUORATE, "22-cut-off");
         String printed = new DoctorReportFormatter(false)
                 .story(
                         ClusterTimeline.of(facts).stream()

@@ -22,7 +22,7 @@ final class DrillRecording {
     private DrillRecording() {}
 
     /** @param command empty if no command has fixed the cluster */
-    static void write(Drill.Ring ring, String name, JsonNode facts, String command) throws IOException {
+    static void write(FaultInjectionDrill.Ring ring, String name, JsonNode facts, String command) throws IOException {
         ObjectNode recording = FactsJson.MAPPER.createObjectNode().put("command", command);
         recording.set("facts", facts);
         Files.createDirectories(HOME.resolve(ring.toString()));
@@ -31,13 +31,13 @@ final class DrillRecording {
         }
     }
 
-    static ClusterFacts read(Drill.Ring ring, String name) throws IOException {
+    static ClusterFacts read(FaultInjectionDrill.Ring ring, String name) throws IOException {
         try (InputStream in = new GZIPInputStream(Files.newInputStream(file(ring, name)))) {
             return FactsJson.MAPPER.treeToValue(FactsJson.MAPPER.readTree(in).path("facts"), ClusterFacts.class);
         }
     }
 
-    private static Path file(Drill.Ring ring, String name) {
+    private static Path file(FaultInjectionDrill.Ring ring, String name) {
         return HOME.resolve(ring.toString(), name + ".json.gz");
     }
 }

@@ -27,7 +27,8 @@ final class ExampleProcess implements AutoCloseable {
         String source = EXAMPLES.resolve(name + ".java").toAbsolutePath().toString();
         return new ExampleProcess(
                 name + " at " + node,
-                ClientProcess.start(new ProcessBuilder(node.beside(JavaCommand.of(source))).redirectErrorStream(true)));
+                ClientProcess.start(
+                        new ProcessBuilder(node.asLocalClient(JavaCommand.of(source))).redirectErrorStream(true)));
     }
 
     /** Starts an example through {@code docs/java/examples/run} in a built source tree. */
@@ -35,7 +36,8 @@ final class ExampleProcess implements AutoCloseable {
         String run = root.resolve("docs/java/examples/run").toString();
         return new ExampleProcess(
                 name + " at " + node + " by " + run,
-                ClientProcess.start(new ProcessBuilder(node.beside(List.of(run, name))).redirectErrorStream(true)));
+                ClientProcess.start(
+                        new ProcessBuilder(node.asLocalClient(List.of(run, name))).redirectErrorStream(true)));
     }
 
     /** Returns the process id that the other members of its group see. */
@@ -43,7 +45,7 @@ final class ExampleProcess implements AutoCloseable {
         return process.process().pid();
     }
 
-    void tell(String line) {
+    void sendLine(String line) {
         try {
             process.process().outputWriter().append(line).append('\n').flush();
         } catch (IOException e) {

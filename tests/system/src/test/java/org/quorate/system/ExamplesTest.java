@@ -2,8 +2,8 @@ package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,12 +27,12 @@ class ExamplesTest extends InteropTest {
                     ExampleProcess third = ExampleProcess.start(cluster.node(3), "ReplicatedCounter")) {
                 List<ExampleProcess> all = List.of(first, second, third);
                 all.forEach(example -> example.await("add a number"));
-                all.forEach(example -> example.tell("5"));
+                all.forEach(example -> example.sendLine("5"));
                 all.forEach(example -> example.await("15"));
 
                 cluster.faults().partition(List.of(List.of(1, 2), List.of(3)));
-                third.tell("1000");
-                second.tell("2");
+                third.sendLine("1000");
+                second.sendLine("2");
                 first.await("17");
                 third.await(
                         "not now: 1000 (map 'example-counter': timed out before all members confirmed the operation; "
@@ -41,7 +41,7 @@ class ExamplesTest extends InteropTest {
                 third.await("17");
 
                 second.kill();
-                third.tell("3");
+                third.sendLine("3");
                 first.await("20");
                 try (ExampleProcess again = ExampleProcess.start(cluster.node(2), "ReplicatedCounter")) {
                     again.await("20");
@@ -57,13 +57,13 @@ class ExamplesTest extends InteropTest {
             cluster.form();
             try (ExampleProcess first = ExampleProcess.start(cluster.node(1), "FencedLock");
                     ExampleProcess second = ExampleProcess.start(cluster.node(2), "FencedLock")) {
-                first.tell("lock");
+                first.sendLine("lock");
                 String held = first.await("locked, token ");
-                second.tell("lock");
+                second.sendLine("lock");
                 first.kill();
                 String next = second.await("locked, token ");
                 assertThat(token(next)).isGreaterThan(token(held));
-                second.tell("unlock");
+                second.sendLine("unlock");
                 second.await("unlocked");
             }
         }
@@ -125,17 +125,17 @@ class ExamplesTest extends InteropTest {
 
     @Test
     void theScriptStartsAnExample(@TempDir Path root) throws Exception {
-        assumeTrue(BuiltTree.canBeMade(), "these classes were compiled without their module descriptors");
-        BuiltTree.make(root);
+        assumeTrue(FakeBuildTree.canBeMade(), "these classes were compiled without their module descriptors");
+        FakeBuildTree.make(root);
         try (Cluster cluster = Cluster.of("example-script", RingSettings.quick(), QUORATE)) {
             cluster.form();
             ClusterNode node = cluster.node(1);
             try (ExampleProcess counter = ExampleProcess.startByScript(node, root, "ReplicatedCounter")) {
                 counter.await("add a number");
-                counter.tell("5");
+                counter.sendLine("5");
                 counter.await("5");
             }
-            Command.Outcome unknown =
+            ExternalCommand.Outcome unknown =
                     node.run(root.resolve("docs/java/examples/run").toString(), "NoExample");
             assertThat(unknown.exit()).isEqualTo(64);
             assertThat(unknown.stderr())

@@ -1,7 +1,7 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
+import static org.quorate.system.NodeImplementation.QUORATE;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,15 +53,15 @@ class ExitNoticeTest extends InteropTest {
             cluster.node(3).kill();
 
             cluster.awaitRing(LIMIT, 1, 2);
-            Streams.awaitDelivered(survivors, 400, LIMIT);
-            Streams.assertEqual(survivors);
+            DeliveryAssertions.awaitDelivered(survivors, 400, LIMIT);
+            DeliveryAssertions.assertEqual(survivors);
             assertThat(cluster.nodes().stream().flatMap(node -> node.log().linesWith("A processor failed")))
                     .isNotEmpty()
                     .allMatch(line -> line.endsWith(REASON));
 
             cluster.node(3).loseState();
             cluster.node(3).start();
-            Membership again = cluster.awaitRingOfAll(LIMIT);
+            LoggedMembership again = cluster.awaitRingOfAll(LIMIT);
             replay(cluster, captured);
             assertUnchanged(cluster, again);
         }
@@ -72,7 +72,7 @@ class ExitNoticeTest extends InteropTest {
     void noThreadOfTheDaemonHasTheIdlePolicy() {
         try (Cluster cluster = Cluster.of("exit-notice-policy", RING, QUORATE)) {
             cluster.form();
-            String policies = Command.of(
+            String policies = ExternalCommand.of(
                             "chrt",
                             "--all-tasks",
                             "--pid",
@@ -85,7 +85,7 @@ class ExitNoticeTest extends InteropTest {
     /** corosync would start its consensus timeout at the notice, and so could evict a node that is cut off too early. */
     @Test
     void thereIsNoNoticeWhileAMemberRunsCorosync() {
-        try (Cluster cluster = Cluster.of("exit-notice-mixed", RING, Kind.REAL, QUORATE, QUORATE)) {
+        try (Cluster cluster = Cluster.of("exit-notice-mixed", RING, NodeImplementation.REAL, QUORATE, QUORATE)) {
             form(cluster);
             assertThat(noticeFile(cluster)).isEmptyFile();
 
@@ -102,9 +102,9 @@ class ExitNoticeTest extends InteropTest {
             Path held = Files.createFile(cluster.node(3).directory().resolve("port-held"));
             cluster.node(3)
                     .namespace()
-                    .command("perl", "-e", HOLD_PORT, Namespace.address(3, 1) + ":5406", held.toString())
+                    .command("perl", "-e", HOLD_PORT, TestNetworkNamespace.address(3, 1) + ":5406", held.toString())
                     .output();
-            Membership ring = form(cluster);
+            LoggedMembership ring = form(cluster);
             assertThat(Files.readAllLines(noticeFile(cluster))).hasSize(4);
 
             Files.delete(held);
@@ -134,7 +134,7 @@ class ExitNoticeTest extends InteropTest {
                 node.loseState();
                 Files.delete(node.directory().resolve("corosync.log"));
             }
-            Membership fresh = form(cluster);
+            LoggedMembership fresh = form(cluster);
             assertThat(fresh.seq()).isLessThanOrEqualTo(oldSeq);
 
             replay(cluster, captured);
@@ -153,7 +153,7 @@ class ExitNoticeTest extends InteropTest {
             cluster.node(3).kill();
             cluster.awaitRing(LIMIT, 1, 2);
             cluster.node(3).start();
-            Membership again = cluster.awaitRingOfAll(LIMIT);
+            LoggedMembership again = cluster.awaitRingOfAll(LIMIT);
             cluster.awaitLinks(LIMIT, List.of(0));
 
             cluster.node(2).pause();
@@ -163,7 +163,7 @@ class ExitNoticeTest extends InteropTest {
 
             Deadline.in(LIMIT)
                     .await("a new ring", () -> cluster.awaitRingOfAll(LIMIT).seq() > again.seq());
-            assertThat(Histories.after(cluster.node(1), again))
+            assertThat(MembershipAssertions.after(cluster.node(1), again))
                     .allMatch(ring -> ring.members().contains(3));
         }
     }
@@ -171,7 +171,7 @@ class ExitNoticeTest extends InteropTest {
     @Test
     void nothingIsSentWhileTheDaemonLivesAndAReloadedKeyIsUsed() throws IOException {
         try (Cluster cluster = Cluster.of("exit-notice-alive", RING.withDebug(), QUORATE, QUORATE, QUORATE)) {
-            Membership before = form(cluster);
+            LoggedMembership before = form(cluster);
             ClusterNode node = cluster.node(3);
             Path file = noticeFile(cluster);
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -183,7 +183,8 @@ class ExitNoticeTest extends InteropTest {
             Path unlocked = Files.writeString(file.resolveSibling("copy.exit"), notice);
             assertThat(sendNow(node, unlocked).stderr()).contains("not sent (a running daemon is using the port)");
             node.resume();
-            assertThat(new Command(node.daemonCommand()).run().succeeded()).isFalse();
+            assertThat(new ExternalCommand(node.daemonCommand()).run().succeeded())
+                    .isFalse();
             assertThat(node.log().linesWith("Another Corosync instance is already running"))
                     .hasSize(1);
             assertThat(file).hasContent(notice);
@@ -251,7 +252,7 @@ class ExitNoticeTest extends InteropTest {
      * Starts the nodes one at a time, because corosync waits for a token timeout if a third node appears while it
      * commits to a second.
      */
-    private static Membership form(Cluster cluster) {
+    private static LoggedMembership form(Cluster cluster) {
         cluster.node(1).start();
         cluster.node(2).start();
         cluster.awaitRing(LIMIT, 1, 2);
@@ -278,7 +279,7 @@ class ExitNoticeTest extends InteropTest {
                 .toList();
     }
 
-    private static Command.Outcome sendNow(ClusterNode node, Path file) {
+    private static ExternalCommand.Outcome sendNow(ClusterNode node, Path file) {
         return node.run("perl", SCRIPT.toAbsolutePath().toString(), "now", file.toString());
     }
 
@@ -300,10 +301,12 @@ class ExitNoticeTest extends InteropTest {
      * Asserts that the ring has not changed. Once a message of node 3 has reached all nodes, they have read all earlier
      * packets from its address.
      */
-    private static void assertUnchanged(Cluster cluster, Membership ring) {
+    private static void assertUnchanged(Cluster cluster, LoggedMembership ring) {
         List<CpgClient> clients = cluster.joinGroup("unchanged", 1, 2, 3);
         clients.getLast().send(1, List.of(20), 0);
-        Streams.awaitDelivered(clients, 1, LIMIT);
-        cluster.nodes().forEach(node -> assertThat(Histories.after(node, ring)).isEmpty());
+        DeliveryAssertions.awaitDelivered(clients, 1, LIMIT);
+        cluster.nodes()
+                .forEach(node ->
+                        assertThat(MembershipAssertions.after(node, ring)).isEmpty());
     }
 }

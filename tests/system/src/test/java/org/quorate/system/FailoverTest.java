@@ -1,7 +1,7 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
+import static org.quorate.system.NodeImplementation.QUORATE;
 
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,7 @@ class FailoverTest extends InteropTest {
     void aStoppedProcessAndOneBadLinkChangeNothing() {
         try (Cluster cluster = Cluster.of("no-failover", RING, QUORATE, QUORATE, QUORATE)) {
             cluster.form();
-            Membership before = cluster.awaitRingOfAll(LIMIT);
+            LoggedMembership before = cluster.awaitRingOfAll(LIMIT);
             List<CpgClient> clients = cluster.joinGroup("steady", 1, 2, 3);
 
             cluster.faults().silenceLink(0);
@@ -45,7 +45,8 @@ class FailoverTest extends InteropTest {
             talk(clients);
 
             cluster.nodes()
-                    .forEach(node -> assertThat(Histories.after(node, before)).isEmpty());
+                    .forEach(node ->
+                            assertThat(MembershipAssertions.after(node, before)).isEmpty());
         }
     }
 
@@ -63,7 +64,7 @@ class FailoverTest extends InteropTest {
     private static void talk(List<CpgClient> clients) {
         clients.forEach(CpgClient::reset);
         clients.forEach(client -> client.send(150, List.of(20, 3000, 60_000), 150));
-        Streams.awaitDelivered(clients, 450, LIMIT);
-        Streams.assertEqual(clients);
+        DeliveryAssertions.awaitDelivered(clients, 450, LIMIT);
+        DeliveryAssertions.assertEqual(clients);
     }
 }

@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,11 +72,11 @@ class FirewallTest extends InteropTest {
         return isWatched;
     }
 
-    private static Command.Outcome firewall(ClusterNode node, String options) {
+    private static ExternalCommand.Outcome firewall(ClusterNode node, String options) {
         List<String> words = new ArrayList<>(
                 JavaCommand.quorate("firewall", "--config", node.config().toString()));
         words.addAll(List.of(options.split(" ", -1)));
-        return new Command(node.beside(words)).run((int) CHANGE.toSeconds());
+        return new ExternalCommand(node.asLocalClient(words)).run((int) CHANGE.toSeconds());
     }
 
     private static String rules(ClusterNode node) {

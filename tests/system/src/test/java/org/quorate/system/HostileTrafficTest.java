@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,8 +97,8 @@ class HostileTrafficTest extends InteropTest {
     @Test
     void garbageDoesNotDisturbARingWithCrypto() {
         try (Cluster cluster = Cluster.of("garbage-crypto", CRYPTO, REAL, QUORATE, QUORATE)) {
-            Membership before = formAndCapture(cluster, CRYPTO, true);
-            assertThat(Histories.after(cluster.node(2), before)).isEmpty();
+            LoggedMembership before = formAndCapture(cluster, CRYPTO, true);
+            assertThat(MembershipAssertions.after(cluster.node(2), before)).isEmpty();
             // Random and corrupted packets alike fail authentication, including those that are too short for a
             // signature.
             assertThat(rejected(cluster.node(2), "authentication")).isGreaterThan(1000);
@@ -118,16 +118,16 @@ class HostileTrafficTest extends InteropTest {
         }
     }
 
-    private static Membership formAndCapture(Cluster cluster, RingSettings settings, boolean demandSteady) {
+    private static LoggedMembership formAndCapture(Cluster cluster, RingSettings settings, boolean demandSteady) {
         List<byte[]> seen;
-        try (Capture capture = Capture.of(cluster.node(2), 0)) {
+        try (PacketCapture capture = PacketCapture.of(cluster.node(2), 0)) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroup("garbage", 1, 2, 3);
             clients.forEach(client -> client.send(50, List.of(10, 3000, 70_000), 0));
-            Streams.awaitDelivered(clients, 150, Duration.ofSeconds(20));
+            DeliveryAssertions.awaitDelivered(clients, 150, Duration.ofSeconds(20));
             seen = capture.payloads();
         }
-        Membership before = cluster.awaitRingOfAll(CHANGE);
+        LoggedMembership before = cluster.awaitRingOfAll(CHANGE);
         List<byte[]> hostile = hostile(seen);
         long sent = cluster.faults().inject(1, 2, hostile) + cluster.faults().inject(3, 2, hostile);
         note(sent + " hostile datagrams from " + seen.size() + " captured, " + settings.totem());
@@ -140,8 +140,8 @@ class HostileTrafficTest extends InteropTest {
         cluster.awaitRingOfAll(Duration.ofSeconds(30));
         List<CpgClient> after = cluster.joinGroup("after", 1, 2, 3);
         after.forEach(client -> client.send(30, List.of(10, 3000, 70_000), 0));
-        Streams.awaitDelivered(after, 90, Duration.ofSeconds(20));
-        Streams.assertEqual(after);
+        DeliveryAssertions.awaitDelivered(after, 90, Duration.ofSeconds(20));
+        DeliveryAssertions.assertEqual(after);
         return before;
     }
 

@@ -18,7 +18,7 @@ public abstract class InteropTest {
 
     @BeforeAll
     static void requirePrograms() {
-        Prerequisites.missing().ifPresent(reason -> {
+        SystemTestPrerequisites.missing().ifPresent(reason -> {
             note("skipped: " + reason);
             Assumptions.abort(reason);
         });
@@ -34,7 +34,7 @@ public abstract class InteropTest {
 
     /** Skips the test unless the given program is installed. */
     protected static void requireProgram(String name) {
-        if (!Command.of("sh", "-c", "command -v " + name).run().succeeded()) {
+        if (!ExternalCommand.of("sh", "-c", "command -v " + name).run().succeeded()) {
             note("skipped: it needs " + name);
             Assumptions.abort("it needs " + name);
         }

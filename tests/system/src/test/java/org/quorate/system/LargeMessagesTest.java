@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ class LargeMessagesTest extends InteropTest {
     private static final int LARGE = 6_000_000;
     private static final MessagePattern PATTERN = new MessagePattern(LARGE);
 
-    static Stream<List<Kind>> rings() {
+    static Stream<List<NodeImplementation>> rings() {
         return Stream.of(List.of(REAL, QUORATE, QUORATE), List.of(QUORATE, REAL, REAL));
     }
 
@@ -36,8 +36,8 @@ class LargeMessagesTest extends InteropTest {
             List<Integer> sizes =
                     List.of(ONE_REQUEST - 1, ONE_REQUEST, ONE_REQUEST + 1, 10, 2 * ONE_REQUEST + 7, LARGE);
             clients.forEach(client -> client.send(sizes.size(), sizes, 0));
-            Streams.awaitDelivered(clients, 2L * sizes.size(), DELIVERY);
-            Streams.assertEqual(clients);
+            DeliveryAssertions.awaitDelivered(clients, 2L * sizes.size(), DELIVERY);
+            DeliveryAssertions.assertEqual(clients);
             for (CpgClient client : clients) {
                 assertThat(lengths(client)).containsExactlyInAnyOrderElementsOf(twice(sizes));
             }
@@ -56,15 +56,16 @@ class LargeMessagesTest extends InteropTest {
      */
     @ParameterizedTest
     @MethodSource("rings")
-    void whatASenderDidNotFinishIsDeliveredToNobody(List<Kind> kinds) {
-        try (Cluster cluster = Cluster.of("partial-messages", RingSettings.patient(), kinds.toArray(Kind[]::new))) {
+    void whatASenderDidNotFinishIsDeliveredToNobody(List<NodeImplementation> kinds) {
+        try (Cluster cluster =
+                Cluster.of("partial-messages", RingSettings.patient(), kinds.toArray(NodeImplementation[]::new))) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroupByLibcpg("partial", 1, 2, 3);
             List<CpgClient> survivors = clients.subList(0, 2);
             CpgClient victim = clients.get(2);
 
             victim.flood(60_000, LARGE);
-            Streams.awaitDelivered(survivors, 2, DELIVERY);
+            DeliveryAssertions.awaitDelivered(survivors, 2, DELIVERY);
             victim.close();
             awaitMembers(survivors, 2);
             assertOnlyWholeMessages(survivors, 2);
@@ -74,7 +75,7 @@ class LargeMessagesTest extends InteropTest {
                 awaitMembers(survivors, 3);
                 survivors.forEach(CpgClient::reset);
                 second.flood(60_000, LARGE);
-                Streams.awaitDelivered(survivors, 2, DELIVERY);
+                DeliveryAssertions.awaitDelivered(survivors, 2, DELIVERY);
                 cluster.node(3).kill();
             }
             cluster.awaitRing(DELIVERY, 1, 2);
@@ -83,8 +84,8 @@ class LargeMessagesTest extends InteropTest {
 
             survivors.forEach(CpgClient::reset);
             survivors.forEach(client -> client.send(3, List.of(LARGE, 10, ONE_REQUEST), 0));
-            Streams.awaitDelivered(survivors, 6, DELIVERY);
-            Streams.assertEqual(survivors);
+            DeliveryAssertions.awaitDelivered(survivors, 6, DELIVERY);
+            DeliveryAssertions.assertEqual(survivors);
         }
     }
 
@@ -93,9 +94,9 @@ class LargeMessagesTest extends InteropTest {
      * unchanged.
      */
     private static void assertOnlyWholeMessages(List<CpgClient> clients, int least) {
-        Streams.assertEqual(clients);
+        DeliveryAssertions.assertEqual(clients);
         for (CpgClient client : clients) {
-            List<String> delivered = Streams.messages(client);
+            List<String> delivered = DeliveryAssertions.messages(client);
             assertThat(delivered).hasSizeGreaterThanOrEqualTo(least);
             for (int i = 0; i < delivered.size(); i++) {
                 assertThat(delivered.get(i))
@@ -106,7 +107,7 @@ class LargeMessagesTest extends InteropTest {
     }
 
     private static List<Integer> lengths(CpgClient client) {
-        return Streams.messages(client).stream()
+        return DeliveryAssertions.messages(client).stream()
                 .map(line -> Integer.valueOf(line.split(" ")[3]))
                 .toList();
     }

@@ -26,21 +26,22 @@ class LauncherTest extends InteropTest {
     @BeforeEach
     void makeTree() throws IOException {
         requireMount();
-        assumeTrue(BuiltTree.canBeMade(), "these classes were compiled without their module descriptors");
-        launcher = BuiltTree.makeToRun(Files.createDirectory(directory.resolve("tree")));
+        assumeTrue(FakeBuildTree.canBeMade(), "these classes were compiled without their module descriptors");
+        launcher = FakeBuildTree.makeToRun(Files.createDirectory(directory.resolve("tree")));
         Files.createDirectory(directory.resolve("pve"));
     }
 
     /** JUnit would warn about each symbolic link that points out of its temporary directory. */
     @AfterEach
     void removeLinksToJava() {
-        Command.of("rm", "-rf", directory.resolve("tree/dist/run").toString()).output();
+        ExternalCommand.of("rm", "-rf", directory.resolve("tree/dist/run").toString())
+                .output();
     }
 
     /**
      * Starts a private pmxcfs in the background, as an operator would, from a working directory that has been deleted.
      */
-    private Command.Outcome start(String... more) {
+    private ExternalCommand.Outcome start(String... more) {
         String script = """
                 cd "$(mktemp -d)" && rmdir "$PWD"
                 launcher=$1 place=$2; shift 2
@@ -48,12 +49,14 @@ class LauncherTest extends InteropTest {
                     --pid-file "$place/pid" --no-rrd --node-name pve1 --node-ip 192.0.2.1 "$@"
                 """;
         List<String> words = List.of("bash", "-c", script, "start", launcher.toString(), directory.toString());
-        return new Command(Stream.concat(words.stream(), Stream.of(more)).toList()).run(LIMIT_SECONDS);
+        return new ExternalCommand(
+                        Stream.concat(words.stream(), Stream.of(more)).toList())
+                .run(LIMIT_SECONDS);
     }
 
     @Test
     void theFileSystemGoesByItsNameAndIsMountedWhenTheStartReturns() throws Exception {
-        Command.Outcome started = start();
+        ExternalCommand.Outcome started = start();
         assertThat(started.exit()).as(started.stdout() + started.stderr()).isZero();
         ProcessHandle process = ProcessHandle.of(Long.parseLong(
                         Files.readString(directory.resolve("pid")).strip()))
@@ -61,7 +64,7 @@ class LauncherTest extends InteropTest {
         try {
             assertThat(directory.resolve("pve/.version")).exists();
             assertThat(Path.of("/proc", Long.toString(process.pid()), "comm")).hasContent("pmxcfs");
-            assertThat(Command.of("pidof", "pmxcfs").output().strip().split(" "))
+            assertThat(ExternalCommand.of("pidof", "pmxcfs").output().strip().split(" "))
                     .contains(Long.toString(process.pid()));
         } finally {
             process.destroy();
@@ -75,14 +78,14 @@ class LauncherTest extends InteropTest {
     void qnetdGoesIntoTheBackgroundUnderItsNameAndReportsAFailedStart() throws Exception {
         Path link = Files.createSymbolicLink(directory.resolve("corosync-qnetd"), launcher);
         Path pidFile = directory.resolve("qnetd.pid");
-        Command start = Command.of(
+        ExternalCommand start = ExternalCommand.of(
                 "unshare",
                 "--net",
                 link.toString(),
                 "-4soff",
                 "-S",
                 "lock_file=" + pidFile + ",local_socket_file=" + directory.resolve("qnetd.sock"));
-        Command.Outcome started = start.run(LIMIT_SECONDS);
+        ExternalCommand.Outcome started = start.run(LIMIT_SECONDS);
         assertThat(started.exit()).as(started.stdout() + started.stderr()).isZero();
         ProcessHandle process = ProcessHandle.of(
                         Long.parseLong(Files.readString(pidFile).strip()))
@@ -90,7 +93,7 @@ class LauncherTest extends InteropTest {
         try {
             assertThat(started.stdout()).isEmpty();
             assertThat(Path.of("/proc", Long.toString(process.pid()), "comm")).hasContent("corosync-qnetd");
-            Command.Outcome second = start.run(LIMIT_SECONDS);
+            ExternalCommand.Outcome second = start.run(LIMIT_SECONDS);
             assertThat(second.exit()).isEqualTo(1);
             assertThat(second.stderr()).contains("Another instance is running");
         } finally {
@@ -101,11 +104,11 @@ class LauncherTest extends InteropTest {
 
     @Test
     void aStartThatFailsHasItsStatusAndItsReason() throws IOException {
-        Command.Outcome wrong = start("--nonsense");
+        ExternalCommand.Outcome wrong = start("--nonsense");
         assertThat(wrong.exit()).isEqualTo(1);
         assertThat(wrong.stderr()).contains("Unknown option --nonsense");
         Files.writeString(directory.resolve("state"), "no directory");
-        Command.Outcome refused = start();
+        ExternalCommand.Outcome refused = start();
         assertThat(refused.exit()).isEqualTo(255);
         assertThat(refused.stderr()).contains(directory.resolve("state").toString());
     }

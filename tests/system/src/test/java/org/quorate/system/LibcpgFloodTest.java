@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +21,8 @@ class LibcpgFloodTest extends InteropTest {
         CpgClient sender = clients.getFirst();
         sender.send(count, List.of(size), 0);
         Deadline.in(Duration.ofMinutes(2)).await("the flood to end", sender::sentAll);
-        Streams.awaitDelivered(clients, count, Duration.ofMinutes(1));
-        Streams.assertEqual(clients);
+        DeliveryAssertions.awaitDelivered(clients, count, Duration.ofMinutes(1));
+        DeliveryAssertions.assertEqual(clients);
         assertThat(sender.account().bytes()).isEqualTo(count * size);
     }
 
@@ -53,8 +53,8 @@ class LibcpgFloodTest extends InteropTest {
             Deadline.seconds(30)
                     .await("the flood to end", () -> clients.stream().allMatch(CpgClient::sentAll));
             long count = clients.stream().mapToLong(CpgClient::sentCount).sum();
-            Streams.awaitDelivered(clients, count, Duration.ofMinutes(1));
-            Streams.assertEqual(clients);
+            DeliveryAssertions.awaitDelivered(clients, count, Duration.ofMinutes(1));
+            DeliveryAssertions.assertEqual(clients);
             assertThat(clients).allSatisfy(client -> {
                 assertThat(client.members()).hasSize(3);
                 assertThat(client.sentCount()).isPositive();
@@ -77,7 +77,7 @@ class LibcpgFloodTest extends InteropTest {
             // These messages are not fragmented, because the membership change would interrupt a fragmented one.
             sender.send(300, List.of(MEBIBYTE - 1024), 0);
             Deadline.seconds(60).await("all to be sent", sender::sentAll);
-            Streams.awaitDelivered(List.of(sender), 300, Duration.ofMinutes(1));
+            DeliveryAssertions.awaitDelivered(List.of(sender), 300, Duration.ofMinutes(1));
             assertThat(cluster.node(2).residentMebibytes()).isLessThan(RESIDENT_LIMIT_MEBIBYTES);
             Deadline.seconds(20)
                     .await(

@@ -11,14 +11,14 @@ class LintianTest extends InteropTest {
     @Test
     void lintianFindsNoErrorAndNoWarning() {
         requireProgram("lintian");
-        Command.Outcome outcome = Command.of(
+        ExternalCommand.Outcome outcome = ExternalCommand.of(
                         "lintian",
                         "--no-cfg",
                         "--no-user-dirs",
                         "--allow-root",
                         "--fail-on=error,warning",
                         "--tag-display-limit=0",
-                        MachineRoom.debianPackage().toString())
+                        MachinePool.debianPackage().toString())
                 .run(LIMIT_SECONDS);
         assertThat(outcome.stdout()).isEmpty();
         assertThat(outcome.exit()).as(outcome.stderr()).isZero();

@@ -51,7 +51,7 @@ abstract class LocalClusterTest extends InteropTest {
         cluster = work.resolve("c");
         Files.writeString(
                 launcher, JavaCommand.LAUNCHER.map(this::installedLauncher).orElseGet(this::classPathLauncher));
-        Command.of("chmod", "755", work.toString(), launcher.toString()).output();
+        ExternalCommand.of("chmod", "755", work.toString(), launcher.toString()).output();
         Process process = new ProcessBuilder("unshare", "-n", "-m", "sleep", "900").start();
         keeper = Optional.of(process);
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
@@ -61,7 +61,7 @@ abstract class LocalClusterTest extends InteropTest {
                 .await(
                         "the namespaces to exist",
                         () -> process.info().command().orElse("").endsWith("/sleep"));
-        Command.Outcome loopback = in("ip", "link", "set", "lo", "up");
+        ExternalCommand.Outcome loopback = in("ip", "link", "set", "lo", "up");
         assertThat(loopback.succeeded()).as("%s", loopback).isTrue();
     }
 
@@ -99,19 +99,19 @@ abstract class LocalClusterTest extends InteropTest {
     }
 
     /** Runs a command in the namespaces as root. */
-    final Command.Outcome in(String... words) {
+    final ExternalCommand.Outcome in(String... words) {
         List<String> all = new ArrayList<>(List.of(
                 "nsenter", "-n", "-m", "-t", Long.toString(keeper.orElseThrow().pid())));
         all.addAll(List.of(words));
-        return new Command(all).run(2 * LIMIT_SECONDS);
+        return new ExternalCommand(all).run(2 * LIMIT_SECONDS);
     }
 
     /** Runs a command in the namespaces as the test's user. */
-    final Command.Outcome as(String... words) {
+    final ExternalCommand.Outcome as(String... words) {
         return in(Stream.concat(user.stream(), Stream.of(words)).toArray(String[]::new));
     }
 
-    final Command.Outcome quorate(String... words) {
+    final ExternalCommand.Outcome quorate(String... words) {
         return as(Stream.concat(
                         Stream.concat(Stream.of(launcher.toString()), Stream.of(words)),
                         Stream.of("--dir", cluster.toString()))
@@ -119,7 +119,7 @@ abstract class LocalClusterTest extends InteropTest {
     }
 
     /** Runs {@code quorate} without naming a local cluster, as for the machine's own node. */
-    final Command.Outcome machines(String... words) {
+    final ExternalCommand.Outcome machines(String... words) {
         return as(
                 Stream.concat(Stream.of(launcher.toString()), Stream.of(words)).toArray(String[]::new));
     }
@@ -144,7 +144,7 @@ abstract class LocalClusterTest extends InteropTest {
     }
 
     final void succeed(String... words) {
-        Command.Outcome outcome = quorate(words);
+        ExternalCommand.Outcome outcome = quorate(words);
         assertThat(outcome.exit()).as("%s: %s", List.of(words), outcome).isZero();
     }
 
@@ -192,8 +192,8 @@ abstract class LocalClusterTest extends InteropTest {
 
     /** Makes all further commands run as an unprivileged user. */
     final void becomeNobody() {
-        assumeTrue(Command.of("sh", "-c", "command -v setpriv").run().succeeded(), "setpriv is needed");
-        Command.of("chown", "65534:65534", work.toString()).output();
+        assumeTrue(ExternalCommand.of("sh", "-c", "command -v setpriv").run().succeeded(), "setpriv is needed");
+        ExternalCommand.of("chown", "65534:65534", work.toString()).output();
         user = NOBODY;
     }
 }

@@ -1,7 +1,7 @@
 package org.quorate.system;
 
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.quorate.system.LogStory.Chapter;
+import org.quorate.system.LogComparisonScenario.Chapter;
 
 /**
  * A corosync ring and a Quorate ring go through the same events, and their logs must match in text, level and order
@@ -48,18 +48,18 @@ class LogLinesTest extends InteropTest {
         STANDSTILL(null, "MAIN", "Corosync main process was not scheduled .*"),
         RETRANSMISSION(null, "TOTEM", "Retransmit List: .*");
 
-        private final @Nullable Kind only;
+        private final @Nullable NodeImplementation only;
         private final String subsystem;
         private final Pattern text;
 
-        Difference(@Nullable Kind only, String subsystem, String text) {
+        Difference(@Nullable NodeImplementation only, String subsystem, String text) {
             this.only = only;
             this.subsystem = subsystem;
             this.text = Pattern.compile(text);
         }
 
-        boolean covers(Kind kind, LogLine line) {
-            return (only == null || only == kind)
+        boolean covers(NodeImplementation implementation, LogLine line) {
+            return (only == null || only == implementation)
                     && line.subsystem().equals(subsystem)
                     && text.matcher(line.text()).matches();
         }
@@ -82,15 +82,15 @@ class LogLinesTest extends InteropTest {
     @Test
     @Tag("soak")
     void bothKindsTellTheSameStoryInTheSameWords() {
-        try (LogStory real = new LogStory(REAL);
-                LogStory ours = new LogStory(QUORATE)) {
-            CompletableFuture<Void> other = Meanwhile.run(real::run);
+        try (LogComparisonScenario real = new LogComparisonScenario(REAL);
+                LogComparisonScenario ours = new LogComparisonScenario(QUORATE)) {
+            CompletableFuture<Void> other = BackgroundTasks.run(real::run);
             ours.run();
             other.join();
             SoftAssertions all = new SoftAssertions();
             int compared = 0;
             for (Chapter chapter : Chapter.values()) {
-                for (int node : LogStory.nodes()) {
+                for (int node : LogComparisonScenario.nodes()) {
                     Map<String, List<LogLine>> expected = bySubject(REAL, chapter, node, real.lines(chapter, node));
                     Map<String, List<LogLine>> actual = bySubject(QUORATE, chapter, node, ours.lines(chapter, node));
                     compared += expected.values().stream().mapToInt(List::size).sum();
@@ -107,8 +107,8 @@ class LogLinesTest extends InteropTest {
                     }
                 }
             }
-            for (int node : LogStory.nodes()) {
-                for (LogStory story : List.of(real, ours)) {
+            for (int node : LogComparisonScenario.nodes()) {
+                for (LogComparisonScenario story : List.of(real, ours)) {
                     all.assertThat(story.lines(Chapter.WRONG_KEY, node))
                             .as("wrong key, node %d of %s", node, story)
                             .contains(new LogLine("error", "KNET", BAD_DIGEST))
@@ -127,10 +127,11 @@ class LogLinesTest extends InteropTest {
                 .collect(Collectors.joining("\n"));
     }
 
-    private static Map<String, List<LogLine>> bySubject(Kind kind, Chapter chapter, int node, List<LogLine> lines) {
+    private static Map<String, List<LogLine>> bySubject(
+            NodeImplementation implementation, Chapter chapter, int node, List<LogLine> lines) {
         Map<String, List<LogLine>> subjects = new TreeMap<>();
         for (LogLine line : lines) {
-            if (Stream.of(Difference.values()).noneMatch(difference -> difference.covers(kind, line))) {
+            if (Stream.of(Difference.values()).noneMatch(difference -> difference.covers(implementation, line))) {
                 subjects.computeIfAbsent(subject(line), _ -> new ArrayList<>()).add(line);
             }
         }
@@ -144,7 +145,7 @@ class LogLinesTest extends InteropTest {
         });
         // It also varies whether one of those threads visits the local node before its own link is up.
         subjects.remove(HOST + node);
-        if (kind == REAL && stops(chapter, node)) {
+        if (implementation == REAL && stops(chapter, node)) {
             // corosync takes its links down one by one and logs each. Quorate closes all at once.
             subjects.keySet().removeIf(subject -> subject.startsWith(KNET));
         }

@@ -6,46 +6,46 @@ import java.util.List;
 enum MachineFault {
     KILLED("is killed") {
         @Override
-        void strike(TwoMachines machines, int id) {
-            machines.parts(id).reversed().forEach(MachinePart::kill);
+        void strike(TwoNodeQdeviceFixture machines, int id) {
+            machines.parts(id).reversed().forEach(MachineService::kill);
         }
 
         @Override
-        void repair(TwoMachines machines, int id) {
-            machines.parts(id).forEach(MachinePart::start);
+        void repair(TwoNodeQdeviceFixture machines, int id) {
+            machines.parts(id).forEach(MachineService::start);
         }
     },
     SHUT_DOWN("is shut down") {
         @Override
-        void strike(TwoMachines machines, int id) {
-            machines.parts(id).reversed().forEach(MachinePart::stop);
+        void strike(TwoNodeQdeviceFixture machines, int id) {
+            machines.parts(id).reversed().forEach(MachineService::stop);
         }
 
         @Override
-        void repair(TwoMachines machines, int id) {
-            machines.parts(id).forEach(MachinePart::start);
+        void repair(TwoNodeQdeviceFixture machines, int id) {
+            machines.parts(id).forEach(MachineService::start);
         }
     },
     STOPPED("is stopped") {
         @Override
-        void strike(TwoMachines machines, int id) {
-            machines.parts(id).forEach(MachinePart::pause);
+        void strike(TwoNodeQdeviceFixture machines, int id) {
+            machines.parts(id).forEach(MachineService::pause);
         }
 
         @Override
-        void repair(TwoMachines machines, int id) {
-            List<MachinePart> parts = machines.parts(id);
-            parts.forEach(MachinePart::resume);
+        void repair(TwoNodeQdeviceFixture machines, int id) {
+            List<MachineService> parts = machines.parts(id);
+            parts.forEach(MachineService::resume);
         }
     },
     CUT_OFF("is cut off") {
         @Override
-        void strike(TwoMachines machines, int id) {
+        void strike(TwoNodeQdeviceFixture machines, int id) {
             machines.unplug(id);
         }
 
         @Override
-        void repair(TwoMachines machines, int id) {
+        void repair(TwoNodeQdeviceFixture machines, int id) {
             machines.plug(id);
         }
     };
@@ -56,9 +56,9 @@ enum MachineFault {
         this.text = text;
     }
 
-    abstract void strike(TwoMachines machines, int id);
+    abstract void strike(TwoNodeQdeviceFixture machines, int id);
 
-    abstract void repair(TwoMachines machines, int id);
+    abstract void repair(TwoNodeQdeviceFixture machines, int id);
 
     @Override
     public String toString() {

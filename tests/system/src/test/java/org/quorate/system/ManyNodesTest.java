@@ -36,11 +36,12 @@ class ManyNodesTest extends InteropTest {
     }
 
     private static void watch(String name, int count, Duration time) {
-        Kind[] kinds = Collections.nCopies(count, Kind.QUORATE).toArray(Kind[]::new);
+        NodeImplementation[] kinds =
+                Collections.nCopies(count, NodeImplementation.QUORATE).toArray(NodeImplementation[]::new);
         try (Cluster cluster = Cluster.of(name, RingSettings.defaults(), kinds)) {
             long started = System.nanoTime();
             cluster.startAll();
-            Membership ring = cluster.awaitRingOfAll(Duration.ofSeconds(90));
+            LoggedMembership ring = cluster.awaitRingOfAll(Duration.ofSeconds(90));
             long formed = (System.nanoTime() - started) / 1_000_000;
             double cpuBefore = cpuSeconds(cluster);
             Deadline.in(time).elapse();
@@ -56,7 +57,7 @@ class ManyNodesTest extends InteropTest {
             sender.flood(FLOOD_MILLIS, 1400);
             assertNoFinding(doctor(cluster.node(2)));
             for (ClusterNode node : cluster.nodes()) {
-                List<Membership> later = Histories.after(node, ring);
+                List<LoggedMembership> later = MembershipAssertions.after(node, ring);
                 assertThat(later).as("memberships of %s", node).isEmpty();
             }
             assertThat(resident).as("resident MiB").isLessThan(RESIDENT_LIMIT_MEBIBYTES);

@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -50,14 +50,14 @@ class MixedRingTest extends InteropTest {
     @Tag("soak")
     @ParameterizedTest
     @MethodSource("rings")
-    void bothKindsFormOneRingWithEveryCipher(RingSettings settings, List<Kind> kinds) {
+    void bothKindsFormOneRingWithEveryCipher(RingSettings settings, List<NodeImplementation> kinds) {
         bothKindsFormOneRing(settings, kinds);
     }
 
     @ParameterizedTest
     @MethodSource("someRings")
-    void bothKindsFormOneRing(RingSettings settings, List<Kind> kinds) {
-        try (Cluster cluster = Cluster.of("mixed-ring", settings, kinds.toArray(Kind[]::new))) {
+    void bothKindsFormOneRing(RingSettings settings, List<NodeImplementation> kinds) {
+        try (Cluster cluster = Cluster.of("mixed-ring", settings, kinds.toArray(NodeImplementation[]::new))) {
             cluster.form();
 
             // A ring forms at the smallest MTU; each node's discovery ends when its own links have been probed.
@@ -80,7 +80,7 @@ class MixedRingTest extends InteropTest {
     }
 
     /** Asserts that corosync's tools show every node in the same way. */
-    private static void assertEqualMembers(Cluster cluster, RealCorosync node) {
+    private static void assertEqualMembers(Cluster cluster, CorosyncTestNode node) {
         assertThat(node.quorumStatus())
                 .containsPattern("Nodes: +3\n")
                 .containsPattern("Quorate: +Yes\n")
@@ -95,7 +95,8 @@ class MixedRingTest extends InteropTest {
             if (peer != node) {
                 assertThat(node.knownNodes())
                         .containsPattern("nodeid: +" + peer.id() + " reachable\n   LINK: 0 udp \\("
-                                + Namespace.address(node.id(), 0) + "->" + Namespace.address(peer.id(), 0)
+                                + TestNetworkNamespace.address(node.id(), 0) + "->"
+                                + TestNetworkNamespace.address(peer.id(), 0)
                                 + "\\) enabled connected mtu: \\d{4}\n");
             }
         }

@@ -1,6 +1,6 @@
 package org.quorate.system;
 
-import static org.quorate.system.Kind.QUORATE;
+import static org.quorate.system.NodeImplementation.QUORATE;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.List;
@@ -20,18 +20,18 @@ class NodeFaultsTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
     private static final int TOKEN_MILLIS = 1000;
 
-    static Stream<List<Kind>> rings() {
+    static Stream<List<NodeImplementation>> rings() {
         return Stream.of(List.of(REAL, REAL, QUORATE), List.of(REAL, QUORATE, REAL));
     }
 
-    static Stream<List<Kind>> withOurVictim() {
+    static Stream<List<NodeImplementation>> withOurVictim() {
         return rings().filter(kinds -> kinds.getLast() == QUORATE);
     }
 
     @Tag("soak")
     @Test
     void corosyncIsPausedFrozenAndCutOff() {
-        List<Kind> kinds = List.of(REAL, QUORATE, REAL);
+        List<NodeImplementation> kinds = List.of(REAL, QUORATE, REAL);
         aPauseShorterThanTheTokenTimeoutChangesNothing(kinds);
         aFrozenNodeIsLeftOutAndTakenBack(kinds);
         partitionsGoOnAndMerge(kinds);
@@ -39,15 +39,16 @@ class NodeFaultsTest extends InteropTest {
 
     @ParameterizedTest
     @MethodSource("rings")
-    void deathLeaveAndReturnAreSeenAlike(List<Kind> kinds) {
-        try (Cluster cluster = Cluster.of("node-faults", RingSettings.quick(), kinds.toArray(Kind[]::new))) {
+    void deathLeaveAndReturnAreSeenAlike(List<NodeImplementation> kinds) {
+        try (Cluster cluster =
+                Cluster.of("node-faults", RingSettings.quick(), kinds.toArray(NodeImplementation[]::new))) {
             cluster.form();
             ClusterNode victim = cluster.node(3);
             List<CpgClient> survivors = cluster.joinGroup("faults", 1, 2);
 
             long killed = System.currentTimeMillis();
             victim.kill();
-            Membership without = cluster.awaitRing(CHANGE, 1, 2);
+            LoggedMembership without = cluster.awaitRing(CHANGE, 1, 2);
             note(kinds + " killed node 3: ring of two after " + (without.formedMillis() - killed) + " ms");
             victim.start();
             cluster.awaitRingOfAll(CHANGE);
@@ -56,34 +57,35 @@ class NodeFaultsTest extends InteropTest {
             cluster.awaitRing(CHANGE, 1, 2);
             victim.start();
             cluster.awaitRingOfAll(CHANGE);
-            Histories.assertSequenceGrows(victim);
+            MembershipAssertions.assertSequenceGrows(victim);
 
             victim.kill();
             victim.loseState();
             cluster.awaitRing(CHANGE, 1, 2);
             victim.start();
-            Membership last = cluster.awaitRingOfAll(CHANGE);
+            LoggedMembership last = cluster.awaitRingOfAll(CHANGE);
 
             cluster.nodes()
                     .forEach(node -> assertThat(node.isQuorate()).as("%s", node).isTrue());
-            Histories.assertSequenceGrows(cluster.node(1));
-            Histories.assertSequenceGrows(cluster.node(2));
-            Histories.assertAlike(cluster);
+            MembershipAssertions.assertSequenceGrows(cluster.node(1));
+            MembershipAssertions.assertSequenceGrows(cluster.node(2));
+            MembershipAssertions.assertAlike(cluster);
             assertThat(cluster.node(1).log().memberships()).endsWith(last);
             survivors.forEach(client -> client.send(200, List.of(10, 2000, 100_000), 0));
-            Streams.awaitDelivered(survivors, 400, Duration.ofSeconds(30));
-            Streams.assertEqual(survivors);
+            DeliveryAssertions.awaitDelivered(survivors, 400, Duration.ofSeconds(30));
+            DeliveryAssertions.assertEqual(survivors);
         }
     }
 
     /** The token timeout is so long that a busy machine cannot make the pause reach it. */
     @ParameterizedTest
     @MethodSource("withOurVictim")
-    void aPauseShorterThanTheTokenTimeoutChangesNothing(List<Kind> kinds) {
-        try (Cluster cluster = Cluster.of("node-paused", RingSettings.steady(), kinds.toArray(Kind[]::new))) {
+    void aPauseShorterThanTheTokenTimeoutChangesNothing(List<NodeImplementation> kinds) {
+        try (Cluster cluster =
+                Cluster.of("node-paused", RingSettings.steady(), kinds.toArray(NodeImplementation[]::new))) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroup("paused", 1, 2, 3);
-            Membership before = cluster.awaitRingOfAll(CHANGE);
+            LoggedMembership before = cluster.awaitRingOfAll(CHANGE);
 
             cluster.node(3).pause();
             clients.getFirst().send(1, List.of(10), 0);
@@ -91,15 +93,16 @@ class NodeFaultsTest extends InteropTest {
             cluster.node(3).resume();
             clients.getLast().send(1, List.of(10), 0);
 
-            Streams.awaitDelivered(clients, 2, CHANGE);
-            assertThat(Histories.after(cluster.node(1), before)).isEmpty();
+            DeliveryAssertions.awaitDelivered(clients, 2, CHANGE);
+            assertThat(MembershipAssertions.after(cluster.node(1), before)).isEmpty();
         }
     }
 
     @ParameterizedTest
     @MethodSource("withOurVictim")
-    void aFrozenNodeIsLeftOutAndTakenBack(List<Kind> kinds) {
-        try (Cluster cluster = Cluster.of("node-frozen", RingSettings.quick(), kinds.toArray(Kind[]::new))) {
+    void aFrozenNodeIsLeftOutAndTakenBack(List<NodeImplementation> kinds) {
+        try (Cluster cluster =
+                Cluster.of("node-frozen", RingSettings.quick(), kinds.toArray(NodeImplementation[]::new))) {
             cluster.form();
             ClusterNode victim = cluster.node(3);
 
@@ -107,7 +110,7 @@ class NodeFaultsTest extends InteropTest {
             cluster.awaitRing(CHANGE, 1, 2);
             victim.resume();
             // Its links to both other nodes come up at the same moment, as after a partition.
-            Membership back = cluster.healAndAwaitRingOfAll(CHANGE);
+            LoggedMembership back = cluster.healAndAwaitRingOfAll(CHANGE);
 
             // The pause is longer than the token and consensus timeouts together, and longer than the others need to
             // evict the node.
@@ -118,15 +121,16 @@ class NodeFaultsTest extends InteropTest {
             victim.resume();
             assertThat(cluster.healAndAwaitRingOfAll(CHANGE).seq()).isGreaterThan(back.seq());
             Deadline.seconds(10).await("quorum at " + victim, victim::isQuorate);
-            Histories.assertAlike(cluster);
-            cluster.nodes().forEach(Histories::assertSequenceGrows);
+            MembershipAssertions.assertAlike(cluster);
+            cluster.nodes().forEach(MembershipAssertions::assertSequenceGrows);
         }
     }
 
     @ParameterizedTest
     @MethodSource("withOurVictim")
-    void partitionsGoOnAndMerge(List<Kind> kinds) {
-        try (Cluster cluster = Cluster.of("partition", RingSettings.quick(), kinds.toArray(Kind[]::new))) {
+    void partitionsGoOnAndMerge(List<NodeImplementation> kinds) {
+        try (Cluster cluster =
+                Cluster.of("partition", RingSettings.quick(), kinds.toArray(NodeImplementation[]::new))) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroup("partition", 1, 2, 3);
             clients.forEach(client -> client.send(3000, List.of(20, 400, 3000), 300));
@@ -143,16 +147,16 @@ class NodeFaultsTest extends InteropTest {
                             "all that nodes 1 and 2 sent reached both",
                             () -> ofMajority(clients.get(0)).size() == 6000
                                     && ofMajority(clients.get(1)).size() == 6000,
-                            () -> Streams.describe(clients));
+                            () -> DeliveryAssertions.describe(clients));
             assertThat(ofMajority(clients.get(0))).isEqualTo(ofMajority(clients.get(1)));
-            Streams.assertSameOrder(clients);
-            Histories.assertAlike(cluster);
-            cluster.nodes().forEach(Histories::assertSequenceGrows);
+            DeliveryAssertions.assertSameOrder(clients);
+            MembershipAssertions.assertAlike(cluster);
+            cluster.nodes().forEach(MembershipAssertions::assertSequenceGrows);
             // This uses another group, because the last messages of node 3 may still be in transit.
             List<CpgClient> merged = cluster.joinGroup("merged", 1, 2, 3);
             merged.forEach(client -> client.send(100, List.of(10, 70_000), 0));
-            Streams.awaitDelivered(merged, 300, Duration.ofSeconds(20));
-            Streams.assertEqual(merged);
+            DeliveryAssertions.awaitDelivered(merged, 300, Duration.ofSeconds(20));
+            DeliveryAssertions.assertEqual(merged);
         }
     }
 
@@ -162,8 +166,8 @@ class NodeFaultsTest extends InteropTest {
      */
     private static List<String> ofMajority(CpgClient client) {
         // This call flushes the trace file.
-        CpgClient.Account _ = client.account();
-        return Streams.messages(client).stream()
+        CpgClient.DeliverySummary _ = client.account();
+        return DeliveryAssertions.messages(client).stream()
                 .filter(line -> !line.startsWith("m 3 "))
                 .toList();
     }

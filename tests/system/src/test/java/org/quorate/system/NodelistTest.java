@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.List;
@@ -17,26 +17,26 @@ class NodelistTest extends InteropTest {
     private static final List<Integer> THREE = List.of(1, 2, 3);
     private static final List<Integer> FOUR = List.of(1, 2, 3, 4);
 
-    static Stream<List<Kind>> rings() {
+    static Stream<List<NodeImplementation>> rings() {
         return Stream.of(List.of(REAL, QUORATE, QUORATE, REAL), List.of(QUORATE, REAL, REAL, QUORATE));
     }
 
     @ParameterizedTest
     @MethodSource("rings")
-    void aNodeIsAddedAndTakenAwayUnderTraffic(List<Kind> kinds) {
-        try (Cluster cluster = Cluster.of("nodelist", RING, kinds.toArray(Kind[]::new))) {
+    void aNodeIsAddedAndTakenAwayUnderTraffic(List<NodeImplementation> kinds) {
+        try (Cluster cluster = Cluster.of("nodelist", RING, kinds.toArray(NodeImplementation[]::new))) {
             cluster.list(THREE, RING);
             THREE.forEach(id -> cluster.node(id).start());
             cluster.awaitRing(CHANGE, 1, 2, 3);
             List<CpgClient> clients = cluster.joinGroup("nodelist", 1, 2, 3);
-            Membership before = cluster.awaitRing(CHANGE, 1, 2, 3);
+            LoggedMembership before = cluster.awaitRing(CHANGE, 1, 2, 3);
             clients.forEach(client -> client.send(1500, List.of(20, 2000, 30_000), 150));
 
             cluster.list(FOUR, RING);
             reload(cluster.node(1));
             awaitExpectedVotes(cluster, THREE, 4);
             for (int id : THREE) {
-                assertThat(Histories.after(cluster.node(id), before))
+                assertThat(MembershipAssertions.after(cluster.node(id), before))
                         .as("node %d", id)
                         .isEmpty();
             }
@@ -45,12 +45,12 @@ class NodelistTest extends InteropTest {
             awaitExpectedVotes(cluster, FOUR, 4);
 
             cluster.node(4).shutDown();
-            Membership without = cluster.awaitRing(CHANGE, 1, 2, 3);
+            LoggedMembership without = cluster.awaitRing(CHANGE, 1, 2, 3);
             cluster.list(THREE, RING);
             reload(cluster.node(2));
             awaitExpectedVotes(cluster, THREE, 3);
             for (int id : THREE) {
-                assertThat(Histories.after(cluster.node(id), without))
+                assertThat(MembershipAssertions.after(cluster.node(id), without))
                         .as("node %d", id)
                         .isEmpty();
                 assertThat(cluster.node(id)
@@ -60,14 +60,14 @@ class NodelistTest extends InteropTest {
                 assertThat(cluster.node(id).run("corosync-cfgtool", "-s").stdout())
                         .doesNotContain("nodeid:          4");
             }
-            Streams.awaitDelivered(clients, 4500, Duration.ofSeconds(60));
-            Streams.assertEqual(clients);
-            Histories.assertAlike(cluster);
+            DeliveryAssertions.awaitDelivered(clients, 4500, Duration.ofSeconds(60));
+            DeliveryAssertions.assertEqual(clients);
+            MembershipAssertions.assertAlike(cluster);
         }
     }
 
     private static void reload(ClusterNode node) {
-        Command.Outcome outcome = node.run("corosync-cfgtool", "-R");
+        ExternalCommand.Outcome outcome = node.run("corosync-cfgtool", "-R");
         assertThat(outcome.exit()).as("%s %s", node, outcome).isZero();
     }
 

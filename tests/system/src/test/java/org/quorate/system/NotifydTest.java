@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,13 +45,14 @@ class NotifydTest extends InteropTest {
     }
 
     /** Returns what corosync-notifyd reports on node 1 while the other nodes are killed and restarted. */
-    private static List<String> events(Kind kind) {
-        try (Cluster cluster = Cluster.of("notifyd-" + kind, RingSettings.quick(), kind, REAL, REAL)) {
+    private static List<String> events(NodeImplementation implementation) {
+        try (Cluster cluster =
+                Cluster.of("notifyd-" + implementation, RingSettings.quick(), implementation, REAL, REAL)) {
             cluster.form();
             ClusterNode node = cluster.node(1);
             Path output = node.directory().resolve("notifyd");
-            try (ClientProcess _ =
-                    ClientProcess.start(new ProcessBuilder(node.beside(List.of("corosync-notifyd", "-f", "-o", "-n")))
+            try (ClientProcess _ = ClientProcess.start(
+                    new ProcessBuilder(node.asLocalClient(List.of("corosync-notifyd", "-f", "-o", "-n")))
                             .redirectErrorStream(true)
                             .redirectOutput(output.toFile()))) {
                 settle(output, "is now quorate");

@@ -28,7 +28,7 @@ class OldCpuStartTest extends InteropTest {
     void eachCacheStartsOnKvm64(@TempDir Path root) throws IOException {
         assumeTrue(System.getProperty("os.arch").equals("amd64"), "kvm64 is an x86 CPU");
         requireProgram("qemu-x86_64");
-        Command.of("dpkg-deb", "-x", MachineRoom.debianPackage().toString(), root.toString())
+        ExternalCommand.of("dpkg-deb", "-x", MachinePool.debianPackage().toString(), root.toString())
                 .output();
         Path java = root.resolve("usr/lib/quorate/runtime/bin/java");
         Path log = root.resolve("jvm.log");
@@ -43,14 +43,14 @@ class OldCpuStartTest extends InteropTest {
                 done
                 exec qemu-x86_64 -cpu kvm64 /usr/lib/quorate/runtime/bin/java.real "$@"
                 """.formatted(log));
-        Command.of("chmod", "+x", java.toString()).output();
+        ExternalCommand.of("chmod", "+x", java.toString()).output();
         try (Stream<Path> files = Files.list(root.resolve("usr/lib/quorate/dist"))) {
             assertThat(files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".aot")))
                     .containsExactlyInAnyOrderElementsOf(COMMANDS.keySet());
         }
 
         assertThat(COMMANDS).allSatisfy((cache, command) -> {
-            Command.Outcome outcome = Command.of(
+            ExternalCommand.Outcome outcome = ExternalCommand.of(
                             "../../packaging/mounted",
                             root.toString(),
                             "sh",

@@ -102,15 +102,15 @@ class OldCpuTest extends InteropTest {
 
     @Test
     void everyProgramRunsOnKvm64() throws IOException {
-        try (MachineRoom room = new MachineRoom(2)) {
+        try (MachinePool room = new MachinePool(2)) {
             BootedMachine emulated = room.machine(1);
             provideEmulator(room.media());
-            MachineRoom.inParallel(room.all(), machine -> {
+            MachinePool.inParallel(room.all(), machine -> {
                 machine.output(CONFIGURE);
                 if (machine.equals(emulated)) {
                     installEmulated(machine);
                 } else {
-                    MachineRoom.install(machine);
+                    MachinePool.install(machine);
                     machine.output("systemctl start pve-cluster");
                 }
             });
@@ -131,7 +131,7 @@ class OldCpuTest extends InteropTest {
 
     /** The machines' image has no qemu, so they get this machine's, with its libraries. */
     private static void provideEmulator(Path media) throws IOException {
-        Command.of(
+        ExternalCommand.of(
                         "sh",
                         "-ec",
                         "qemu=$(command -v qemu-x86_64); cp \"$qemu\" $(ldd \"$qemu\" | grep -o '/[^ ]*') \"$1\"",
@@ -144,7 +144,7 @@ class OldCpuTest extends InteropTest {
     /** No service starts before the emulator is in place. */
     private static void installEmulated(BootedMachine machine) {
         machine.output("printf '#!/bin/sh\\nexit 101\\n' >/usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d");
-        MachineRoom.install(machine);
+        MachinePool.install(machine);
         machine.output("mkdir -m 1777 /dev/shm/jvms && mv %1$s %1$s.real && install /media/java %1$s".formatted(JAVA));
     }
 

@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,9 +99,11 @@ class OneWayFaultsTest extends InteropTest {
     @Tag("timed")
     void twoSidesAreQuorateTogetherNoLongerThanWithCorosync(Fault fault) {
         // The three clusters run at the same time, so that the host treats them alike.
-        CompletableFuture<Long> corosync = Meanwhile.get(() -> longestOverlapMs("corosync", TIMEOUTS, REAL, fault));
-        CompletableFuture<Long> timeouts = Meanwhile.get(() -> longestOverlapMs("timeouts", TIMEOUTS, QUORATE, fault));
-        CompletableFuture<Long> leases = Meanwhile.get(() -> longestOverlapMs("leases", LEASES, QUORATE, fault));
+        CompletableFuture<Long> corosync =
+                BackgroundTasks.get(() -> longestOverlapMs("corosync", TIMEOUTS, REAL, fault));
+        CompletableFuture<Long> timeouts =
+                BackgroundTasks.get(() -> longestOverlapMs("timeouts", TIMEOUTS, QUORATE, fault));
+        CompletableFuture<Long> leases = BackgroundTasks.get(() -> longestOverlapMs("leases", LEASES, QUORATE, fault));
         CompletableFuture.allOf(corosync, timeouts, leases).join();
 
         // Whether a cut costs the hold time depends on where the token is, so a few cuts of corosync may not show it.
@@ -109,9 +111,11 @@ class OneWayFaultsTest extends InteropTest {
         assertThat(leases.join()).isLessThanOrEqualTo(Math.max(corosync.join(), 0));
     }
 
-    private static long longestOverlapMs(String name, RingSettings settings, Kind kind, Fault fault) {
+    private static long longestOverlapMs(
+            String name, RingSettings settings, NodeImplementation implementation, Fault fault) {
         List<Outcome> outcomes = new ArrayList<>();
-        try (Ring ring = new Ring("one-way-" + name + "-" + fault, settings, kind, kind, kind)) {
+        try (Ring ring =
+                new Ring("one-way-" + name + "-" + fault, settings, implementation, implementation, implementation)) {
             for (int cut = 0; cut < Integer.getInteger("interop.cuts", 3); cut++) {
                 // The victim's timeouts expire during this time, and might still disturb the majority.
                 outcomes.add(ring.cutOff(3 - cut % 3, fault, Duration.ofSeconds(7)));
@@ -134,7 +138,7 @@ class OneWayFaultsTest extends InteropTest {
         /** The notifications of each node's client, starting with node 1. */
         private final List<List<Notice>> notices = new ArrayList<>();
 
-        Ring(String name, RingSettings settings, Kind... kinds) {
+        Ring(String name, RingSettings settings, NodeImplementation... kinds) {
             cluster = Cluster.of(name, settings, kinds);
             try {
                 cluster.form();
@@ -156,7 +160,7 @@ class OneWayFaultsTest extends InteropTest {
                 }
             }));
             // The client begins to track quorum with its first phase.
-            clients.getLast().tell("phase 0");
+            clients.getLast().sendCommand("phase 0");
         }
 
         /**
@@ -233,7 +237,7 @@ class OneWayFaultsTest extends InteropTest {
                 case CANNOT_SEND ->
                     majority.forEach(id -> cluster.node(id)
                             .namespace()
-                            .filterInput(List.of("ip saddr " + Namespace.address(victim, 0) + " drop")));
+                            .filterInput(List.of("ip saddr " + TestNetworkNamespace.address(victim, 0) + " drop")));
                 case SEND_FAILS ->
                     nft(
                             victim,

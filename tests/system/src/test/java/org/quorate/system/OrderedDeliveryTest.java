@@ -1,7 +1,7 @@
 package org.quorate.system;
 
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.List;
@@ -76,10 +76,10 @@ class OrderedDeliveryTest extends InteropTest {
             // A node that was partitioned for a while lacks what the others sent then. All other messages must arrive.
             awaitQuiet(clients, Duration.ofSeconds(10));
             cluster.awaitRingOfAll(Duration.ofMinutes(1));
-            Streams.assertSameOrder(clients);
-            note("5 % loss, each sent 400:\n" + Streams.describe(clients) + "\nmemberships "
+            DeliveryAssertions.assertSameOrder(clients);
+            note("5 % loss, each sent 400:\n" + DeliveryAssertions.describe(clients) + "\nmemberships "
                     + cluster.node(2).log().memberships());
-            Histories.assertAlike(cluster);
+            MembershipAssertions.assertAlike(cluster);
             sendAndCompare(clients, 100, SMALL_SIZES, 0, Duration.ofSeconds(30));
         }
     }
@@ -90,16 +90,16 @@ class OrderedDeliveryTest extends InteropTest {
         clients.forEach(CpgClient::reset);
         long started = System.nanoTime();
         clients.forEach(client -> client.send(count, sizes, rate));
-        Streams.awaitDelivered(clients, (long) count * clients.size(), limit);
+        DeliveryAssertions.awaitDelivered(clients, (long) count * clients.size(), limit);
         note(count * clients.size() + " messages, "
                 + clients.getFirst().account().bytes() + " bytes in " + (System.nanoTime() - started) / 1_000_000
                 + " ms");
-        Streams.assertEqual(clients);
+        DeliveryAssertions.assertEqual(clients);
     }
 
     /** Waits until nothing has been delivered for longer than a token loss and the following consensus take. */
     private static void awaitQuiet(List<CpgClient> clients, Duration quiet) {
-        List<CpgClient.Account> before;
+        List<CpgClient.DeliverySummary> before;
         do {
             before = clients.stream().map(CpgClient::account).toList();
             Deadline.in(quiet).elapse();

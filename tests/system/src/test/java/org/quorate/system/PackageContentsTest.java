@@ -62,13 +62,13 @@ class PackageContentsTest extends InteropTest {
     }
 
     private static String extract(String archive, String file) {
-        Command.Outcome outcome = Command.of(
+        ExternalCommand.Outcome outcome = ExternalCommand.of(
                         "sh",
                         "-c",
                         "dpkg-deb \"$1\" \"$2\" | tar -xO \"./$3\"",
                         "-",
                         archive,
-                        MachineRoom.debianPackage().toString(),
+                        MachinePool.debianPackage().toString(),
                         file)
                 .run(LIMIT_SECONDS);
         assertThat(outcome.exit()).as(outcome.stderr()).isZero();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** What apt and dpkg do with the package: the first machine is a Proxmox VE node made of stand-ins, the others have plain Debian. */
-class PackageRelationsTest extends MachineStory {
+class PackageRelationsTest extends BootedMachinesTestBase {
     private static final String STAND_INS = ". /media/stand-ins.sh; ";
     private static final String APT = "yes | apt install /media/quorate.deb";
     private static final String APT_GET = "apt-get -y install /media/quorate.deb";
@@ -31,7 +31,7 @@ class PackageRelationsTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "standInsForProxmox", to = "standInsForProxmox")
+    @MachineTestStep(from = "standInsForProxmox", to = "standInsForProxmox")
     @Order(1)
     void dpkgRefusesOnProxmoxWhateverBuildOfCorosyncItHas() {
         for (String line : List.of(APT, APT_GET, DPKG)) {
@@ -40,7 +40,7 @@ class PackageRelationsTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "standInsForProxmox", to = "standInsForProxmox")
+    @MachineTestStep(from = "standInsForProxmox", to = "standInsForProxmox")
     @Order(2)
     void aptRefusesOnProxmoxBeforeItInstallsADependency() {
         one.output("dpkg --remove libnss3-tools");
@@ -54,7 +54,7 @@ class PackageRelationsTest extends MachineStory {
 
     /** dpkg stops corosync for a moment here, which is why the preinst cannot be the only guard. */
     @Test
-    @Step(from = "standInsForProxmox", to = "standInsForProxmox")
+    @MachineTestStep(from = "standInsForProxmox", to = "standInsForProxmox")
     @Order(3)
     void thePreinstRefusesWhenDpkgIsForced() {
         String before = one.output(PACKAGES + " | cut -d ' ' -f 1,2,5");
@@ -67,10 +67,10 @@ class PackageRelationsTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "standInsForProxmox", to = "standInsForProxmox")
+    @MachineTestStep(from = "standInsForProxmox", to = "standInsForProxmox")
     @Order(4)
     void itReplacesDebiansCorosyncAndAnEarlierRelease() {
-        MachineRoom.inParallel(List.of(two, three), machine -> {
+        MachinePool.inParallel(List.of(two, three), machine -> {
             machine.output(
                     machine.equals(two)
                             ? STAND_INS + "apt-get -y install corosync corosync-qdevice; install_notifyd_of_debian_13"

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** A running cluster of Debian's corosync and Pacemaker migrates to the package and back, one machine at a time. */
 @Tag("soak")
-class PackageSwapTest extends MachineStory {
+class PackageSwapTest extends BootedMachinesTestBase {
     private static final String TO_THE_PACKAGE =
             "apt-get install -y /media/quorate.deb && corosync -v | grep Quorate && ! systemctl is-active pve-cluster";
 
@@ -18,7 +18,7 @@ class PackageSwapTest extends MachineStory {
         String nodes = IntStream.rangeClosed(1, 3)
                 .mapToObj(id -> "node {\nname: pvhp%1$d\nnodeid: %1$d\nring0_addr: 10.77.0.%1$d\n}\n".formatted(id))
                 .collect(Collectors.joining());
-        MachineRoom.inParallel(
+        MachinePool.inParallel(
                 room.all(),
                 machine -> machine.output(
                         "mkdir -p /etc/corosync; yes | head -c 256 >/etc/corosync/authkey;"
@@ -37,7 +37,7 @@ class PackageSwapTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "debiansCluster", to = "clusterOnThePackage")
+    @MachineTestStep(from = "debiansCluster", to = "clusterOnThePackage")
     @Order(1)
     void itMovesToThePackage() {
         onEach(TO_THE_PACKAGE);
@@ -47,14 +47,14 @@ class PackageSwapTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "clusterOnThePackage", to = "clusterOnThePackage")
+    @MachineTestStep(from = "clusterOnThePackage", to = "clusterOnThePackage")
     @Order(2)
     void thePackageIsInstalledOverItself() {
         onEach("dpkg -i /media/quorate.deb");
     }
 
     @Test
-    @Step(from = "clusterOnThePackage")
+    @MachineTestStep(from = "clusterOnThePackage")
     @Order(3)
     void itMovesBack() {
         onEach(

@@ -1,7 +1,7 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
+import static org.quorate.system.NodeImplementation.QUORATE;
 
 import java.time.Duration;
 import java.util.List;
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
  * Tests the smallest cluster that survives the loss of a machine: two nodes with Debian's corosync-qdevice, and its
  * corosync-qnetd on a third machine. However one node fails, the other continues and its files stay writable.
  *
- * <p>The services of a machine, which must all work on the survivor, are a list of {@link MachinePart}s. To test
- * another service, add it in {@link TwoMachines}. It is then killed, suspended and started with its machine, and waited
+ * <p>The services of a machine, which must all work on the survivor, are a list of {@link MachineService}s. To test
+ * another service, add it in {@link TwoNodeQdeviceFixture}. It is then killed, suspended and started with its machine, and waited
  * for like the others.
  */
 class QuorumDeviceTest extends InteropTest {
@@ -38,7 +38,7 @@ class QuorumDeviceTest extends InteropTest {
 
     @Test
     void theOtherNodeGoesOn() {
-        try (TwoMachines machines = new TwoMachines("quorum-device", QUORATE, QUORATE)) {
+        try (TwoNodeQdeviceFixture machines = new TwoNodeQdeviceFixture("quorum-device", QUORATE, QUORATE)) {
             machines.form();
             strike(machines, MachineFault.KILLED, 1);
             strike(machines, MachineFault.CUT_OFF, 2);
@@ -47,7 +47,7 @@ class QuorumDeviceTest extends InteropTest {
     }
 
     /** corosync answers no client until its new ring has the device's vote. Here that vote is held back, so the answers must come first. */
-    private static void assertToolsAreAnsweredWhileTheRingWaitsForTheDevice(TwoMachines machines) {
+    private static void assertToolsAreAnsweredWhileTheRingWaitsForTheDevice(TwoNodeQdeviceFixture machines) {
         NodeLog log = machines.node(1).log();
         long waits = log.linesWith("waiting for quorum device").count();
         long synchronizations =
@@ -60,7 +60,7 @@ class QuorumDeviceTest extends InteropTest {
                         () -> log.linesWith("waiting for quorum device").count() > waits,
                         log::toString);
         for (String tool : TOOLS) {
-            Command.Outcome outcome = machines.node(1).run(tool.split(" "));
+            ExternalCommand.Outcome outcome = machines.node(1).run(tool.split(" "));
             assertThat(outcome.stderr()).as(tool).isEmpty();
             assertThat(outcome.stdout()).as(tool).isNotEmpty();
         }
@@ -74,7 +74,7 @@ class QuorumDeviceTest extends InteropTest {
     @Test
     @Tag("soak")
     void theOtherNodeGoesOnEachTime() {
-        try (TwoMachines machines = new TwoMachines("quorum-device-long", QUORATE, QUORATE)) {
+        try (TwoNodeQdeviceFixture machines = new TwoNodeQdeviceFixture("quorum-device-long", QUORATE, QUORATE)) {
             machines.form();
             for (int time = 0; time < TIMES; time++) {
                 for (MachineFault fault : MachineFault.values()) {
@@ -85,7 +85,7 @@ class QuorumDeviceTest extends InteropTest {
         }
     }
 
-    private static void strike(TwoMachines machines, MachineFault fault, int victim) {
+    private static void strike(TwoNodeQdeviceFixture machines, MachineFault fault, int victim) {
         int survivor = 3 - victim;
         NodeLog log = machines.node(survivor).log();
         long timeouts = log.linesWith(DEVICE_TIMED_OUT).count();

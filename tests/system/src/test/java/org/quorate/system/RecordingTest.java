@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -102,7 +102,7 @@ class RecordingTest extends InteropTest {
                     // The recording contains what a client multicasts from a zero-copy file, but not the file itself.
                     List.of(CProgram.CLIENT_CALLS.path().toString(), "zcb"),
                     List.of("corosync-cfgtool", "-R"))) {
-                Command.Outcome answer = Command.of(
+                ExternalCommand.Outcome answer = ExternalCommand.of(
                                 recorded.namespace().inside(tool).toArray(String[]::new))
                         .run();
                 assertThat(answer.stdout()).as("%s: %s", tool, answer).isNotEmpty();

@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +39,7 @@ class ReloadTest extends InteropTest {
     void aTokenTimeoutReachesAllFromEitherKind() {
         try (Cluster cluster = Cluster.of("reload-token", RING, REAL, QUORATE, QUORATE)) {
             cluster.form();
-            Membership before = cluster.awaitRingOfAll(CHANGE);
+            LoggedMembership before = cluster.awaitRingOfAll(CHANGE);
             changeToken(cluster, 1, TOKEN_MS + 1500);
             changeToken(cluster, 2, TOKEN_MS + 1200);
             changeToken(cluster, 3, TOKEN_MS);
@@ -64,7 +64,7 @@ class ReloadTest extends InteropTest {
     void anotherPortLeavesTheRingWhole() {
         try (Cluster cluster = Cluster.of("reload-port", RING, REAL, QUORATE, QUORATE)) {
             cluster.form();
-            Membership before = cluster.awaitRingOfAll(CHANGE);
+            LoggedMembership before = cluster.awaitRingOfAll(CHANGE);
             RingSettings moved = RING.withInterface(0, "mcastport", "6405");
             for (int asked = 1; asked <= 2; asked++) {
                 String token = Integer.toString(TOKEN_MS + asked);
@@ -82,7 +82,7 @@ class ReloadTest extends InteropTest {
     }
 
     private static void reload(ClusterNode node) {
-        Command.Outcome outcome = node.run("corosync-cfgtool", "-R");
+        ExternalCommand.Outcome outcome = node.run("corosync-cfgtool", "-R");
         assertThat(outcome.stdout()).as("%s %s", node, outcome).isEqualTo(DONE);
         assertThat(outcome.exit()).as("%s %s", node, outcome).isZero();
     }
@@ -97,10 +97,10 @@ class ReloadTest extends InteropTest {
                         () -> node.run("corosync-cmapctl", "-g", key).toString());
     }
 
-    private static void assertOneUndisturbedRing(Cluster cluster, Membership before) {
+    private static void assertOneUndisturbedRing(Cluster cluster, LoggedMembership before) {
         assertThat(cluster.areOneRing(List.of(1, 2, 3))).as(cluster.describe()).isTrue();
         for (ClusterNode node : cluster.nodes()) {
-            assertThat(Histories.after(node, before)).as("%s", node).isEmpty();
+            assertThat(MembershipAssertions.after(node, before)).as("%s", node).isEmpty();
         }
     }
 
@@ -117,7 +117,7 @@ class ReloadTest extends InteropTest {
             // packet. When the pipe to its logging thread is full, it sleeps on each line while holding the lock that
             // its reload waits for. With more traffic here, it would stall for up to a minute.
             rekey(cluster, clients, 2, encrypted, KEY_A, LIGHT);
-            Membership before = cluster.awaitRingOfAll(CHANGE);
+            LoggedMembership before = cluster.awaitRingOfAll(CHANGE);
             assertThat(sharesInClear(cluster, clients)).isZero();
             rekey(cluster, clients, 1, encrypted, KEY_B, HEAVY);
             rekey(cluster, clients, 3, encrypted, KEY_A, HEAVY);
@@ -157,8 +157,8 @@ class ReloadTest extends InteropTest {
         clients.forEach(client -> client.send(load.messages, load.sizes, load.rate));
         cluster.rewriteAll(settings, key);
         reload(cluster.node(asked));
-        Streams.awaitDelivered(clients, load.messages * clients.size(), Duration.ofSeconds(60));
-        Streams.assertEqual(clients);
+        DeliveryAssertions.awaitDelivered(clients, load.messages * clients.size(), Duration.ofSeconds(60));
+        DeliveryAssertions.assertEqual(clients);
         // The tool does not wait for the key change, and the messages may all be delivered before it completes.
         for (ClusterNode node : phaseWitnesses(cluster)) {
             Deadline.in(CHANGE)
@@ -171,10 +171,10 @@ class ReloadTest extends InteropTest {
 
     /** Returns the fraction of unencrypted packets among those that node 2 receives while messages flow. */
     private static double sharesInClear(Cluster cluster, List<CpgClient> clients) {
-        try (Capture capture = Capture.of(cluster.node(2), 0)) {
+        try (PacketCapture capture = PacketCapture.of(cluster.node(2), 0)) {
             clients.forEach(CpgClient::reset);
             clients.forEach(client -> client.send(50, List.of(100), 20));
-            Streams.awaitDelivered(clients, 150, Duration.ofSeconds(20));
+            DeliveryAssertions.awaitDelivered(clients, 150, Duration.ofSeconds(20));
             List<byte[]> seen = capture.payloads();
             assertThat(seen).hasSizeGreaterThan(50);
             long clear = seen.stream()
@@ -192,12 +192,12 @@ class ReloadTest extends InteropTest {
     void aRefusedReloadChangesNothingAndIsAnsweredAlike() {
         try (Cluster cluster = Cluster.of("reload-refused", RING, REAL, QUORATE, QUORATE)) {
             cluster.form();
-            Membership before = cluster.awaitRingOfAll(CHANGE);
+            LoggedMembership before = cluster.awaitRingOfAll(CHANGE);
             for (RingSettings wrong :
                     List.of(RING.with("token", "abc"), RING.with("token", "5"), RING.with("crypto_cipher", "rot13"))) {
                 cluster.rewriteAll(wrong, KEY_A);
-                Command.Outcome real = cluster.node(1).run("corosync-cfgtool", "-R");
-                Command.Outcome ours = cluster.node(2).run("corosync-cfgtool", "-R");
+                ExternalCommand.Outcome real = cluster.node(1).run("corosync-cfgtool", "-R");
+                ExternalCommand.Outcome ours = cluster.node(2).run("corosync-cfgtool", "-R");
                 assertThat(real.exit()).as("%s", real).isPositive();
                 assertThat(ours.exit()).as("%s %s", wrong.totem(), ours).isEqualTo(real.exit());
                 assertThat(ours.stdout() + ours.stderr()).isEqualTo(real.stdout() + real.stderr());
@@ -216,7 +216,7 @@ class ReloadTest extends InteropTest {
     void aNodeThatCannotReadItsFileKeepsWhatItHas() {
         try (Cluster cluster = Cluster.of("reload-one-refuses", RING, REAL, QUORATE, QUORATE)) {
             cluster.form();
-            Membership before = cluster.awaitRingOfAll(CHANGE);
+            LoggedMembership before = cluster.awaitRingOfAll(CHANGE);
             cluster.rewriteAll(RING.with("token", Integer.toString(TOKEN_MS + 1500)), KEY_A);
             cluster.node(3).writeFiles("totem {\n", KEY_A);
             reload(cluster.node(1));

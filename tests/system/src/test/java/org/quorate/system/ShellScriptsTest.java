@@ -32,7 +32,7 @@ class ShellScriptsTest {
         List<String> words = new ArrayList<>(
                 List.of("env", "-C", SOURCES.toString(), "shellcheck", "--external-sources", "--format=gcc"));
         words.addAll(scripts);
-        Command.Outcome outcome = new Command(words).run(LIMIT_SECONDS);
+        ExternalCommand.Outcome outcome = new ExternalCommand(words).run(LIMIT_SECONDS);
         assertThat(outcome.stdout() + outcome.stderr()).isEmpty();
         assertThat(outcome.exit()).isZero();
     }

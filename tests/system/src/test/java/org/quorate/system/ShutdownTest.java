@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ class ShutdownTest extends InteropTest {
 
     @Test
     void bothKindsNegotiateAlike() {
-        CompletableFuture<List<String>> other = Meanwhile.get(() -> tell(REAL));
+        CompletableFuture<List<String>> other = BackgroundTasks.get(() -> tell(REAL));
         List<String> ours = tell(QUORATE);
         List<String> real = other.join();
         assertThat(ours).containsExactlyElementsOf(real);
@@ -27,22 +27,22 @@ class ShutdownTest extends InteropTest {
         note("shutdown: " + real.size() + " answers alike");
     }
 
-    private static List<String> tell(Kind kind) {
-        try (Cluster cluster = Cluster.of("shutdown-" + kind, RingSettings.quick(), kind)) {
-            Story story = new Story(cluster, cluster.node(1), new ArrayList<>());
-            story.start();
-            story.refused();
-            story.anotherRequestIsPending();
-            story.start();
-            story.forced();
-            story.start();
-            story.agreed();
-            return story.told;
+    private static List<String> tell(NodeImplementation implementation) {
+        try (Cluster cluster = Cluster.of("shutdown-" + implementation, RingSettings.quick(), implementation)) {
+            ShutdownScenario shutdownScenario = new ShutdownScenario(cluster, cluster.node(1), new ArrayList<>());
+            shutdownScenario.start();
+            shutdownScenario.refused();
+            shutdownScenario.anotherRequestIsPending();
+            shutdownScenario.start();
+            shutdownScenario.forced();
+            shutdownScenario.start();
+            shutdownScenario.agreed();
+            return shutdownScenario.told;
         }
     }
 
     /** Runs the shutdown cases on one node, and records the outputs in order. */
-    private record Story(Cluster cluster, ClusterNode node, List<String> told) {
+    private record ShutdownScenario(Cluster cluster, ClusterNode node, List<String> told) {
         void start() {
             node.start();
             cluster.awaitRing(CHANGE, 1);
@@ -77,7 +77,7 @@ class ShutdownTest extends InteropTest {
             setTimeout("60000");
             CompletableFuture<String> first;
             try (ShutdownTracker silent = new ShutdownTracker(node, "nothing")) {
-                first = Meanwhile.get(this::shutDown);
+                first = BackgroundTasks.get(this::shutDown);
                 silent.awaitLine("asked");
                 told.add("second: " + shutDown());
                 told.add("runs: " + node.isRunning());
@@ -117,7 +117,7 @@ class ShutdownTest extends InteropTest {
             return text(node.run(words.toArray(String[]::new)));
         }
 
-        private static String text(Command.Outcome outcome) {
+        private static String text(ExternalCommand.Outcome outcome) {
             return "exit " + outcome.exit() + ", " + outcome.stdout() + outcome.stderr();
         }
     }

@@ -1,7 +1,7 @@
 package org.quorate.system;
 
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,33 +44,34 @@ class SmallPacketsTest extends InteropTest {
 
     @ParameterizedTest
     @MethodSource("some")
-    void aNodeDiesUnderLoad(String transport, boolean ipv6, int mtu, List<Kind> kinds) {
+    void aNodeDiesUnderLoad(String transport, boolean ipv6, int mtu, List<NodeImplementation> kinds) {
         aNodeDiesUnderLoad(transport, ipv6, List.of(mtu, mtu, mtu), kinds);
     }
 
-    private static void aNodeDiesUnderLoad(String transport, boolean ipv6, List<Integer> mtus, List<Kind> kinds) {
+    private static void aNodeDiesUnderLoad(
+            String transport, boolean ipv6, List<Integer> mtus, List<NodeImplementation> kinds) {
         RingSettings settings = RingSettings.quick().withTransport(transport);
-        try (Cluster cluster =
-                Cluster.of("small-packets", ipv6 ? settings.withIpv6() : settings, kinds.toArray(Kind[]::new))) {
+        try (Cluster cluster = Cluster.of(
+                "small-packets", ipv6 ? settings.withIpv6() : settings, kinds.toArray(NodeImplementation[]::new))) {
             cluster.nodes().forEach(node -> cluster.faults().setMtu(node.id(), 0, mtus.get(node.id() - 1)));
             cluster.startAll();
             cluster.awaitRingOfAll(CHANGE);
             List<CpgClient> clients = cluster.joinGroup("load", 1, 2, 3);
             clients.forEach(client -> client.send(MESSAGES, List.of(100, 1300, 5000), 0));
-            Streams.awaitDelivered(clients, 2000, CHANGE);
+            DeliveryAssertions.awaitDelivered(clients, 2000, CHANGE);
 
             cluster.node(3).kill();
             cluster.awaitRing(CHANGE, 1, 2);
             List<CpgClient> survivors = clients.subList(0, 2);
             long before = survivors.getFirst().account().count();
-            Streams.awaitDelivered(survivors, before + 1000, CHANGE);
+            DeliveryAssertions.awaitDelivered(survivors, before + 1000, CHANGE);
         }
     }
 
     @Tag("soak")
     @ParameterizedTest
     @MethodSource("all")
-    void aNodeDiesUnderLoadWhateverTheMtu(String transport, boolean ipv6, int mtu, List<Kind> kinds) {
+    void aNodeDiesUnderLoadWhateverTheMtu(String transport, boolean ipv6, int mtu, List<NodeImplementation> kinds) {
         aNodeDiesUnderLoad(transport, ipv6, mtu, kinds);
     }
 

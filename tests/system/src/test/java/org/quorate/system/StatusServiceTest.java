@@ -154,7 +154,7 @@ class StatusServiceTest extends InteropTest {
         List<StatusClient.Response> responses = client("setpriv", "--reuid=33", "--regid=33", "--clear-groups")
                 .ask(request(3), request(4, name("kv/x"), "value"), request(6, "priv/token.cfg\0"), request(6, "no\0"));
         assertThat(responses.stream().map(StatusClient.Response::error)).containsExactly(0, -1, -1, -2);
-        Command.Outcome refused = client("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups")
+        ExternalCommand.Outcome refused = client("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups")
                 .run(request(1));
         assertThat(refused.exit()).isEqualTo(3);
         assertThat(refused.stderr()).isEqualTo("no connection: Permission denied\n");

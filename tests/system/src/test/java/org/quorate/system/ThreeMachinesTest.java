@@ -13,16 +13,16 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Builds a cluster from three bare machines, and tests the common operations on it. */
-class ThreeMachinesTest extends MachineStory {
+class ThreeMachinesTest extends BootedMachinesTestBase {
     private static final String CLASSIC = "PVECM_CLASSIC=1 ";
 
     @Test
-    @Step(from = "bare", to = "installed")
+    @MachineTestStep(from = "bare", to = "installed")
     @Order(1)
     void thePackageInstallsWhereNoJavaIs() throws IOException {
-        assertThat(Files.size(MachineRoom.debianPackage())).isLessThan(80_000_000);
+        assertThat(Files.size(MachinePool.debianPackage())).isLessThan(80_000_000);
         three.output("printf '127.0.0.1 localhost\\n127.0.1.1 pvhp3\\n' >/etc/hosts");
-        MachineRoom.inParallel(room.all(), MachineRoom::install);
+        MachinePool.inParallel(room.all(), MachinePool::install);
         assertThat(refused(three, "pvecm create lab"))
                 .contains("In line 2 of /etc/hosts replace 127.0.1.1 with this machine's address, such as 10.77.0.3");
         three.output("sed -i s/127.0.1.1/10.77.0.3/ /etc/hosts; systemctl enable --now pve-cluster");
@@ -45,22 +45,22 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "installed", to = "installed")
+    @MachineTestStep(from = "installed", to = "installed")
     @Order(2)
     void aMachineAloneAnswersAsRecorded() throws IOException {
         // The service holds the machine's lock while it creates the first keys, and a command prints a line if it has
         // to wait for it.
         one.await("test -e /etc/pve/local/pve-ssl.pem");
-        assertThat(RecordedCommand.of("cli-standalone.txt"))
+        assertThat(RecordedPvecmCommand.of("cli-standalone.txt"))
                 .hasSize(32)
                 .allSatisfy(command -> command.replay(room, ""));
     }
 
     @Test
-    @Step(from = "installed", to = "twoNodes")
+    @MachineTestStep(from = "installed", to = "twoNodes")
     @Order(3)
     void theOriginalsWayIsAsRecorded() throws IOException {
-        List<RecordedCommand> create = RecordedCommand.of("live-create.txt");
+        List<RecordedPvecmCommand> create = RecordedPvecmCommand.of("live-create.txt");
         assertInTheManual(one.output(create.getFirst().line()));
         one.await("! find /etc/pve ! -name '.*' ! -perm -u+w | grep .");
         String compared =
@@ -69,7 +69,7 @@ class ThreeMachinesTest extends MachineStory {
                 .filter(command -> command.line().matches(compared))
                 .forEach(command -> command.replay(room, ""));
 
-        List<RecordedCommand> join = RecordedCommand.of("live-join.txt");
+        List<RecordedPvecmCommand> join = RecordedPvecmCommand.of("live-join.txt");
         join.stream().takeWhile(command -> command.exit() != 0).forEach(command -> command.replay(room, ""));
         two.output(add(two) + " --classic");
         // The service copies the new node's key under the machine's lock, which no recorded command had to wait for.
@@ -80,7 +80,7 @@ class ThreeMachinesTest extends MachineStory {
                 .takeWhile(command -> !command.line().contains("--force"))
                 .filter(command -> command.line().matches(compared))
                 .forEach(command -> command.replay(room, CLASSIC));
-        List<RecordedCommand> rest = join.stream()
+        List<RecordedPvecmCommand> rest = join.stream()
                 .dropWhile(command -> !command.line().contains("--force"))
                 .toList();
         rest.getFirst().replay(room, CLASSIC);
@@ -97,7 +97,7 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "twoNodes", to = "oneNode")
+    @MachineTestStep(from = "twoNodes", to = "oneNode")
     @Order(4)
     void aRemovedNodeKeepsNoKeysIsToldWhyAndIsCleanedByOneCommand() {
         two.output(
@@ -113,7 +113,7 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "oneNode", to = "oneNode")
+    @MachineTestStep(from = "oneNode", to = "oneNode")
     @Order(5)
     void aJoinThatMustFailNamesTheCauseAndChangesNothing() {
         assertRefused(two, typed("wrong") + "pvecm add 10.77.0.1" + links(two), "wrong root password");
@@ -150,14 +150,14 @@ class ThreeMachinesTest extends MachineStory {
         one.network().filterInput(List.of("udp dport 5406 drop"));
         assertRefused(two, add(two), "link 1 to pvhp1: no answer from UDP port 5406");
         one.network().filterInput(List.of());
-        assertTakenBack(
+        assertRolledBack(
                 two,
                 () -> assertThat(refused(two, signalled(add(two), "backup old", "KILL")))
                         .contains("backup old"));
     }
 
     @Test
-    @Step(from = "oneNode", to = "threeNodes")
+    @MachineTestStep(from = "oneNode", to = "threeNodes")
     @Order(6)
     void twoJoinAndTheFirstNeverLosesItsQuorum() throws IOException {
         String losses = "journalctl -u corosync | grep -c non-primary; true";
@@ -175,7 +175,7 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "threeNodes", to = "threeNodes")
+    @MachineTestStep(from = "threeNodes", to = "threeNodes")
     @Order(7)
     void theKeyIsForNobodyWithoutALogin() throws IOException {
         three.output("echo 'name: mail' >/etc/pve/lxc/200.conf");
@@ -225,7 +225,7 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "threeNodes", to = "threeNodes")
+    @MachineTestStep(from = "threeNodes", to = "threeNodes")
     @Order(8)
     void rootIsNotLockedOutWithoutTheFileSystem() {
         three.output("systemctl stop pve-cluster");
@@ -240,7 +240,7 @@ class ThreeMachinesTest extends MachineStory {
 
     /** The daemon's own watcher sends the notice, or ExecStopPost= if systemd has killed the watcher, too. */
     @Test
-    @Step(from = "threeNodes", to = "threeNodes")
+    @MachineTestStep(from = "threeNodes", to = "threeNodes")
     @Order(9)
     void aCrashIsAnnouncedAndSystemdRestartsTheDaemon() {
         for (String kill : List.of("kill -9 $(pidof corosync)", "systemctl kill -s KILL corosync")) {
@@ -260,7 +260,7 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "threeNodes", to = "threeNodes")
+    @MachineTestStep(from = "threeNodes", to = "threeNodes")
     @Order(10)
     void theLastOneWritesWhenItIsToldAndTheOthersComeBackByThemselves() throws IOException {
         two.pullThePlug();
@@ -288,7 +288,7 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "threeNodes", to = "twoNodesWithADevice")
+    @MachineTestStep(from = "threeNodes", to = "twoNodesWithADevice")
     @Order(11)
     void twoNodesWithAQuorumDeviceOutliveEitherOfThem() throws IOException {
         three.output("pvecm leave --yes && systemctl enable --now corosync-qnetd");
@@ -311,7 +311,7 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "twoNodesWithADevice", to = "twoNodesAndAServer")
+    @MachineTestStep(from = "twoNodesWithADevice", to = "twoNodesAndAServer")
     @Order(12)
     void theQuorumDeviceIsRemoved() {
         two.await("touch /etc/pve/word");

@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,7 @@ class TieBreakerTest extends InteropTest {
             cluster.awaitRing(CHANGE, 2, 3);
             cluster.awaitRing(CHANGE, 1, 4);
             assertQuorate(cluster, 1, 4);
-            Histories.assertAlike(cluster);
+            MembershipAssertions.assertAlike(cluster);
         }
     }
 

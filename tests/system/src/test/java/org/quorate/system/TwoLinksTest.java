@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +31,7 @@ class TwoLinksTest extends InteropTest {
                 .withInterface(1, "knet_link_priority", "20");
         try (Cluster cluster = Cluster.of("two-links", settings, REAL, QUORATE, QUORATE)) {
             cluster.form();
-            Membership before = cluster.awaitRingOfAll(NOTICE);
+            LoggedMembership before = cluster.awaitRingOfAll(NOTICE);
             cluster.awaitLinks(NOTICE, List.of(0, 1));
             List<CpgClient> clients = cluster.joinGroup("links", 1, 2, 3);
 
@@ -56,7 +56,7 @@ class TwoLinksTest extends InteropTest {
             cluster.awaitLinks(NOTICE, List.of(0, 1));
 
             for (ClusterNode node : cluster.nodes()) {
-                assertThat(Histories.after(node, before))
+                assertThat(MembershipAssertions.after(node, before))
                         .as("memberships of %s", node)
                         .isEmpty();
                 assertThat(node.log().linesWith("link: 1 is down"))
@@ -71,15 +71,15 @@ class TwoLinksTest extends InteropTest {
         RingSettings settings = RingSettings.defaults().withLinks(2).withCrypto("nss", "aes256", "sha256");
         try (Cluster cluster = Cluster.of("link-mtu", settings, REAL, QUORATE, REAL)) {
             cluster.form();
-            Membership before = cluster.awaitRingOfAll(NOTICE);
+            LoggedMembership before = cluster.awaitRingOfAll(NOTICE);
             cluster.awaitLinks(NOTICE, List.of(0, 1));
             List<CpgClient> clients = cluster.joinGroup("mtu", 1, 2, 3);
             clients.forEach(client -> client.send(600, List.of(100, 1400, 30_000), 60));
             long full = cluster.node(2).pathMtu(1, 0);
             cluster.faults().setMtu(0, 1000);
-            Streams.awaitDelivered(clients, 1800, Duration.ofSeconds(90));
-            Streams.assertEqual(clients);
-            assertThat(Histories.after(cluster.node(1), before)).isEmpty();
+            DeliveryAssertions.awaitDelivered(clients, 1800, Duration.ofSeconds(90));
+            DeliveryAssertions.assertEqual(clients);
+            assertThat(MembershipAssertions.after(cluster.node(1), before)).isEmpty();
             note("path MTU " + full + ", then " + cluster.node(2).pathMtu(1, 0) + " (node 1 says "
                     + cluster.node(1).pathMtu(2, 0) + ")");
         }
@@ -91,8 +91,8 @@ class TwoLinksTest extends InteropTest {
         long usedBefore = packets(cluster, used);
         long idleBefore = packets(cluster, idle);
         clients.forEach(client -> client.send(100, List.of(20, 5000), 0));
-        Streams.awaitDelivered(clients, 300, Duration.ofSeconds(30));
-        Streams.assertEqual(clients);
+        DeliveryAssertions.awaitDelivered(clients, 300, Duration.ofSeconds(30));
+        DeliveryAssertions.assertEqual(clients);
         long usedNow = packets(cluster, used) - usedBefore;
         long idleNow = packets(cluster, idle) - idleBefore;
         assertThat(idleNow)

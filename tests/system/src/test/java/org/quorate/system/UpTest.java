@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
  * The commands run in private namespaces, so that nothing else on the machine interferes.
  */
 class UpTest extends LocalClusterTest {
-    private Command.Outcome write(int node, String content) {
+    private ExternalCommand.Outcome write(int node, String content) {
         return as("sh", "-c", "LC_ALL=C; echo " + content + " >" + file(node));
     }
 
-    private Command.Outcome read(int node) {
+    private ExternalCommand.Outcome read(int node) {
         return as("cat", file(node).toString());
     }
 
@@ -31,8 +31,9 @@ class UpTest extends LocalClusterTest {
         return cluster.resolve("node" + node + "/pve/f");
     }
 
-    private static void await(String what, Supplier<Command.Outcome> command, Predicate<Command.Outcome> end) {
-        List<Command.Outcome> last = new ArrayList<>();
+    private static void await(
+            String what, Supplier<ExternalCommand.Outcome> command, Predicate<ExternalCommand.Outcome> end) {
+        List<ExternalCommand.Outcome> last = new ArrayList<>();
         Deadline.seconds(LIMIT_SECONDS)
                 .await(
                         what,
@@ -58,9 +59,10 @@ class UpTest extends LocalClusterTest {
     @Test
     @Tag("soak")
     void filesAreSharedWithQuorumByAUserWithoutPrivileges() {
-        assumeTrue(Command.of("sh", "-c", "command -v fusermount3").run().succeeded(), "fusermount3 is needed");
         assumeTrue(
-                Command.of("grep", "-q", "^NoNewPrivs:.*0", "/proc/self/status")
+                ExternalCommand.of("sh", "-c", "command -v fusermount3").run().succeeded(), "fusermount3 is needed");
+        assumeTrue(
+                ExternalCommand.of("grep", "-q", "^NoNewPrivs:.*0", "/proc/self/status")
                         .run()
                         .succeeded(),
                 "NoNewPrivs is set here, but fusermount3 must be setuid root");
@@ -89,7 +91,7 @@ class UpTest extends LocalClusterTest {
             kill(daemonPid);
             succeed(command);
             assertThat(filesPid).hasContent(files);
-            await("a write after " + command[0], () -> write(1, command[0]), Command.Outcome::succeeded);
+            await("a write after " + command[0], () -> write(1, command[0]), ExternalCommand.Outcome::succeeded);
         }
         assertThat(quorate("start", "1").exit()).isEqualTo(101);
 
@@ -121,7 +123,7 @@ class UpTest extends LocalClusterTest {
     }
 
     private void filesAreSharedWithQuorum() {
-        Command.Outcome up = quorate("up", "--no-follow");
+        ExternalCommand.Outcome up = quorate("up", "--no-follow");
         assertThat(up.exit()).as("%s", up).isZero();
         assertThat(up.stdout())
                 .contains("Shared files (quorate pmxcfs):")
@@ -141,7 +143,7 @@ class UpTest extends LocalClusterTest {
                         .flatMap(id -> new NodeLog(cluster.resolve("node" + id + "/corosync.log"))
                                 .linesWith("node 2 has exited, as its machine reports")))
                 .isNotEmpty();
-        Command.Outcome kill = quorate("kill", "3");
+        ExternalCommand.Outcome kill = quorate("kill", "3");
         assertThat(kill.stdout()).startsWith("node3 killed\n").endsWith("node1 is NOT QUORATE: activity blocked\n");
         // Until then a write could succeed, and change what is read below.
         await(
@@ -168,7 +170,7 @@ class UpTest extends LocalClusterTest {
 
         succeed("start", "2");
         succeed("start", "3");
-        await("something to be written again", () -> write(1, "after"), Command.Outcome::succeeded);
+        await("something to be written again", () -> write(1, "after"), ExternalCommand.Outcome::succeeded);
         await(
                 "it to be read on node 3",
                 () -> read(3),

@@ -31,7 +31,7 @@ class VersionScriptTest {
 
     /** Runs the script without the user's git configuration, and without the variables that a git hook would pass on. */
     private String shell(String script) {
-        return Command.of(
+        return ExternalCommand.of(
                         "env",
                         "-i",
                         "-C",
@@ -95,9 +95,9 @@ class VersionScriptTest {
         for (String mavenVersion : List.of("0.1.0-SNAPSHOT", "0.1.0-SNAPSHOT", "0.1.0", "0.1.1-SNAPSHOT")) {
             commit(mavenVersion, "2027-01-31T12:00:0" + second++ + "Z");
             String version = versionOf("tree");
-            Command.Outcome compared = Command.of("dpkg", "--compare-versions", before, "lt", version)
+            ExternalCommand.Outcome compared = ExternalCommand.of("dpkg", "--compare-versions", before, "lt", version)
                     .run();
-            assertThat(compared).as("%s < %s", before, version).isEqualTo(new Command.Outcome(0, "", ""));
+            assertThat(compared).as("%s < %s", before, version).isEqualTo(new ExternalCommand.Outcome(0, "", ""));
             before = version;
         }
     }

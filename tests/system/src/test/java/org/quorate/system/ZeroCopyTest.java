@@ -19,14 +19,15 @@ class ZeroCopyTest extends InteropTest {
     @Test
     void aClientReachesNoFilesByTheDaemonsRights() throws Exception {
         try (FileChannel _ = lockZeroCopyFiles();
-                Cluster cluster = Cluster.of("zero-copy", RingSettings.quick(), Kind.QUORATE)) {
+                Cluster cluster = Cluster.of("zero-copy", RingSettings.quick(), NodeImplementation.QUORATE)) {
             cluster.form();
             ClusterNode node = cluster.node(1);
             List<CpgClient> others = cluster.joinGroupByLibcpg("others", 1);
             Path victim = Files.writeString(directory.resolve("victim"), "of somebody else");
 
-            Command.Outcome outcome = node.run(JavaCommand.of(ZeroCopyAttempts.class.getName(), victim.toString())
-                    .toArray(String[]::new));
+            ExternalCommand.Outcome outcome =
+                    node.run(JavaCommand.of(ZeroCopyAttempts.class.getName(), victim.toString())
+                            .toArray(String[]::new));
 
             assertThat(outcome.stdout()).as(outcome.stderr()).isEqualTo("""
                     a file elsewhere: ACCESS
@@ -46,7 +47,7 @@ class ZeroCopyTest extends InteropTest {
                     .asString()
                     .contains("'" + victim + "' is not the name of a libcpg zero-copy file");
             others.forEach(client -> client.send(100, List.of(100), 0));
-            Streams.awaitDelivered(others, 100, Duration.ofSeconds(10));
+            DeliveryAssertions.awaitDelivered(others, 100, Duration.ofSeconds(10));
         }
     }
 }

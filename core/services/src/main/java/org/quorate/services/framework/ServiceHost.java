@@ -14,7 +14,7 @@ public interface ServiceHost {
     void onReady(RingId ringId);
 
     /**
-     * Requests a clean shutdown: the services are unloaded with {@link ServiceManager#stopNext}, a leave message is sent, and
+     * Requests a clean shutdown: the services are unloaded with {@link ServiceEngines#stopNext}, a leave message is sent, and
      * the process exits with this status.
      */
     void requestShutdown(int exitStatus);

@@ -16,7 +16,7 @@ import org.quorate.base.log.LogSubsystem;
 import org.quorate.base.time.TimerQueue;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapValue;
-import org.quorate.services.ServiceManager;
+import org.quorate.services.ServiceEngines;
 import org.quorate.services.ServiceStartResult;
 import org.quorate.services.framework.NodeAddressLookup;
 import org.quorate.services.framework.ServiceHost;
@@ -37,7 +37,7 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, NodeA
     final ArrayDeque<Outgoing> queue = new ArrayDeque<>();
     final ArrayDeque<Runnable> whenSafe = new ArrayDeque<>();
     private final Cmap cmap = new Cmap();
-    private final ServiceManager services;
+    private final ServiceEngines services;
     private final List<LogEvent> log = new ArrayList<>();
     private final ServiceStartResult startResult;
     RingId ringId = RingId.NONE;
@@ -52,7 +52,7 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, NodeA
         this.id = id;
         timers.setNow(cluster.nowNanos());
         configuration.forEach(cmap::set);
-        services = new ServiceManager(id, cmap, this, timers, this, this, this, cluster.allowsUnsafe());
+        services = new ServiceEngines(id, cmap, this, timers, this, this, this, cluster.allowsUnsafe());
         startResult = services.start();
     }
 
@@ -60,7 +60,7 @@ public final class VirtualNode implements OrderedSender, ServiceHost, Log, NodeA
         return id;
     }
 
-    public ServiceManager services() {
+    public ServiceEngines services() {
         return services;
     }
 

@@ -15,7 +15,7 @@ import org.quorate.base.RingId;
 import org.quorate.config.TotemParameters;
 import org.quorate.config.key.ConfigKeyValues;
 import org.quorate.engine.NodeEvent;
-import org.quorate.services.ServiceManager;
+import org.quorate.services.ServiceEngines;
 import org.quorate.services.votequorum.VotequorumInfo;
 import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
@@ -241,7 +241,7 @@ final class NoSplitBrain extends Invariant {
      * for the device, for at most its {@code sync_timeout} (docs/operating/qdevice.md).
      */
     private static long deviceWaitMs(SimulatedNode node) {
-        ServiceManager services = node.node().services();
+        ServiceEngines services = node.node().services();
         boolean isWaiting = info(node).qdeviceVotes() > 0 && services.gate().isInSync();
         return isWaiting ? ConfigKeyValues.of(node.cmap()).number(DEVICE_SYNC_TIMEOUT_MS) : 0;
     }

@@ -12,7 +12,7 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.engine.NodeEvent;
 import org.quorate.qdevice.SettingValueParser;
-import org.quorate.services.ServiceManager;
+import org.quorate.services.ServiceEngines;
 import org.quorate.services.votequorum.VotequorumInfo;
 
 /**
@@ -104,7 +104,7 @@ final class QuorumSafety extends Invariant {
      * scheduled, or whose ring carries no messages, does nothing until it has recounted the votes.
      */
     private static boolean awaitsDevice(NodeIncarnation process) {
-        ServiceManager services = process.node().node().services();
+        ServiceEngines services = process.node().node().services();
         VotequorumInfo info = Objects.requireNonNull(services.votequorum().getInfo(0));
         return info.qdeviceVotes() > 0
                 && (process.node().isPaused() || services.gate().isInSync() || info.totalVotes() < info.quorum());

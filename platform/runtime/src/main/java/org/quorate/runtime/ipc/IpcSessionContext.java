@@ -7,7 +7,7 @@ import org.quorate.config.cmap.CmapValue;
 import org.quorate.engine.LocalClient;
 import org.quorate.engine.Node;
 import org.quorate.ipc.libqb.RequestRate;
-import org.quorate.services.ServiceManager;
+import org.quorate.services.ServiceEngines;
 import org.quorate.services.framework.ServiceId;
 
 /**
@@ -33,7 +33,7 @@ final class IpcSessionContext {
         return node;
     }
 
-    ServiceManager services() {
+    ServiceEngines services() {
         return node.services();
     }
 

@@ -8,7 +8,7 @@ import org.quorate.ipc.libqb.ClientConnection;
 import org.quorate.ipc.libqb.IpcSession;
 import org.quorate.ipc.message.HeaderOnlyResponse;
 import org.quorate.ipc.message.IpcMessage;
-import org.quorate.services.ServiceManager;
+import org.quorate.services.ServiceEngines;
 import org.quorate.services.framework.ServiceId;
 
 /**
@@ -42,7 +42,7 @@ abstract class ServiceIpcSession implements IpcSession {
         return access;
     }
 
-    ServiceManager services() {
+    ServiceEngines services() {
         return access.services();
     }
 

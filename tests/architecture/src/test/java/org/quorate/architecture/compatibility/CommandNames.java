@@ -64,7 +64,7 @@ final class CommandNames {
     /** Takes the stored list, from which it learns of long options that no help text mentions. */
     static Set<String> names(Set<String> stored) throws ReflectiveOperationException {
         CommandNames found = new CommandNames(stored);
-        found.addPicocli("quorate", (CommandLine) Internals.call(Main.class, null, "commandLine"));
+        found.addPicocli("quorate", (CommandLine) ReflectiveAccess.call(Main.class, null, "commandLine"));
         found.addPvecm();
         found.addTools();
         found.addDaemons();
@@ -88,7 +88,7 @@ final class CommandNames {
     }
 
     private void addTools() throws InvocationTargetException {
-        for (Object tool : (List<?>) Internals.field(Main.class, null, "TOOLS")) {
+        for (Object tool : (List<?>) ReflectiveAccess.field(Main.class, null, "TOOLS")) {
             names.add("command quorate " + tool);
         }
         if (output(List.of("--version")).equals(output(List.of("version")))) {
@@ -105,7 +105,7 @@ final class CommandNames {
     }
 
     private void addSettings(String daemon, QdeviceAdvancedSettings settings) {
-        Map<?, ?> known = (Map<?, ?>) Internals.field(QdeviceAdvancedSettings.class, settings, "known");
+        Map<?, ?> known = (Map<?, ?>) ReflectiveAccess.field(QdeviceAdvancedSettings.class, settings, "known");
         known.keySet().forEach(name -> names.add("command quorate " + daemon + " -S " + name));
     }
 
@@ -155,7 +155,7 @@ final class CommandNames {
 
     private static String failure(Class<?> options, List<String> arguments) {
         try {
-            Object parsed = Internals.call(options, null, "parse", arguments);
+            Object parsed = ReflectiveAccess.call(options, null, "parse", arguments);
             throw new IllegalStateException(arguments + " was accepted: " + parsed);
         } catch (InvocationTargetException refused) {
             return String.valueOf(refused.getTargetException().getMessage());
@@ -170,7 +170,7 @@ final class CommandNames {
         try (PrintStream capture = new PrintStream(printed, true, UTF_8)) {
             System.setOut(capture);
             System.setErr(capture);
-            Object _ = Internals.call(Main.class, null, "execute", (Object) arguments.toArray(String[]::new));
+            Object _ = ReflectiveAccess.call(Main.class, null, "execute", (Object) arguments.toArray(String[]::new));
         } finally {
             System.setOut(out);
             System.setErr(err);

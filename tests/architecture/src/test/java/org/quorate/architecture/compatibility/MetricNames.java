@@ -18,9 +18,9 @@ final class MetricNames {
         Set<String> names = new TreeSet<>();
         Class<?> table = Class.forName("org.quorate.agent.metrics.PrometheusMetric");
         for (Object metric : table.getEnumConstants()) {
-            String name = "metric " + Internals.call(table, metric, "sampleName");
+            String name = "metric " + ReflectiveAccess.call(table, metric, "sampleName");
             names.add(name);
-            for (Object label : (List<?>) Internals.call(table, metric, "labels")) {
+            for (Object label : (List<?>) ReflectiveAccess.call(table, metric, "labels")) {
                 names.add(name + " label " + label);
             }
         }

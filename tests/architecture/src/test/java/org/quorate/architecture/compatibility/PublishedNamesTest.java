@@ -24,9 +24,9 @@ class PublishedNamesTest {
     @BeforeAll
     static void collect() throws Exception {
         stored.addAll(Files.readAllLines(LIST));
-        current.addAll(Artifacts.names(ROOT));
+        current.addAll(PublishedArtifactNames.names(ROOT));
         current.addAll(CommandNames.names(stored));
-        current.addAll(ControlNames.names());
+        current.addAll(ControlRequestNames.names());
         current.addAll(JsonNames.names(ROOT.resolve("docs/reference/schema")));
         current.addAll(MetricNames.names());
         ConfigKeyRegistry.all().forEach(key -> current.add("key " + key.path()));

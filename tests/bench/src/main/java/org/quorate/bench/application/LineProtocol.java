@@ -10,7 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.system.CpgClient;
-import org.quorate.system.FloodCheck;
+import org.quorate.system.DeliveryVerifier;
 import org.quorate.system.MessagePattern;
 
 /**
@@ -19,7 +19,7 @@ import org.quorate.system.MessagePattern;
  */
 final class LineProtocol {
     /** Joins a group, whose events then go to {@link #onMessage} and {@link #onMembers}. */
-    interface Joining {
+    interface GroupJoiner {
         Sender join(String group) throws Exception;
     }
 
@@ -30,21 +30,21 @@ final class LineProtocol {
         void send(byte[] content) throws Exception;
     }
 
-    private final MessagePattern pattern = new MessagePattern(FloodCheck.MAX_SIZE);
+    private final MessagePattern pattern = new MessagePattern(DeliveryVerifier.MAX_SIZE);
     private final Semaphore echoes = new Semaphore(0);
     private volatile boolean isPinging;
     private @Nullable Sender sender;
     private long sequence;
 
     // This object's lock guards the following fields.
-    private final FloodCheck check = new FloodCheck();
+    private final DeliveryVerifier check = new DeliveryVerifier();
     private long count;
     private long bytes;
     private long firstNanos;
     private long lastNanos;
 
     /** Executes commands until the input ends. */
-    void serve(Joining joining) throws Exception {
+    void serve(GroupJoiner groupJoiner) throws Exception {
         // The harness detects a failure by the exit of the process.
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
             failure.printStackTrace();
@@ -56,7 +56,7 @@ final class LineProtocol {
             String[] words = line.split(" ");
             switch (words[0]) {
                 case "join" -> {
-                    sender = joining.join(words[1]);
+                    sender = groupJoiner.join(words[1]);
                     say("joined", "");
                 }
                 case "expect" -> expect(Integer.parseInt(words[1]));

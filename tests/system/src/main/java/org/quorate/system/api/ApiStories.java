@@ -40,7 +40,7 @@ public final class ApiStories {
     private ApiStories() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        tell(Cluster::connect);
+        runAll(Cluster::connect);
     }
 
     /**
@@ -48,7 +48,7 @@ public final class ApiStories {
      *
      * @param connect opens a connection to the node
      */
-    static void tell(Function<ConnectOptions, Cluster> connect) throws InterruptedException {
+    static void runAll(Function<ConnectOptions, Cluster> connect) throws InterruptedException {
         try (Cluster cluster = connect.apply(options(100))) {
             quorum(cluster);
             map(cluster);
@@ -163,8 +163,8 @@ public final class ApiStories {
     }
 
     private static void group(Cluster cluster, Function<ConnectOptions, Cluster> connect) throws InterruptedException {
-        EventLines first = new EventLines();
-        EventLines second = new EventLines();
+        GroupEventRecorder first = new GroupEventRecorder();
+        GroupEventRecorder second = new GroupEventRecorder();
         say("members before", cluster.members("stories"));
         try (Group one = cluster.join("stories", first);
                 Cluster other = connect.apply(options(200))) {
@@ -198,7 +198,7 @@ public final class ApiStories {
      */
     private static void failingListener(Cluster cluster, Function<ConnectOptions, Cluster> connect)
             throws InterruptedException {
-        EventLines other = new EventLines();
+        GroupEventRecorder other = new GroupEventRecorder();
         BlockingQueue<ClusterException> lost = new LinkedBlockingQueue<>();
         GroupListener failing = new GroupListener() {
             @Override
@@ -226,7 +226,7 @@ public final class ApiStories {
     }
 
     private static void largeMessages(Cluster cluster) throws InterruptedException {
-        EventLines events = new EventLines();
+        GroupEventRecorder events = new GroupEventRecorder();
         try (Group group = cluster.join("large", events)) {
             byte[] content = new byte[LARGE];
             for (int i = 0; i < content.length; i++) {
@@ -244,7 +244,7 @@ public final class ApiStories {
     private static void manyThreads(Cluster cluster) throws InterruptedException {
         int threads = 50;
         int each = 20;
-        EventLines events = new EventLines();
+        GroupEventRecorder events = new GroupEventRecorder();
         AtomicInteger failed = new AtomicInteger();
         try (Group group = cluster.join("threads", events)) {
             List<Thread> senders = new ArrayList<>();

@@ -29,7 +29,7 @@ public final class EmbeddedProcess {
         try (EmbeddedNode node = EmbeddedNode.start(EmbeddedSettings.of(configuration))) {
             awaitRing(node, nodes);
             switch (arguments[2]) {
-                case "stories" -> ApiStories.tell(node::connect);
+                case "stories" -> ApiStories.runAll(node::connect);
                 case "talk" ->
                     ApiTalker.talk(Integer.parseInt(arguments[3]), Integer.parseInt(arguments[4]), node::connect);
                 default -> throw new IllegalArgumentException(arguments[2]);

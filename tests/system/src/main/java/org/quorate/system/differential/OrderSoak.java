@@ -17,12 +17,12 @@ import java.util.stream.IntStream;
 import org.quorate.system.Cluster;
 import org.quorate.system.ClusterNode;
 import org.quorate.system.Deadline;
-import org.quorate.system.Kind;
+import org.quorate.system.NodeImplementation;
 import org.quorate.system.RingSettings;
 import org.quorate.system.differential.checker.ClientHistory;
 import org.quorate.system.differential.checker.ClientName;
 import org.quorate.system.differential.checker.Observation;
-import org.quorate.system.differential.checker.RingName;
+import org.quorate.system.differential.checker.ObservedRingId;
 import org.quorate.system.differential.checker.RunHistory;
 import org.quorate.system.differential.checker.VotingRules;
 
@@ -55,17 +55,17 @@ final class OrderSoak implements AutoCloseable {
     private final String ring;
     private final long seed;
     private final long startNanos = System.nanoTime();
-    private final List<ProcessClient> clients = new CopyOnWriteArrayList<>();
+    private final List<ProcessObservingClient> clients = new CopyOnWriteArrayList<>();
     private final Map<ClientName, RandomTraffic> traffic = new TreeMap<>();
     private final Map<Integer, Integer> lives = new TreeMap<>();
     private final List<String> steps = new ArrayList<>();
     private final Map<NodeFault.Kind, Integer> faults = new TreeMap<>();
     private volatile boolean isSending = true;
 
-    OrderSoak(String name, long seed, RingSettings settings, List<Kind> kinds) {
+    OrderSoak(String name, long seed, RingSettings settings, List<NodeImplementation> kinds) {
         this.seed = seed;
         ring = name + " with seed " + seed + " " + kinds;
-        cluster = Cluster.of(name, settings, kinds.toArray(Kind[]::new));
+        cluster = Cluster.of(name, settings, kinds.toArray(NodeImplementation[]::new));
     }
 
     /** Injects faults for the given time. The history ends when all messages that were sent have arrived. */
@@ -94,7 +94,8 @@ final class OrderSoak implements AutoCloseable {
     private void openClients(ClusterNode node) {
         int life = lives.merge(node.id(), 1, Integer::sum);
         for (int number = 1; number <= CLIENTS_A_NODE; number++) {
-            ProcessClient client = new ProcessClient(new ClientName(node.id(), number, life), node, this::nowMillis);
+            ProcessObservingClient client =
+                    new ProcessObservingClient(new ClientName(node.id(), number, life), node, this::nowMillis);
             client.phase(steps.size() - 1);
             client.join();
             clients.add(client);
@@ -107,7 +108,7 @@ final class OrderSoak implements AutoCloseable {
 
     private void keepSending() {
         while (isSending) {
-            for (ProcessClient client : living()) {
+            for (ProcessObservingClient client : living()) {
                 if (client.isInGroup() && client.hasSentAll()) {
                     client.send(traffic.computeIfAbsent(client.name(), name -> new RandomTraffic(name, seed))
                             .next());
@@ -127,7 +128,7 @@ final class OrderSoak implements AutoCloseable {
         }
     }
 
-    private List<ProcessClient> living() {
+    private List<ProcessObservingClient> living() {
         return clients.stream().filter(client -> !client.hasEnded()).toList();
     }
 
@@ -149,7 +150,7 @@ final class OrderSoak implements AutoCloseable {
             case KILLED -> {
                 victim.kill();
                 pass(fault.millis());
-                clientsOf(victim).forEach(ProcessClient::endWithNode);
+                clientsOf(victim).forEach(ProcessObservingClient::endWithNode);
                 victim.start();
             }
             case HELD_UP, STOPPED -> {
@@ -178,23 +179,26 @@ final class OrderSoak implements AutoCloseable {
         if (!Deadline.in(USUAL_RETURN).isMetBy(this::areTogether)) {
             cluster.healAndAwaitRingOfAll(RETURN);
         }
-        Settling settling = new Settling();
-        await(RETURN, "all clients to stay in one ring and one group", settling::isDone);
-        living().forEach(StageClient::tellVotes);
-        await(ANSWER, "each client to report its votes", () -> living().stream().allMatch(StageClient::hasToldVotes));
+        StableRingDetector detector = new StableRingDetector();
+        await(RETURN, "all clients to stay in one ring and one group", detector::isDone);
+        living().forEach(ObservingClient::queryVotes);
+        await(
+                ANSWER,
+                "each client to report its votes",
+                () -> living().stream().allMatch(ObservingClient::hasReportedVotes));
     }
 
-    private List<ProcessClient> clientsOf(ClusterNode node) {
+    private List<ProcessObservingClient> clientsOf(ClusterNode node) {
         return living().stream()
                 .filter(client -> client.name().node() == node.id())
                 .toList();
     }
 
     private boolean areTogether() {
-        List<ProcessClient> all = living();
+        List<ProcessObservingClient> all = living();
         int nodes = cluster.nodes().size();
         return all.size() == CLIENTS_A_NODE * nodes
-                && all.stream().map(StageClient::ring).distinct().count() == 1
+                && all.stream().map(ObservingClient::ring).distinct().count() == 1
                 && all.stream()
                         .allMatch(client -> client.ring()
                                         .filter(now -> now.members().size() == nodes)
@@ -204,7 +208,7 @@ final class OrderSoak implements AutoCloseable {
     }
 
     /** Detects when all clients have stayed in the same ring for a while. */
-    private final class Settling {
+    private final class StableRingDetector {
         private Optional<Observation.Ring> last = Optional.empty();
         private long sinceMillis;
 
@@ -251,14 +255,14 @@ final class OrderSoak implements AutoCloseable {
                 cluster.realNodes().map(ClusterNode::id).collect(Collectors.toSet()),
                 VotingRules.majorityOf(cluster.nodes().size()),
                 steps,
-                clients.stream().map(StageClient::history).toList());
+                clients.stream().map(ObservingClient::history).toList());
     }
 
     /** Returns a one-line summary of the run. */
     String figures(RunHistory run) {
         long sent = 0;
         long bytes = 0;
-        Set<RingName> rings = new HashSet<>();
+        Set<ObservedRingId> rings = new HashSet<>();
         for (ClientHistory client : run.clients()) {
             for (Observation observation : client.observations()) {
                 if (observation instanceof Observation.Sent message) {
@@ -277,7 +281,7 @@ final class OrderSoak implements AutoCloseable {
     @Override
     public void close() {
         isSending = false;
-        clients.forEach(ProcessClient::close);
+        clients.forEach(ProcessObservingClient::close);
         cluster.close();
     }
 }

@@ -34,13 +34,13 @@ final class RandomTraffic {
         this.random = new SplittableRandom(seed ^ client.toString().hashCode());
     }
 
-    Batch next() {
+    MessageBatch next() {
         batches++;
         boolean isBurst = random.nextInt(8) == 0;
         int count = random.nextInt(1, MOST_IN_A_BATCH + 1);
         long gapMicros = isBurst ? 0 : (long) random.nextInt(5, 60) * MICROS_PER_MS;
         List<Integer> sizes = random.ints(count, 0, 1000).mapToObj(this::size).toList();
-        return new Batch(client + "-b" + batches + "-", count, gapMicros, sizes);
+        return new MessageBatch(client + "-b" + batches + "-", count, gapMicros, sizes);
     }
 
     private int size(int perMille) {

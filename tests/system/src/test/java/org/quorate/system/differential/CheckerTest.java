@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.system.differential.checker.Checker;
 import org.quorate.system.differential.checker.ClientHistory;
+import org.quorate.system.differential.checker.ClientHistoryChecker;
 import org.quorate.system.differential.checker.ClientName;
-import org.quorate.system.differential.checker.Finding;
 import org.quorate.system.differential.checker.Observation;
-import org.quorate.system.differential.checker.RingName;
+import org.quorate.system.differential.checker.ObservedRingId;
+import org.quorate.system.differential.checker.PropertyViolation;
 import org.quorate.system.differential.checker.RunHistory;
 import org.quorate.system.differential.checker.VotingRules;
 
@@ -37,8 +37,8 @@ class CheckerTest {
 
     @BeforeAll
     static void performOnce() {
-        Script script = Scripts.named("partition");
-        good = Performance.perform(script, new SimulatedStage(script));
+        PhasedScenario phasedScenario = ScenarioResources.named("partition");
+        good = ScriptRunner.perform(phasedScenario, new SimulatedEnvironment(phasedScenario));
     }
 
     private static RunHistory with(RunHistory run, ClientName victim, Forgery forgery) {
@@ -57,8 +57,8 @@ class CheckerTest {
                         .toList());
     }
 
-    private static List<String> properties(List<Finding> findings) {
-        return findings.stream().map(Finding::property).distinct().toList();
+    private static List<String> properties(List<PropertyViolation> findings) {
+        return findings.stream().map(PropertyViolation::property).distinct().toList();
     }
 
     private static int indexOf(List<Observation> all, Predicate<Observation> which) {
@@ -182,7 +182,7 @@ class CheckerTest {
                         replace(
                                 Observation.Ring.class,
                                 ring -> ring.members().size() == 3,
-                                ring -> new Observation.Ring(new RingName(3, 1), ring.members()))),
+                                ring -> new Observation.Ring(new ObservedRingId(3, 1), ring.members()))),
                 forged(
                         "a group that does not follow from its changes",
                         "ChangesAddUp",
@@ -220,10 +220,11 @@ class CheckerTest {
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("forgeries")
     void whatIsWrongIsNamed(String what, String property, ClientName victim, Forgery forgery) {
-        assertThat(Checker.check(good)).isEmpty();
-        List<Finding> findings = Checker.check(with(good, victim, forgery));
+        assertThat(ClientHistoryChecker.check(good)).isEmpty();
+        List<PropertyViolation> findings = ClientHistoryChecker.check(with(good, victim, forgery));
         assertThat(properties(findings)).as("%s: %s", what, findings).contains(property);
-        assertThat(findings).allSatisfy(finding -> assertThat(finding.text()).contains(good.ring()));
+        assertThat(findings)
+                .allSatisfy(violation -> assertThat(violation.text()).contains(good.ring()));
     }
 
     /**
@@ -238,7 +239,7 @@ class CheckerTest {
                 }),
                 conspired("a majority without quorum", "SameQuorum", all -> {
                     all.replaceAll(each ->
-                            each instanceof Observation.Quorum(boolean yes, RingName ring, List<Integer> members)
+                            each instanceof Observation.Quorum(boolean yes, ObservedRingId ring, List<Integer> members)
                                             && yes
                                             && members.size() == 3
                                     ? new Observation.Quorum(false, ring, members)
@@ -284,7 +285,7 @@ class CheckerTest {
         for (ClientHistory client : good.clients()) {
             other = with(other, client.name(), forgery);
         }
-        List<Finding> findings = Checker.compare(List.of(good, other));
+        List<PropertyViolation> findings = ClientHistoryChecker.compare(List.of(good, other));
         assertThat(properties(findings)).as("%s: %s", what, findings).contains(property);
     }
 
@@ -345,7 +346,7 @@ class CheckerTest {
                 List.of(
                         new ClientHistory(new ClientName(1, 1, 1), 11, lines(sendersRing + sent)),
                         new ClientHistory(new ClientName(2, 1, 1), 22, lines(receiversRing + NEXT + delivered))));
-        return properties(Checker.check(run));
+        return properties(ClientHistoryChecker.check(run));
     }
 
     /**
@@ -376,15 +377,19 @@ class CheckerTest {
     /** The ring sequence number grows in steps of four, so in the first case there was no intermediate ring. */
     @Test
     void whereClientsMayHaveBeenApartTheirLastMessagesMayDiffer() {
-        assertThat(properties(Checker.check(parting(Set.of(1, 2), "", "1.9")))).containsExactly("DeliveredTogether");
-        assertThat(Checker.check(parting(Set.of(1, 2), "", "1.13"))).isEmpty();
+        assertThat(properties(ClientHistoryChecker.check(parting(Set.of(1, 2), "", "1.9"))))
+                .containsExactly("DeliveredTogether");
+        assertThat(ClientHistoryChecker.check(parting(Set.of(1, 2), "", "1.13")))
+                .isEmpty();
     }
 
     @Test
     void clientsOfQuorateMayDifferOnlyIfTheyAreToldThatTheyWereApart() {
-        assertThat(properties(Checker.check(parting(Set.of(), "", "1.13")))).containsExactly("DeliveredTogether");
+        assertThat(properties(ClientHistoryChecker.check(parting(Set.of(), "", "1.13"))))
+                .containsExactly("DeliveredTogether");
         String leftAndCameBack = "group members 1/11 2/22 left 1/11/3 2/22/3 joined 1/11/4 2/22/4\n";
-        assertThat(Checker.check(parting(Set.of(), leftAndCameBack, "1.13"))).isEmpty();
+        assertThat(ClientHistoryChecker.check(parting(Set.of(), leftAndCameBack, "1.13")))
+                .isEmpty();
     }
 
     @Test
@@ -395,7 +400,7 @@ class CheckerTest {
         List<ClientHistory> clients = List.of(
                 new ClientHistory(new ClientName(1, 1, 1), 11, lines(start + sent + LONG + SHORT + next + LATE)),
                 new ClientHistory(new ClientName(2, 1, 1), 22, lines(start + LONG + next + LATE)));
-        Function<Set<Integer>, List<String>> wrong = corosyncNodes -> properties(Checker.check(
+        Function<Set<Integer>, List<String>> wrong = corosyncNodes -> properties(ClientHistoryChecker.check(
                 new RunHistory("a ring", corosyncNodes, VotingRules.majorityOf(2), List.of("start"), clients)));
         assertThat(wrong.apply(Set.of(2))).isEmpty();
         assertThat(wrong.apply(Set.of(1))).containsExactly("NoGaps");

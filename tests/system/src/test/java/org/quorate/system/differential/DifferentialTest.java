@@ -12,15 +12,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.system.InteropTest;
-import org.quorate.system.Kind;
-import org.quorate.system.differential.checker.Checker;
-import org.quorate.system.differential.checker.Finding;
+import org.quorate.system.NodeImplementation;
+import org.quorate.system.differential.checker.ClientHistoryChecker;
+import org.quorate.system.differential.checker.PropertyViolation;
 import org.quorate.system.differential.checker.RunHistory;
 
 /** Runs each script on corosync, on Quorate and in simulation. The clients must observe the same. */
 class DifferentialTest extends InteropTest {
     static List<String> scripts() {
-        return Scripts.ALL;
+        return ScenarioResources.ALL;
     }
 
     @Test
@@ -36,13 +36,13 @@ class DifferentialTest extends InteropTest {
     }
 
     private static void compare(String name) throws Exception {
-        Script script = Scripts.named(name);
+        PhasedScenario phasedScenario = ScenarioResources.named(name);
         long started = System.nanoTime();
         List<RunHistory> runs = new ArrayList<>();
-        CompletableFuture<RunHistory> real =
-                inThread(() -> Performance.perform(script, new RealStage(script, Kind.REAL)));
-        CompletableFuture<RunHistory> ours =
-                inThread(() -> Performance.perform(script, new RealStage(script, Kind.QUORATE)));
+        CompletableFuture<RunHistory> real = inThread(() -> ScriptRunner.perform(
+                phasedScenario, new RealClusterEnvironment(phasedScenario, NodeImplementation.REAL)));
+        CompletableFuture<RunHistory> ours = inThread(() -> ScriptRunner.perform(
+                phasedScenario, new RealClusterEnvironment(phasedScenario, NodeImplementation.QUORATE)));
         try {
             runs.add(real.join());
             runs.add(ours.join());
@@ -51,13 +51,13 @@ class DifferentialTest extends InteropTest {
             CompletableFuture.allOf(real, ours).exceptionally(failure -> null).join();
             throw e;
         }
-        runs.add(Performance.perform(script, new SimulatedStage(script)));
+        runs.add(ScriptRunner.perform(phasedScenario, new SimulatedEnvironment(phasedScenario)));
         for (RunHistory run : runs) {
-            HistoryFiles.save(run, "differential-" + script.name() + "-histories/" + run.ring());
+            HistoryFiles.save(run, "differential-" + phasedScenario.name() + "-histories/" + run.ring());
         }
-        List<Finding> findings = new ArrayList<>();
-        runs.forEach(run -> findings.addAll(Checker.check(run)));
-        findings.addAll(Checker.compare(runs));
+        List<PropertyViolation> findings = new ArrayList<>();
+        runs.forEach(run -> findings.addAll(ClientHistoryChecker.check(run)));
+        findings.addAll(ClientHistoryChecker.compare(runs));
         assertThat(findings)
                 .as("script %s; the histories are in target/interop", name)
                 .isEmpty();

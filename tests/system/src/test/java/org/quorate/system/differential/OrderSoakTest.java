@@ -1,8 +1,8 @@
 package org.quorate.system.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.List;
@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.system.InteropTest;
-import org.quorate.system.Kind;
+import org.quorate.system.NodeImplementation;
 import org.quorate.system.RingSettings;
-import org.quorate.system.differential.checker.Checker;
-import org.quorate.system.differential.checker.Finding;
+import org.quorate.system.differential.checker.ClientHistoryChecker;
+import org.quorate.system.differential.checker.PropertyViolation;
 import org.quorate.system.differential.checker.RunHistory;
 
 /**
@@ -24,7 +24,7 @@ import org.quorate.system.differential.checker.RunHistory;
  * one ring. The faults follow from a seed, which is printed; {@code -Dinterop.seed=} sets it.
  */
 class OrderSoakTest extends InteropTest {
-    static Stream<List<Kind>> rings() {
+    static Stream<List<NodeImplementation>> rings() {
         return Stream.of(List.of(QUORATE, REAL, QUORATE), List.of(REAL, QUORATE, QUORATE, REAL, QUORATE));
     }
 
@@ -36,16 +36,16 @@ class OrderSoakTest extends InteropTest {
     @Tag("soak")
     @ParameterizedTest
     @MethodSource("rings")
-    void survivorsDeliverTheSameWhileNodesFailForMinutes(List<Kind> kinds) throws Exception {
+    void survivorsDeliverTheSameWhileNodesFailForMinutes(List<NodeImplementation> kinds) throws Exception {
         soak("order-soak-" + kinds.size(), Duration.ofMinutes(5), kinds);
     }
 
-    private static void soak(String name, Duration length, List<Kind> kinds) throws Exception {
+    private static void soak(String name, Duration length, List<NodeImplementation> kinds) throws Exception {
         long seed = Long.getLong("interop.seed", new SplittableRandom().nextLong(1_000_000));
         note(name + ": seed " + seed);
         try (OrderSoak soak = new OrderSoak(name, seed, RingSettings.quick(), kinds)) {
             RunHistory run = soak.run(length);
-            List<Finding> findings = Checker.check(run);
+            List<PropertyViolation> findings = ClientHistoryChecker.check(run);
             if (!findings.isEmpty()) {
                 HistoryFiles.save(run, name + "-histories");
             }

@@ -27,9 +27,10 @@ final class CheckedRounds {
     private final FilesCluster cluster;
     private final SplittableRandom random;
     private final Consumer<String> output;
-    private final Map<Violation.Kind, Integer> roundsWithViolation = new EnumMap<>(Violation.Kind.class);
-    private final Map<Attempt.Kind, Integer> acknowledged = new EnumMap<>(Attempt.Kind.class);
-    private final Map<Attempt.Outcome, Integer> outcomes = new EnumMap<>(Attempt.Outcome.class);
+    private final Map<FileGuaranteeViolation.Kind, Integer> roundsWithViolation =
+            new EnumMap<>(FileGuaranteeViolation.Kind.class);
+    private final Map<RecordedFileCall.Kind, Integer> acknowledged = new EnumMap<>(RecordedFileCall.Kind.class);
+    private final Map<RecordedFileCall.Outcome, Integer> outcomes = new EnumMap<>(RecordedFileCall.Outcome.class);
     private SortedMap<String, String> previousTree = new TreeMap<>();
     private long callsWhileIsolated;
     private int rounds;
@@ -41,12 +42,12 @@ final class CheckedRounds {
         this.output = output;
     }
 
-    void run(Consumer<Round> faults) {
+    void run(Consumer<FileWorkloadRound> faults) {
         RoundPaths paths = new RoundPaths(++rounds);
         prepare(paths);
-        Round round = new Round(cluster, paths, random.split());
+        FileWorkloadRound round = new FileWorkloadRound(cluster, paths, random.split());
         FilesHistory history = round.run(() -> faults.accept(round));
-        List<Violation> violations = new ArrayList<>(FilesChecker.check(history));
+        List<FileGuaranteeViolation> violations = new ArrayList<>(FilesChecker.check(history));
         if (rounds > 1) {
             retire(new RoundPaths(rounds - 1), violations);
         }
@@ -73,11 +74,11 @@ final class CheckedRounds {
         assertThat(cluster.trees(paths).values()).containsOnly(new TreeMap<>(files));
     }
 
-    private void retire(RoundPaths paths, List<Violation> violations) {
+    private void retire(RoundPaths paths, List<FileGuaranteeViolation> violations) {
         SortedMap<String, String> tree = cluster.trees(paths).firstEntry().getValue();
         if (!tree.equals(previousTree)) {
-            violations.add(new Violation(
-                    Violation.Kind.SEEN_CHANGE_LOST,
+            violations.add(new FileGuaranteeViolation(
+                    FileGuaranteeViolation.Kind.SEEN_CHANGE_LOST,
                     "files of the previous round changed: " + FilesChecker.difference(previousTree, tree)));
         }
         persistently("the files of round " + paths.round() + " to be deleted", node -> {
@@ -107,18 +108,19 @@ final class CheckedRounds {
     }
 
     private void count(FilesHistory history) {
-        for (Attempt attempt : history.attempts()) {
-            outcomes.merge(attempt.outcome(), 1, Integer::sum);
-            if (attempt.isAcknowledged()) {
-                acknowledged.merge(attempt.kind(), 1, Integer::sum);
+        for (RecordedFileCall recordedFileCall : history.attempts()) {
+            outcomes.merge(recordedFileCall.outcome(), 1, Integer::sum);
+            if (recordedFileCall.isAcknowledged()) {
+                acknowledged.merge(recordedFileCall.kind(), 1, Integer::sum);
             }
-            if (attempt.kind().isChange() && history.isolations().stream().anyMatch(cut -> cut.contains(attempt))) {
+            if (recordedFileCall.kind().isChange()
+                    && history.isolations().stream().anyMatch(cut -> cut.contains(recordedFileCall))) {
                 callsWhileIsolated++;
             }
         }
     }
 
-    private void report(Round round, FilesHistory history, List<Violation> violations) {
+    private void report(FileWorkloadRound round, FilesHistory history, List<FileGuaranteeViolation> violations) {
         Path file = cluster.directory().resolve("round-" + rounds + ".history");
         try {
             Files.write(
@@ -131,7 +133,7 @@ final class CheckedRounds {
             throw new UncheckedIOException(e);
         }
         violations.stream()
-                .collect(Collectors.groupingBy(Violation::kind, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(FileGuaranteeViolation::kind, LinkedHashMap::new, Collectors.toList()))
                 .forEach((kind, all) -> {
                     roundsWithViolation.merge(kind, 1, Integer::sum);
                     output.accept("round " + rounds + ", 1 of " + all.size() + ": " + all.getFirst());
@@ -147,11 +149,11 @@ final class CheckedRounds {
                 .isEmpty();
         assertThat(acknowledged)
                 .containsKeys(
-                        Attempt.Kind.WRITE,
-                        Attempt.Kind.APPEND,
-                        Attempt.Kind.LOCK,
-                        Attempt.Kind.READ_LOG,
-                        Attempt.Kind.READ_REGISTER);
+                        RecordedFileCall.Kind.WRITE,
+                        RecordedFileCall.Kind.APPEND,
+                        RecordedFileCall.Kind.LOCK,
+                        RecordedFileCall.Kind.READ_LOG,
+                        RecordedFileCall.Kind.READ_REGISTER);
         cluster.awaitRecovery();
         // A node is writable before it has applied the probes of the nodes after it, so one more change marks the
         // common end.

@@ -1,8 +1,8 @@
 package org.quorate.system.files;
 
-import static org.quorate.system.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
-import static org.quorate.system.files.Violation.Kind.ACKNOWLEDGED_WITHOUT_QUORUM;
-import static org.quorate.system.files.Violation.Kind.TREES_DIFFER;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.ACKNOWLEDGED_CHANGE_LOST;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.ACKNOWLEDGED_WITHOUT_QUORUM;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.TREES_DIFFER;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -17,33 +17,35 @@ final class FilesChecker {
     private FilesChecker() {}
 
     /** Returns all violations, or an empty list. */
-    static List<Violation> check(FilesHistory history) {
-        List<Violation> found = new ArrayList<>();
+    static List<FileGuaranteeViolation> check(FilesHistory history) {
+        List<FileGuaranteeViolation> found = new ArrayList<>();
         checkTreesAreEqual(history, found);
-        history.attempts().forEach(attempt -> checkOutcome(attempt, history.isolations(), found));
+        history.attempts().forEach(recordedFileCall -> checkOutcome(recordedFileCall, history.isolations(), found));
         PrivateFileChecker.check(history, found);
-        LineChecker.check(history, found);
+        AppendedLinesChecker.check(history, found);
         RegisterChecker.check(history, found);
         LockChecker.check(history, found);
         return found;
     }
 
-    private static void checkOutcome(Attempt attempt, List<Isolation> isolations, List<Violation> found) {
-        if (attempt.outcome() == Attempt.Outcome.MISSING) {
-            found.add(new Violation(ACKNOWLEDGED_CHANGE_LOST, "the path had existed before " + attempt));
+    private static void checkOutcome(
+            RecordedFileCall recordedFileCall, List<Isolation> isolations, List<FileGuaranteeViolation> found) {
+        if (recordedFileCall.outcome() == RecordedFileCall.Outcome.MISSING) {
+            found.add(new FileGuaranteeViolation(
+                    ACKNOWLEDGED_CHANGE_LOST, "the path had existed before " + recordedFileCall));
         }
-        if (attempt.kind().isChange() && attempt.isAcknowledged()) {
+        if (recordedFileCall.kind().isChange() && recordedFileCall.isAcknowledged()) {
             isolations.stream()
-                    .filter(isolation -> isolation.contains(attempt))
-                    .forEach(isolation ->
-                            found.add(new Violation(ACKNOWLEDGED_WITHOUT_QUORUM, attempt + " while " + isolation)));
+                    .filter(isolation -> isolation.contains(recordedFileCall))
+                    .forEach(isolation -> found.add(new FileGuaranteeViolation(
+                            ACKNOWLEDGED_WITHOUT_QUORUM, recordedFileCall + " while " + isolation)));
         }
     }
 
-    private static void checkTreesAreEqual(FilesHistory history, List<Violation> found) {
+    private static void checkTreesAreEqual(FilesHistory history, List<FileGuaranteeViolation> found) {
         history.trees().forEach((node, tree) -> {
             if (!tree.equals(history.tree())) {
-                found.add(new Violation(
+                found.add(new FileGuaranteeViolation(
                         TREES_DIFFER,
                         "node " + node + " differs from node " + history.trees().firstKey() + ": "
                                 + difference(history.tree(), tree)));

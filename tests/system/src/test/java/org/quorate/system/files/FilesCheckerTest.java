@@ -1,33 +1,33 @@
 package org.quorate.system.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.files.Attempt.Kind.APPEND;
-import static org.quorate.system.files.Attempt.Kind.CREATE;
-import static org.quorate.system.files.Attempt.Kind.DELETE;
-import static org.quorate.system.files.Attempt.Kind.FILL;
-import static org.quorate.system.files.Attempt.Kind.LOCK;
-import static org.quorate.system.files.Attempt.Kind.READ_LOG;
-import static org.quorate.system.files.Attempt.Kind.READ_REGISTER;
-import static org.quorate.system.files.Attempt.Kind.RENAME;
-import static org.quorate.system.files.Attempt.Kind.REPLACE;
-import static org.quorate.system.files.Attempt.Kind.UNLOCK;
-import static org.quorate.system.files.Attempt.Kind.WRITE;
-import static org.quorate.system.files.Attempt.Outcome.ACKNOWLEDGED;
-import static org.quorate.system.files.Attempt.Outcome.DENIED;
-import static org.quorate.system.files.Attempt.Outcome.MISSING;
-import static org.quorate.system.files.Attempt.Outcome.TAKEN;
-import static org.quorate.system.files.Attempt.Outcome.UNKNOWN;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.ACKNOWLEDGED_CHANGE_LOST;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.ACKNOWLEDGED_WITHOUT_QUORUM;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.APPENDS_OUT_OF_ORDER;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.APPLIED_TWICE;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.LOCK_HELD_TWICE;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.READ_WENT_BACK;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.REFUSED_CALL_TOOK_EFFECT;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.SEEN_CHANGE_LOST;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.TORN_CONTENT;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.TREES_DIFFER;
 import static org.quorate.system.files.FilesHistory.INITIAL_VALUE;
-import static org.quorate.system.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
-import static org.quorate.system.files.Violation.Kind.ACKNOWLEDGED_WITHOUT_QUORUM;
-import static org.quorate.system.files.Violation.Kind.APPENDS_OUT_OF_ORDER;
-import static org.quorate.system.files.Violation.Kind.APPLIED_TWICE;
-import static org.quorate.system.files.Violation.Kind.LOCK_HELD_TWICE;
-import static org.quorate.system.files.Violation.Kind.READ_WENT_BACK;
-import static org.quorate.system.files.Violation.Kind.REFUSED_CALL_TOOK_EFFECT;
-import static org.quorate.system.files.Violation.Kind.SEEN_CHANGE_LOST;
-import static org.quorate.system.files.Violation.Kind.TORN_CONTENT;
-import static org.quorate.system.files.Violation.Kind.TREES_DIFFER;
+import static org.quorate.system.files.RecordedFileCall.Kind.APPEND;
+import static org.quorate.system.files.RecordedFileCall.Kind.CREATE;
+import static org.quorate.system.files.RecordedFileCall.Kind.DELETE;
+import static org.quorate.system.files.RecordedFileCall.Kind.FILL;
+import static org.quorate.system.files.RecordedFileCall.Kind.LOCK;
+import static org.quorate.system.files.RecordedFileCall.Kind.READ_LOG;
+import static org.quorate.system.files.RecordedFileCall.Kind.READ_REGISTER;
+import static org.quorate.system.files.RecordedFileCall.Kind.RENAME;
+import static org.quorate.system.files.RecordedFileCall.Kind.REPLACE;
+import static org.quorate.system.files.RecordedFileCall.Kind.UNLOCK;
+import static org.quorate.system.files.RecordedFileCall.Kind.WRITE;
+import static org.quorate.system.files.RecordedFileCall.Outcome.ACKNOWLEDGED;
+import static org.quorate.system.files.RecordedFileCall.Outcome.DENIED;
+import static org.quorate.system.files.RecordedFileCall.Outcome.MISSING;
+import static org.quorate.system.files.RecordedFileCall.Outcome.TAKEN;
+import static org.quorate.system.files.RecordedFileCall.Outcome.UNKNOWN;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -38,31 +38,32 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.quorate.system.files.Attempt.Outcome;
 import org.quorate.system.files.FilesHistory.Isolation;
+import org.quorate.system.files.RecordedFileCall.Outcome;
 
 /** The checker finds each kind of violation in a made-up history, and none in a history that the guarantees allow. */
 class FilesCheckerTest {
-    private final List<Attempt> attempts = new ArrayList<>();
+    private final List<RecordedFileCall> attempts = new ArrayList<>();
     private final List<Isolation> isolations = new ArrayList<>();
 
-    private void call(Attempt.Kind kind, int node, String target, String value, int begin, int end) {
+    private void call(RecordedFileCall.Kind kind, int node, String target, String value, int begin, int end) {
         call(kind, node, target, value, begin, end, ACKNOWLEDGED);
     }
 
-    private void call(Attempt.Kind kind, int node, String target, String value, int begin, int end, Outcome outcome) {
-        attempts.add(new Attempt(kind, node, target, value, begin, end, outcome));
+    private void call(
+            RecordedFileCall.Kind kind, int node, String target, String value, int begin, int end, Outcome outcome) {
+        attempts.add(new RecordedFileCall(kind, node, target, value, begin, end, outcome));
     }
 
     /** The violations if the final tree has these paths and contents, in turns. */
-    private List<Violation.Kind> endingWith(String... pathsAndContents) {
+    private List<FileGuaranteeViolation.Kind> endingWith(String... pathsAndContents) {
         SortedMap<String, String> tree = new TreeMap<>();
         for (int i = 0; i < pathsAndContents.length; i += 2) {
             tree.put(pathsAndContents[i], pathsAndContents[i + 1]);
         }
         return FilesChecker.check(new FilesHistory(attempts, isolations, new TreeMap<>(Map.of(1, tree, 2, tree))))
                 .stream()
-                .map(Violation::kind)
+                .map(FileGuaranteeViolation::kind)
                 .toList();
     }
 
@@ -72,7 +73,7 @@ class FilesCheckerTest {
         trees.put(1, new TreeMap<>(Map.of("a", "1", "b", "1")));
         trees.put(2, new TreeMap<>(Map.of("a", "2", "c", "1")));
         assertThat(FilesChecker.check(new FilesHistory(attempts, isolations, trees)))
-                .containsExactly(new Violation(
+                .containsExactly(new FileGuaranteeViolation(
                         TREES_DIFFER, "node 2 differs from node 1: a (other content), b (missing), c (extra)"));
     }
 
@@ -80,7 +81,7 @@ class FilesCheckerTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"READ_LOG", "READ_REGISTER"})
-    void noChangeIsAcknowledgedDuringAnIsolation(Attempt.Kind kind) {
+    void noChangeIsAcknowledgedDuringAnIsolation(RecordedFileCall.Kind kind) {
         isolations.add(new Isolation(Set.of(1), 10, 20));
         call(kind, 1, "a", "1", 11, 19);
         assertThat(endingWith()).contains(ACKNOWLEDGED_WITHOUT_QUORUM);

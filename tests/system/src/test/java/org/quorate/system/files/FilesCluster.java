@@ -22,9 +22,9 @@ import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.pmxcfs.store.SqliteTreeDatabase;
 import org.quorate.system.Cluster;
 import org.quorate.system.Deadline;
-import org.quorate.system.Kind;
+import org.quorate.system.NodeImplementation;
 import org.quorate.system.PmxcfsNode;
-import org.quorate.system.Qdevice;
+import org.quorate.system.QdeviceTestProcess;
 import org.quorate.system.RingSettings;
 
 /** A ring with Quorate's pmxcfs on every node, and with Quorate's QDevice if the settings have one. */
@@ -44,8 +44,8 @@ final class FilesCluster implements AutoCloseable {
      * @param name the name of the directory for logs and histories; clusters that run at the same time need different
      *     names
      */
-    FilesCluster(String name, RingSettings settings, List<Kind> kinds) {
-        ring = Cluster.of(name, settings, kinds.toArray(Kind[]::new));
+    FilesCluster(String name, RingSettings settings, List<NodeImplementation> kinds) {
+        ring = Cluster.of(name, settings, kinds.toArray(NodeImplementation[]::new));
         mounts = ring.nodes().stream()
                 .map(node -> new RecordedMount(node.id(), new PmxcfsNode(node)))
                 .toList();
@@ -54,9 +54,9 @@ final class FilesCluster implements AutoCloseable {
     void start() {
         ring.form();
         if (hasQdevice()) {
-            ring.startQnetd(Kind.QUORATE);
-            List<Qdevice> devices = ids().stream()
-                    .map(id -> ring.startQdevice(Kind.QUORATE, id))
+            ring.startQnetd(NodeImplementation.QUORATE);
+            List<QdeviceTestProcess> devices = ids().stream()
+                    .map(id -> ring.startQdevice(NodeImplementation.QUORATE, id))
                     .toList();
             devices.forEach(device -> Deadline.in(LIMIT).await("the QDevice to vote", device::votes, device::log));
         }

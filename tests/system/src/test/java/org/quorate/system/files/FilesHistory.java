@@ -15,13 +15,15 @@ import java.util.TreeMap;
  * @param trees the content of all files by path, for each node, after all faults have ended
  */
 record FilesHistory(
-        List<Attempt> attempts, List<Isolation> isolations, SortedMap<Integer, SortedMap<String, String>> trees) {
+        List<RecordedFileCall> attempts,
+        List<Isolation> isolations,
+        SortedMap<Integer, SortedMap<String, String>> trees) {
     /** The content of every register before the first call. All values of registers have this length. */
     static final String INITIAL_VALUE = "initial         ";
 
     FilesHistory {
         attempts = attempts.stream()
-                .sorted(Comparator.comparingLong(Attempt::beginNanos))
+                .sorted(Comparator.comparingLong(RecordedFileCall::beginNanos))
                 .toList();
     }
 
@@ -33,16 +35,16 @@ record FilesHistory(
      */
     record Isolation(Set<Integer> nodes, long fromNanos, long untilNanos) {
         /** A call that is still waiting when the fault ends may rightly succeed, so it is not contained. */
-        boolean contains(Attempt attempt) {
-            return nodes.contains(attempt.node())
-                    && attempt.beginNanos() >= fromNanos
-                    && attempt.endNanos() <= untilNanos;
+        boolean contains(RecordedFileCall recordedFileCall) {
+            return nodes.contains(recordedFileCall.node())
+                    && recordedFileCall.beginNanos() >= fromNanos
+                    && recordedFileCall.endNanos() <= untilNanos;
         }
 
         @Override
         public String toString() {
-            return "nodes " + nodes + " were cut off from " + Attempt.time(fromNanos) + " to "
-                    + Attempt.time(untilNanos);
+            return "nodes " + nodes + " were cut off from " + RecordedFileCall.time(fromNanos) + " to "
+                    + RecordedFileCall.time(untilNanos);
         }
     }
 
@@ -52,12 +54,13 @@ record FilesHistory(
     }
 
     /** Returns the calls of these kinds by their path, each list in the order in which they began. */
-    Map<String, List<Attempt>> byTarget(Attempt.Kind... kinds) {
-        Map<String, List<Attempt>> all = new TreeMap<>();
-        Set<Attempt.Kind> wanted = Set.of(kinds);
-        for (Attempt attempt : attempts) {
-            if (wanted.contains(attempt.kind())) {
-                all.computeIfAbsent(attempt.target(), _ -> new ArrayList<>()).add(attempt);
+    Map<String, List<RecordedFileCall>> byTarget(RecordedFileCall.Kind... kinds) {
+        Map<String, List<RecordedFileCall>> all = new TreeMap<>();
+        Set<RecordedFileCall.Kind> wanted = Set.of(kinds);
+        for (RecordedFileCall recordedFileCall : attempts) {
+            if (wanted.contains(recordedFileCall.kind())) {
+                all.computeIfAbsent(recordedFileCall.target(), _ -> new ArrayList<>())
+                        .add(recordedFileCall);
             }
         }
         return all;

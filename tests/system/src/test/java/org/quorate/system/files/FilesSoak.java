@@ -7,10 +7,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.quorate.system.ClusterNode;
+import org.quorate.system.CorosyncTestNode;
 import org.quorate.system.Deadline;
 import org.quorate.system.NetworkCut;
-import org.quorate.system.RealCorosync;
-import org.quorate.system.files.Workload.Mode;
+import org.quorate.system.files.NodeFileWorkload.Mode;
 
 /**
  * Injects random faults in sequence. Every kind of fault occurs once before any occurs again.
@@ -73,7 +73,7 @@ final class FilesSoak {
         return end.passed() && counts.size() == Fault.values().length;
     }
 
-    private Fault draw(Round round) {
+    private Fault draw(FileWorkloadRound round) {
         if (deck.isEmpty()) {
             deck.addAll(List.of(Fault.values()));
             Collections.shuffle(deck, round.random());
@@ -82,7 +82,7 @@ final class FilesSoak {
         return deck.removeLast();
     }
 
-    private void inject(Round round, Fault fault) {
+    private void inject(FileWorkloadRound round, Fault fault) {
         int id = round.someNodes(1).getFirst();
         round.note(fault + " is next; if it needs a single node, that is node " + id);
         Runnable lasting = () -> round.pass(200, 3500);
@@ -132,24 +132,24 @@ final class FilesSoak {
         round.note(fault + " is over");
     }
 
-    private void partition(Round round, NetworkCut cut, Runnable lasting) {
+    private void partition(FileWorkloadRound round, NetworkCut cut, Runnable lasting) {
         int largestMinority = (cluster.ids().size() - 1) / 2;
         round.partition(round.someNodes(round.random().nextInt(1, largestMinority + 1)), cut, lasting);
     }
 
     /** Runs an action in the middle of a burst, so that it hits calls in progress. */
-    private static void burst(Round round, List<Integer> nodes, Mode mode, Runnable action) {
+    private static void burst(FileWorkloadRound round, List<Integer> nodes, Mode mode, Runnable action) {
         round.setMode(nodes, mode);
         round.pass(50, 200);
         action.run();
         round.setMode(nodes, Mode.STEADY);
     }
 
-    private void killNodes(Round round, List<Integer> ids, Runnable lasting) {
+    private void killNodes(FileWorkloadRound round, List<Integer> ids, Runnable lasting) {
         cluster.awaitRecovery();
         // The private /run of a real corosync ends with its process, so the pmxcfs that shares it is restarted, too.
         List<Integer> real = ids.stream()
-                .filter(id -> cluster.ring().node(id) instanceof RealCorosync)
+                .filter(id -> cluster.ring().node(id) instanceof CorosyncTestNode)
                 .toList();
         burst(round, ids, Mode.WRITE_BURST, () -> {
             for (int id : ids) {

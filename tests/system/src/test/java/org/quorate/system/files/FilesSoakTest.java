@@ -1,7 +1,7 @@
 package org.quorate.system.files;
 
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.List;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.system.InteropTest;
-import org.quorate.system.Kind;
+import org.quorate.system.NodeImplementation;
 import org.quorate.system.RingSettings;
 
 /**
@@ -49,7 +49,7 @@ class FilesSoakTest extends InteropTest {
         soak("files-soak-mixed", LONG_RUN, List.of(QUORATE, REAL, QUORATE, QUORATE, REAL));
     }
 
-    private static void soak(String name, Duration usualLength, List<Kind> kinds) throws Exception {
+    private static void soak(String name, Duration usualLength, List<NodeImplementation> kinds) throws Exception {
         long seed = Long.getLong("interop.seed", new SplittableRandom().nextLong(1_000_000));
         Duration length = Duration.ofSeconds(Long.getLong("interop.seconds", usualLength.toSeconds()));
         note(name + ": seed " + seed + ", " + length.toSeconds() + " s");

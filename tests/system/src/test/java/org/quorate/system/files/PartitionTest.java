@@ -1,11 +1,11 @@
 package org.quorate.system.files;
 
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
 import static org.quorate.system.NetworkCut.CANNOT_RECEIVE;
 import static org.quorate.system.NetworkCut.CANNOT_SEND;
 import static org.quorate.system.NetworkCut.DROP;
 import static org.quorate.system.NetworkCut.REJECT;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.List;
@@ -14,8 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.system.InteropTest;
-import org.quorate.system.Kind;
 import org.quorate.system.NetworkCut;
+import org.quorate.system.NodeImplementation;
 import org.quorate.system.RingSettings;
 
 /**
@@ -70,7 +70,7 @@ class PartitionTest extends InteropTest {
         partition("partitions-two-nodes", LONG_RUN, RING_WITH_QDEVICE, List.of(QUORATE, QUORATE));
     }
 
-    private static void partition(String name, int usualCount, RingSettings settings, List<Kind> kinds)
+    private static void partition(String name, int usualCount, RingSettings settings, List<NodeImplementation> kinds)
             throws Exception {
         long seed = Long.getLong("interop.seed", new SplittableRandom().nextLong(1_000_000));
         int count = Integer.getInteger("interop.partitions", usualCount);
@@ -88,7 +88,7 @@ class PartitionTest extends InteropTest {
         }
     }
 
-    private static void partitionOnce(FilesCluster cluster, Round round, NetworkCut cut) {
+    private static void partitionOnce(FilesCluster cluster, FileWorkloadRound round, NetworkCut cut) {
         List<Integer> minority = round.someNodes(1);
         List<Integer> majority = round.nodesBut(minority);
         round.pass(100, 250);

@@ -1,11 +1,11 @@
 package org.quorate.system.files;
 
-import static org.quorate.system.files.Attempt.Kind.CREATE;
-import static org.quorate.system.files.Attempt.Kind.DELETE;
-import static org.quorate.system.files.Attempt.Kind.FILL;
-import static org.quorate.system.files.Attempt.Kind.RENAME;
-import static org.quorate.system.files.Violation.Kind.ACKNOWLEDGED_CHANGE_LOST;
-import static org.quorate.system.files.Violation.Kind.REFUSED_CALL_TOOK_EFFECT;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.ACKNOWLEDGED_CHANGE_LOST;
+import static org.quorate.system.files.FileGuaranteeViolation.Kind.REFUSED_CALL_TOOK_EFFECT;
+import static org.quorate.system.files.RecordedFileCall.Kind.CREATE;
+import static org.quorate.system.files.RecordedFileCall.Kind.DELETE;
+import static org.quorate.system.files.RecordedFileCall.Kind.FILL;
+import static org.quorate.system.files.RecordedFileCall.Kind.RENAME;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,15 +21,15 @@ import org.jspecify.annotations.Nullable;
  * uses a path twice, so the final tree shows whether that call took effect.
  */
 final class PrivateFileChecker {
-    private static final Set<Attempt.Kind> KINDS = Set.of(CREATE, FILL, RENAME, DELETE);
+    private static final Set<RecordedFileCall.Kind> KINDS = Set.of(CREATE, FILL, RENAME, DELETE);
 
     private PrivateFileChecker() {}
 
-    static void check(FilesHistory history, List<Violation> found) {
+    static void check(FilesHistory history, List<FileGuaranteeViolation> found) {
         Map<String, String> tree = history.tree();
         Map<String, String> expected = new HashMap<>();
-        Map<String, List<Attempt>> calls = new TreeMap<>();
-        for (Attempt call : history.attempts()) {
+        Map<String, List<RecordedFileCall>> calls = new TreeMap<>();
+        for (RecordedFileCall call : history.attempts()) {
             if (!KINDS.contains(call.kind())) {
                 continue;
             }
@@ -38,9 +38,10 @@ final class PrivateFileChecker {
                 calls.computeIfAbsent(call.value(), _ -> new ArrayList<>()).add(call);
             }
             boolean isVisible = isVisible(call, tree);
-            if (isVisible && call.outcome() == Attempt.Outcome.DENIED) {
+            if (isVisible && call.outcome() == RecordedFileCall.Outcome.DENIED) {
                 // A file that is gone after a refused deletion may as well have been lost. Both are violations.
-                found.add(new Violation(REFUSED_CALL_TOOK_EFFECT, "the final tree shows the effect of " + call));
+                found.add(new FileGuaranteeViolation(
+                        REFUSED_CALL_TOOK_EFFECT, "the final tree shows the effect of " + call));
             }
             if (isVisible || call.isAcknowledged()) {
                 apply(call, expected);
@@ -48,7 +49,7 @@ final class PrivateFileChecker {
         }
         calls.forEach((path, onPath) -> {
             if (!Objects.equals(expected.get(path), tree.get(path))) {
-                found.add(new Violation(
+                found.add(new FileGuaranteeViolation(
                         ACKNOWLEDGED_CHANGE_LOST,
                         path + " is " + describe(tree.get(path)) + " instead of " + describe(expected.get(path))
                                 + " after " + onPath));
@@ -56,7 +57,7 @@ final class PrivateFileChecker {
         });
     }
 
-    private static boolean isVisible(Attempt call, Map<String, String> tree) {
+    private static boolean isVisible(RecordedFileCall call, Map<String, String> tree) {
         return switch (call.kind()) {
             case RENAME -> tree.containsKey(call.value());
             case DELETE -> !tree.containsKey(call.target());
@@ -64,7 +65,7 @@ final class PrivateFileChecker {
         };
     }
 
-    private static void apply(Attempt call, Map<String, String> files) {
+    private static void apply(RecordedFileCall call, Map<String, String> files) {
         switch (call.kind()) {
             case RENAME -> files.put(call.value(), files.remove(call.target()));
             case DELETE -> files.remove(call.target());
@@ -73,6 +74,6 @@ final class PrivateFileChecker {
     }
 
     private static String describe(@Nullable String content) {
-        return content == null ? "absent" : Attempt.quote(content);
+        return content == null ? "absent" : RecordedFileCall.quote(content);
     }
 }

@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import org.quorate.system.PmxcfsNode;
-import org.quorate.system.files.Attempt.Outcome;
+import org.quorate.system.files.RecordedFileCall.Outcome;
 
 /** The mount of one node, which records each call and its outcome. Any thread may make calls, also while pmxcfs is restarted. */
 final class RecordedMount {
@@ -19,7 +19,7 @@ final class RecordedMount {
 
     private final int node;
     private final PmxcfsNode process;
-    private final Queue<Attempt> attempts = new ConcurrentLinkedQueue<>();
+    private final Queue<RecordedFileCall> attempts = new ConcurrentLinkedQueue<>();
 
     /** The path contains the process id, so it differs for each start. It is null while pmxcfs is down. */
     private volatile @Nullable Path root;
@@ -57,18 +57,18 @@ final class RecordedMount {
         process.kill();
     }
 
-    Outcome change(Attempt.Kind kind, String target, String value, Change change) {
+    Outcome change(RecordedFileCall.Kind kind, String target, String value, Change change) {
         return record(kind, target, value, mount -> {
             change.make(mount);
             return value;
         });
     }
 
-    Outcome read(Attempt.Kind kind, String target, Call read) {
+    Outcome read(RecordedFileCall.Kind kind, String target, Call read) {
         return record(kind, target, "", read);
     }
 
-    private Outcome record(Attempt.Kind kind, String target, String valueOnFailure, Call call) {
+    private Outcome record(RecordedFileCall.Kind kind, String target, String valueOnFailure, Call call) {
         Path mount = root;
         if (mount == null) {
             // No call is made, so there is nothing to record, and the caller may be sure that nothing happened.
@@ -76,20 +76,20 @@ final class RecordedMount {
         }
         String value = valueOnFailure;
         Outcome outcome = Outcome.ACKNOWLEDGED;
-        long begin = Attempt.now();
+        long begin = RecordedFileCall.now();
         try {
             value = call.run(mount);
         } catch (IOException failure) {
             outcome = outcomeOf(failure, kind, mount.equals(root));
         }
-        attempts.add(new Attempt(kind, node, target, value, begin, Attempt.now(), outcome));
+        attempts.add(new RecordedFileCall(kind, node, target, value, begin, RecordedFileCall.now(), outcome));
         return outcome;
     }
 
-    private static Outcome outcomeOf(IOException failure, Attempt.Kind kind, boolean isStillMounted) {
+    private static Outcome outcomeOf(IOException failure, RecordedFileCall.Kind kind, boolean isStillMounted) {
         return switch (failure) {
             case AccessDeniedException _ -> Outcome.DENIED;
-            case FileAlreadyExistsException _ when kind == Attempt.Kind.LOCK -> Outcome.TAKEN;
+            case FileAlreadyExistsException _ when kind == RecordedFileCall.Kind.LOCK -> Outcome.TAKEN;
             case NoSuchFileException _ when isStillMounted -> Outcome.MISSING;
             // Java reports the errno of write(2) only as its text.
             default -> "Permission denied".equals(failure.getMessage()) ? Outcome.DENIED : Outcome.UNKNOWN;
@@ -97,8 +97,8 @@ final class RecordedMount {
     }
 
     /** Returns the calls since the last time, and forgets them. No call may be in progress. */
-    List<Attempt> takeAttempts() {
-        List<Attempt> taken = new ArrayList<>(attempts);
+    List<RecordedFileCall> takeAttempts() {
+        List<RecordedFileCall> taken = new ArrayList<>(attempts);
         attempts.clear();
         return taken;
     }

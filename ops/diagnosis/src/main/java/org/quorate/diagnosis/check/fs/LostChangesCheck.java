@@ -28,7 +28,8 @@ public final class LostChangesCheck extends HealthCheck {
             if (kept != null && kept > 0) {
                 String which = exam.cluster().practice() == null ? "" : " --node " + node.id();
                 exam.report(Severity.WARNING, node.id(), node + " lost changes to /etc/pve at a merge")
-                        .because("it has " + TextFormatting.count(kept, "saved database") + " that nobody has discarded")
+                        .because(
+                                "it has " + TextFormatting.count(kept, "saved database") + " that nobody has discarded")
                         .suggestFix(
                                 "Review the changes. Restore what you need with --restore, then delete the copy with --discard.",
                                 exam.commands().on(node.id(), exam.commands().quorate("fs conflicts" + which)));

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * Checks that each membership of a group or ring equals the previous one, minus the members that left, plus those that
  * joined.
  */
-final class ChangesAddUp implements Property {
+final class ChangesAddUp implements HistoryProperty {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {
         for (ClientHistory client : run.clients()) {

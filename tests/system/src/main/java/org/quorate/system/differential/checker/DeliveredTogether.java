@@ -15,73 +15,88 @@ import java.util.function.Consumer;
  *
  * <p>There are three exceptions. Others need not have what a client received that ended in between, because delivery is
  * agreed, not safe. A message whose first packets were sent in an older ring is not required of clients that were not
- * in that ring with its sender ({@link Transmissions}). The last messages may differ if the clients may have been
- * partitioned before they saw the next ring ({@link RingPaths}).
+ * in that ring with its sender ({@link PartialSendAnalysis}). The last messages may differ if the clients may have been
+ * partitioned before they saw the next ring ({@link ObservedRingSequences}).
  */
-final class DeliveredTogether implements Property {
+final class DeliveredTogether implements HistoryProperty {
     private static final String END = "the end";
 
     /** An interval without membership changes, identified by its ring, the next ring and the members of the group. */
-    private record Stretch(String ring, String next, Set<Observation.Member> group) {}
+    private record StableInterval(String ring, String next, Set<Observation.Member> group) {}
 
     /**
      * The messages that one client received in one interval.
      *
      * @param known the nodes from which the client had already received messages in this ring
      */
-    private record Seen(ClientHistory client, boolean isOnCorosync, Set<Integer> known, List<String> ids) {}
+    private record IntervalDeliveries(
+            ClientHistory client, boolean isOnCorosync, Set<Integer> known, List<String> ids) {}
 
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {
-        RingPaths paths = new RingPaths(run);
-        Transmissions transmissions = new Transmissions(run, paths);
-        Map<Stretch, List<Seen>> all = new LinkedHashMap<>();
+        ObservedRingSequences paths = new ObservedRingSequences(run);
+        PartialSendAnalysis analysis = new PartialSendAnalysis(run, paths);
+        Map<StableInterval, List<IntervalDeliveries>> all = new LinkedHashMap<>();
         for (ClientHistory client : run.clients()) {
-            new Reading(client, run.isOnCorosync(client), transmissions, all).read();
+            new IntervalSplitter(client, run.isOnCorosync(client), analysis, all).read();
         }
-        all.forEach((stretch, seen) -> {
+        all.forEach((stableInterval, seen) -> {
             for (int i = 1; i < seen.size(); i++) {
-                compare(paths, transmissions, stretch, seen.subList(0, i), seen.get(i), wrong);
+                compare(paths, analysis, stableInterval, seen.subList(0, i), seen.get(i), wrong);
             }
         });
     }
 
     private static void compare(
-            RingPaths paths,
-            Transmissions transmissions,
-            Stretch stretch,
-            List<Seen> others,
-            Seen seen,
+            ObservedRingSequences paths,
+            PartialSendAnalysis analysis,
+            StableInterval stableInterval,
+            List<IntervalDeliveries> others,
+            IntervalDeliveries deliveries,
             Consumer<String> wrong) {
-        for (Seen other : others) {
-            boolean leavesTogether = stretch.next.equals(END)
-                    || (paths.stayedWith(seen.client, other.client.name().node(), stretch.ring, stretch.next)
-                            && paths.stayedWith(other.client, seen.client.name().node(), stretch.ring, stretch.next));
-            Optional<String> difference =
-                    new Comparing(transmissions, stretch.ring, leavesTogether, other, seen).difference();
+        for (IntervalDeliveries other : others) {
+            boolean leavesTogether = stableInterval.next.equals(END)
+                    || (paths.stayedWith(
+                                    deliveries.client,
+                                    other.client.name().node(),
+                                    stableInterval.ring,
+                                    stableInterval.next)
+                            && paths.stayedWith(
+                                    other.client,
+                                    deliveries.client.name().node(),
+                                    stableInterval.ring,
+                                    stableInterval.next));
+            Optional<String> difference = new IntervalComparison(
+                            analysis, stableInterval.ring, leavesTogether, other, deliveries)
+                    .difference();
             if (difference.isPresent()) {
-                wrong.accept("from ring " + stretch.ring + " to " + stretch.next + " client " + seen.client.name()
-                        + " and " + other.client.name() + " went together, but " + difference.get());
+                wrong.accept("from ring " + stableInterval.ring + " to " + stableInterval.next + " client "
+                        + deliveries.client.name() + " and " + other.client.name() + " went together, but "
+                        + difference.get());
                 return;
             }
         }
     }
 
     /** Splits the deliveries of a client into intervals. */
-    private static final class Reading {
+    private static final class IntervalSplitter {
         private final ClientHistory client;
         private final boolean isOnCorosync;
-        private final Transmissions transmissions;
-        private final Map<Stretch, List<Seen>> all;
-        private final Map<Set<Observation.Member>, Seen> inRing = new LinkedHashMap<>();
+        private final PartialSendAnalysis partialSendAnalysis;
+        private final Map<StableInterval, List<IntervalDeliveries>> all;
+        private final Map<Set<Observation.Member>, IntervalDeliveries> inRing = new LinkedHashMap<>();
         private final Set<Integer> known = new HashSet<>();
-        private String ring = RingPaths.BEGINNING;
+        private String ring = ObservedRingSequences.BEGINNING;
         private Set<Observation.Member> group = Set.of();
 
-        Reading(ClientHistory client, boolean isOnCorosync, Transmissions transmissions, Map<Stretch, List<Seen>> all) {
+        IntervalSplitter(
+                ClientHistory client,
+                boolean isOnCorosync,
+                PartialSendAnalysis analysis,
+                Map<StableInterval, List<IntervalDeliveries>> all) {
             this.client = client;
             this.isOnCorosync = isOnCorosync;
-            this.transmissions = transmissions;
+            this.partialSendAnalysis = analysis;
             this.all = all;
         }
 
@@ -95,11 +110,11 @@ final class DeliveredTogether implements Property {
                     }
                     case Observation.Group change -> {
                         group = Set.copyOf(change.members());
-                        Seen ignored = seen();
+                        IntervalDeliveries ignored = seen();
                     }
                     case Observation.Delivered message -> {
                         seen().ids.add(message.id());
-                        known.add(transmissions.node(message.id()));
+                        known.add(partialSendAnalysis.node(message.id()));
                     }
                     default -> {
                         // The other observations do not concern messages.
@@ -115,32 +130,37 @@ final class DeliveredTogether implements Property {
          * Returns the record of the current interval. A client that received nothing in an interval has still been in
          * it.
          */
-        private Seen seen() {
+        private IntervalDeliveries seen() {
             return inRing.computeIfAbsent(
-                    group, key -> new Seen(client, isOnCorosync, Set.copyOf(known), new ArrayList<>()));
+                    group, key -> new IntervalDeliveries(client, isOnCorosync, Set.copyOf(known), new ArrayList<>()));
         }
 
         private void close(String next) {
-            inRing.forEach(
-                    (members, seen) -> all.computeIfAbsent(new Stretch(ring, next, members), key -> new ArrayList<>())
-                            .add(seen));
+            inRing.forEach((members, deliveries) -> all.computeIfAbsent(
+                            new StableInterval(ring, next, members), key -> new ArrayList<>())
+                    .add(deliveries));
             inRing.clear();
             known.clear();
             ring = next;
-            Seen ignored = seen();
+            IntervalDeliveries ignored = seen();
         }
     }
 
     /** Compares the deliveries of two clients in one interval. */
-    private static final class Comparing {
-        private final Transmissions transmissions;
+    private static final class IntervalComparison {
+        private final PartialSendAnalysis partialSendAnalysis;
         private final String ring;
         private final boolean leavesTogether;
         private final Side one;
         private final Side other;
 
-        Comparing(Transmissions transmissions, String ring, boolean leavesTogether, Seen one, Seen other) {
-            this.transmissions = transmissions;
+        IntervalComparison(
+                PartialSendAnalysis analysis,
+                String ring,
+                boolean leavesTogether,
+                IntervalDeliveries one,
+                IntervalDeliveries other) {
+            this.partialSendAnalysis = analysis;
             this.ring = ring;
             this.leavesTogether = leavesTogether;
             this.one = new Side(one);
@@ -176,36 +196,36 @@ final class DeliveredTogether implements Property {
         }
 
         private final class Side {
-            private final Seen seen;
+            private final IntervalDeliveries intervalDeliveries;
             private final Set<String> ids;
             private final Set<Integer> known;
             private int at;
 
-            Side(Seen seen) {
-                this.seen = seen;
-                this.ids = Set.copyOf(seen.ids);
-                this.known = new HashSet<>(seen.known);
+            Side(IntervalDeliveries deliveries) {
+                this.intervalDeliveries = deliveries;
+                this.ids = Set.copyOf(deliveries.ids);
+                this.known = new HashSet<>(deliveries.known);
             }
 
             ClientName name() {
-                return seen.client.name();
+                return intervalDeliveries.client.name();
             }
 
             boolean isAtEnd() {
-                return at == seen.ids.size();
+                return at == intervalDeliveries.ids.size();
             }
 
             String next() {
-                return seen.ids.get(at);
+                return intervalDeliveries.ids.get(at);
             }
 
             void take() {
-                known.add(transmissions.node(next()));
+                known.add(partialSendAnalysis.node(next()));
                 at++;
             }
 
             List<String> rest() {
-                return seen.ids.subList(at, seen.ids.size());
+                return intervalDeliveries.ids.subList(at, intervalDeliveries.ids.size());
             }
 
             /**
@@ -216,9 +236,9 @@ final class DeliveredTogether implements Property {
             boolean mayLack(Side another) {
                 String id = another.next();
                 return !ids.contains(id)
-                        && !known.contains(transmissions.node(id))
-                        && (seen.isOnCorosync || !another.known.contains(transmissions.node(id)))
-                        && transmissions.mayLack(seen.client, id, ring);
+                        && !known.contains(partialSendAnalysis.node(id))
+                        && (intervalDeliveries.isOnCorosync || !another.known.contains(partialSendAnalysis.node(id)))
+                        && partialSendAnalysis.mayLack(intervalDeliveries.client, id, ring);
             }
         }
     }

@@ -9,12 +9,12 @@ import java.util.function.Consumer;
  * Checks that all clients see the same members for a ring. At the end of a phase, the clients on all members of a ring
  * must see that same ring and the same group. Nodes that do not answer then, because they are suspended, are skipped.
  */
-final class EqualViews implements Property {
-    private record Told(ClientName client, List<Integer> members) {}
+final class EqualViews implements HistoryProperty {
+    private record ReportedMembers(ClientName client, List<Integer> members) {}
 
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {
-        Map<RingName, Told> rings = new HashMap<>();
+        Map<ObservedRingId, ReportedMembers> rings = new HashMap<>();
         for (ClientHistory client : run.clients()) {
             for (Observation observation : client.observations()) {
                 switch (observation) {
@@ -33,13 +33,13 @@ final class EqualViews implements Property {
     }
 
     private static void compare(
-            Map<RingName, Told> rings,
-            RingName ring,
+            Map<ObservedRingId, ReportedMembers> rings,
+            ObservedRingId ring,
             List<Integer> members,
             ClientHistory client,
             Consumer<String> wrong) {
         List<Integer> sorted = members.stream().sorted().toList();
-        Told first = rings.putIfAbsent(ring, new Told(client.name(), sorted));
+        ReportedMembers first = rings.putIfAbsent(ring, new ReportedMembers(client.name(), sorted));
         if (first != null && !first.members.equals(sorted)) {
             wrong.accept("ring " + ring + " has members " + first.members + " for client " + first.client + " and "
                     + sorted + " for client " + client.name());
@@ -47,10 +47,11 @@ final class EqualViews implements Property {
     }
 
     private static void checkEnd(RunHistory run, int phase, Consumer<String> wrong) {
-        List<PhaseEnd> ends =
-                PhaseEnd.of(run, phase).stream().filter(PhaseEnd::hasAnswered).toList();
-        for (PhaseEnd one : ends) {
-            for (PhaseEnd other : ends) {
+        List<PhaseEndState> ends = PhaseEndState.of(run, phase).stream()
+                .filter(PhaseEndState::hasAnswered)
+                .toList();
+        for (PhaseEndState one : ends) {
+            for (PhaseEndState other : ends) {
                 if (one == other
                         || !one.members().contains(other.client().name().node())) {
                     continue;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Checks that each delivered message was sent by the process that is named as its sender, with the same bytes. */
-final class NoCreation implements Property {
+final class NoCreation implements HistoryProperty {
     private record Origin(ClientHistory sender, Observation.Sent sent) {}
 
     @Override

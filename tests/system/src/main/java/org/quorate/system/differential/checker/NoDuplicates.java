@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Checks that no message is delivered to a client twice. */
-final class NoDuplicates implements Property {
+final class NoDuplicates implements HistoryProperty {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {
         for (ClientHistory client : run.clients()) {

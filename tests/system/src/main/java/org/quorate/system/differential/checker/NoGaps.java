@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 /**
  * Checks that a client receives a sender's messages without gaps as long as it sees the sender in the group, and from
  * the first message on if it saw the sender join. A client of corosync may miss messages where the two may have been
- * partitioned without being notified ({@link RingPaths}).
+ * partitioned without being notified ({@link ObservedRingSequences}).
  */
-final class NoGaps implements Property {
+final class NoGaps implements HistoryProperty {
     /** The reason code of a join in cpg.h. */
     private static final int JOIN = 1;
 
@@ -56,7 +56,7 @@ final class NoGaps implements Property {
         /** The last message from each sender that has stayed in the group since. */
         private final Map<Observation.Member, String> last = new HashMap<>();
 
-        private String ring = RingPaths.BEGINNING;
+        private String ring = ObservedRingSequences.BEGINNING;
         /** The senders that have joined and from which no message has arrived yet. */
         private final Set<Observation.Member> fresh = new HashSet<>();
 
@@ -82,7 +82,7 @@ final class NoGaps implements Property {
 
         private void take(Observation.Ring next) {
             String name = next.ring().toString();
-            if (run.isOnCorosync(client) && !name.equals(ring) && !RingPaths.isDirect(ring, name)) {
+            if (run.isOnCorosync(client) && !name.equals(ring) && !ObservedRingSequences.isDirect(ring, name)) {
                 last.clear();
             }
             ring = name;

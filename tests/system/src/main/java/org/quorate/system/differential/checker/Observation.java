@@ -94,7 +94,7 @@ public sealed interface Observation {
     }
 
     /** The ring as libcpg reports it, in order with messages and group changes. */
-    record Ring(RingName ring, List<Integer> members) implements Observation {
+    record Ring(ObservedRingId ring, List<Integer> members) implements Observation {
         @Override
         public String text() {
             return "ring " + ring + " members" + numbers(members);
@@ -102,7 +102,7 @@ public sealed interface Observation {
     }
 
     /** The ring as libquorum reports it. */
-    record Nodes(RingName ring, List<Integer> members, List<Integer> joined, List<Integer> left)
+    record Nodes(ObservedRingId ring, List<Integer> members, List<Integer> joined, List<Integer> left)
             implements Observation {
         @Override
         public String text() {
@@ -112,7 +112,7 @@ public sealed interface Observation {
     }
 
     /** The quorum state as libquorum reports it. */
-    record Quorum(boolean quorate, RingName ring, List<Integer> members) implements Observation {
+    record Quorum(boolean quorate, ObservedRingId ring, List<Integer> members) implements Observation {
         @Override
         public String text() {
             return "quorum " + (quorate ? "yes " : "no ") + ring + " members" + numbers(members);
@@ -149,14 +149,15 @@ public sealed interface Observation {
                 case "sent" -> new Sent(words[1], Integer.parseInt(words[2]), words[3]);
                 case "message" -> new Delivered(Member.parse(words[1]), words[2], Integer.parseInt(words[3]), words[4]);
                 case "group" -> new Group(members(words, "members"), members(words, "left"), members(words, "joined"));
-                case "ring" -> new Ring(RingName.parse(words[1]), nodes(words, "members"));
+                case "ring" -> new Ring(ObservedRingId.parse(words[1]), nodes(words, "members"));
                 case "nodes" ->
                     new Nodes(
-                            RingName.parse(words[1]),
+                            ObservedRingId.parse(words[1]),
                             nodes(words, "members"),
                             nodes(words, "joined"),
                             nodes(words, "left"));
-                case "quorum" -> new Quorum(words[1].equals("yes"), RingName.parse(words[2]), nodes(words, "members"));
+                case "quorum" ->
+                    new Quorum(words[1].equals("yes"), ObservedRingId.parse(words[2]), nodes(words, "members"));
                 case "votes" ->
                     new Votes(
                             Integer.parseInt(words[2]),

@@ -10,10 +10,10 @@ import java.util.function.Consumer;
  * {@code wait_for_all} requires that one of them comes from a quorate ring, and a tie breaker requires that one of them
  * has been quorate at some time.
  */
-final class QuorumByVotes implements Property {
+final class QuorumByVotes implements HistoryProperty {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {
-        Map<RingName, Past> pasts = pasts(run);
+        Map<ObservedRingId, QuorumHistory> pasts = pasts(run);
         for (ClientHistory client : run.clients()) {
             int phase = 0;
             int expected = run.rules().total();
@@ -48,39 +48,42 @@ final class QuorumByVotes implements Property {
         }
     }
 
-    private static String refusal(VotingRules rules, Observation.Quorum now, int expected, Map<RingName, Past> pasts) {
+    private static String refusal(
+            VotingRules rules, Observation.Quorum now, int expected, Map<ObservedRingId, QuorumHistory> pasts) {
         if (!rules.isEnough(now.members(), expected)) {
             return "they have " + rules.votesOf(now.members()) + " of " + expected + " expected votes";
         }
         if (rules.isAll(now.members())) {
             return "";
         }
-        Past past = pasts.getOrDefault(now.ring(), new Past());
-        if (rules.waitForAll() && !past.isContinued) {
+        QuorumHistory quorumHistory = pasts.getOrDefault(now.ring(), new QuorumHistory());
+        if (rules.waitForAll() && !quorumHistory.isContinued) {
             return "none of them comes from a quorate ring, and not all nodes are present";
         }
         boolean isTie = 2 * rules.votesOf(now.members()) <= expected && !rules.twoNode();
-        return isTie && !past.isRemembered ? "none of them was ever quorate, so that a tie decides nothing" : "";
+        return isTie && !quorumHistory.isRemembered
+                ? "none of them was ever quorate, so that a tie decides nothing"
+                : "";
     }
 
     /** The quorum history of the members of a ring. */
-    private static final class Past {
+    private static final class QuorumHistory {
         /** Whether one of the members was quorate in its previous ring. */
         private boolean isContinued;
         /** Whether one of the members was quorate in any earlier ring, even if it has lost quorum since. */
         private boolean isRemembered;
     }
 
-    private static Map<RingName, Past> pasts(RunHistory run) {
-        Map<RingName, Past> pasts = new HashMap<>();
+    private static Map<ObservedRingId, QuorumHistory> pasts(RunHistory run) {
+        Map<ObservedRingId, QuorumHistory> pasts = new HashMap<>();
         for (ClientHistory client : run.clients()) {
             boolean wasQuorate = false;
             boolean wasEver = false;
             // The first notification of a client gives the state at the time it connected.
             for (Observation.Quorum now : client.all(Observation.Quorum.class)) {
-                Past past = pasts.computeIfAbsent(now.ring(), key -> new Past());
-                past.isContinued |= wasQuorate;
-                past.isRemembered |= wasEver;
+                QuorumHistory quorumHistory = pasts.computeIfAbsent(now.ring(), key -> new QuorumHistory());
+                quorumHistory.isContinued |= wasQuorate;
+                quorumHistory.isRemembered |= wasEver;
                 wasQuorate = now.quorate();
                 wasEver |= now.quorate();
             }

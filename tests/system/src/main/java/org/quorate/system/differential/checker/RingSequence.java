@@ -9,19 +9,19 @@ import java.util.function.Consumer;
  * Checks that the ring sequence number that the clients of a node see grows from one ring to the next, and never
  * decreases, even across restarts.
  */
-final class RingSequence implements Property {
+final class RingSequence implements HistoryProperty {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {
-        Map<Integer, RingName> highestOfNode = new HashMap<>();
+        Map<Integer, ObservedRingId> highestOfNode = new HashMap<>();
         for (ClientHistory client : run.clients()) {
             if (client.name().client() != 1) {
                 continue; // It runs at the same time as the first client.
             }
             int node = client.name().node();
-            RingName before = highestOfNode.get(node);
-            for (List<RingName> stream : streams(client)) {
-                RingName last = before;
-                for (RingName ring : stream) {
+            ObservedRingId before = highestOfNode.get(node);
+            for (List<ObservedRingId> stream : streams(client)) {
+                ObservedRingId last = before;
+                for (ObservedRingId ring : stream) {
                     if (last != null && !last.equals(ring) && compare(last, ring) >= 0) {
                         wrong.accept("client " + client.name() + " is told of ring " + ring + " after ring " + last);
                     }
@@ -34,7 +34,7 @@ final class RingSequence implements Property {
         }
     }
 
-    private static int compare(RingName a, RingName b) {
+    private static int compare(ObservedRingId a, ObservedRingId b) {
         return Long.compareUnsigned(a.sequence(), b.sequence());
     }
 
@@ -42,7 +42,7 @@ final class RingSequence implements Property {
      * Returns the rings of each notification type separately. A client that starts to track quorum during a
      * synchronization sees the nodes of the new ring, but the quorum state of the old one.
      */
-    private static List<List<RingName>> streams(ClientHistory client) {
+    private static List<List<ObservedRingId>> streams(ClientHistory client) {
         return List.of(
                 client.all(Observation.Ring.class).stream()
                         .map(Observation.Ring::ring)

@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Checks that a client that survives to the end receives all its own messages. */
-final class SelfDelivery implements Property {
+final class SelfDelivery implements HistoryProperty {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {
         for (ClientHistory client : run.clients()) {

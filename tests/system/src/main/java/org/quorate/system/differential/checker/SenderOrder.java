@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** Checks that the messages of one sender are delivered in the order in which it sent them. */
-final class SenderOrder implements Property {
+final class SenderOrder implements HistoryProperty {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {
         Map<String, Integer> places = new HashMap<>();

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Checks that any two clients agree on the order of the messages that both received. */
-final class TotalOrder implements Property {
+final class TotalOrder implements HistoryProperty {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {
         List<ClientHistory> clients = run.clients();

@@ -1,0 +1,35 @@
+package org.quorate.bench;
+
+import java.util.stream.Stream;
+import org.quorate.system.Cluster;
+import org.quorate.system.NodeImplementation;
+import org.quorate.system.RingSettings;
+
+/** One round of one contender with one crypto setting, and the table that collects its results. */
+record BenchRound(
+        BenchOptions options, BenchCandidate contender, BenchOptions.Crypto crypto, BenchResultTable results) {
+
+    /** Returns the ring's settings, with default timeouts. */
+    RingSettings settings() {
+        RingSettings settings = RingSettings.defaults().withCrypto("nss", crypto.cipher, crypto.hash);
+        return contender.program() == BenchCandidate.Program.UNRECORDED_DAEMON ? settings.withoutRecording() : settings;
+    }
+
+    /** Returns a cluster of the contender's nodes, which are not started yet. */
+    Cluster cluster(RingSettings settings) {
+        return Cluster.of("bench", settings, contender.kinds().toArray(NodeImplementation[]::new));
+    }
+
+    /** Returns whether any of these rows is selected. */
+    boolean wants(BenchMeasurement... rows) {
+        return Stream.of(rows).anyMatch(options.rows()::contains);
+    }
+
+    void put(String what, double value) {
+        results.add(crypto, what, contender, value);
+    }
+
+    void putWorst(String what, double value) {
+        results.addWorst(crypto, what, contender, value);
+    }
+}

@@ -1,7 +1,0 @@
-package org.quorate.system;
-
-/** The implementation that a node runs: {@code REAL} is corosync. */
-public enum Kind {
-    REAL,
-    QUORATE
-}

@@ -1,0 +1,106 @@
+package org.quorate.system;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A set of freshly booted Debian machines, connected by two networks. Each machine finds the package of this build at
+ * {@code /media/quorate.deb}.
+ */
+final class MachinePool implements AutoCloseable {
+    private static final int BUILD_SECONDS = 1200;
+
+    private static @Nullable Path built;
+
+    private final BridgedTestNetwork network = BridgedTestNetwork.withLinks(2);
+    private final Path directory;
+    private final List<BootedMachine> machines = new ArrayList<>();
+
+    MachinePool(int count) throws IOException {
+        Path image = Path.of(script("src/main/sh/make-image").strip());
+        directory = Files.createTempDirectory(image.getParent(), "room");
+        Files.copy(debianPackage(), Files.createDirectory(media()).resolve("quorate.deb"));
+        for (int number = 1; number <= count; number++) {
+            machines.add(new BootedMachine(image, directory.resolve("m" + number), network.addNamespace(number)));
+            machines.getLast().powerOn();
+        }
+        machines.forEach(BootedMachine::awaitBoot);
+    }
+
+    /**
+     * Returns the Debian package, which is built once from the jars of this build. {@code -Dinterop.package} names
+     * another package.
+     */
+    static synchronized Path debianPackage() {
+        if (built == null) {
+            String named = System.getProperty("interop.package");
+            built = Path.of(
+                    named != null
+                            ? named
+                            : script(
+                                            "../../packaging/make",
+                                            "--no-tarball",
+                                            "../../ops/cli/target/dist/lib",
+                                            "target/package")
+                                    .lines()
+                                    .findFirst()
+                                    .orElseThrow());
+        }
+        return built;
+    }
+
+    private static String script(String... words) {
+        ExternalCommand.Outcome outcome = ExternalCommand.of(words).run(BUILD_SECONDS);
+        if (!outcome.succeeded()) {
+            throw new IllegalStateException(words[0] + " has failed: " + outcome.stderr());
+        }
+        return outcome.stdout();
+    }
+
+    /** Returns the directory that every machine sees, read-only, as {@code /media}. */
+    Path media() {
+        return directory.resolve("media");
+    }
+
+    /** Returns a machine by its number, starting from 1. */
+    BootedMachine machine(int number) {
+        return machines.get(number - 1);
+    }
+
+    List<BootedMachine> all() {
+        return List.copyOf(machines);
+    }
+
+    /** Runs the work on all given machines at the same time. */
+    static void inParallel(List<BootedMachine> some, Consumer<BootedMachine> work) {
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            some.stream()
+                    .map(machine -> CompletableFuture.runAsync(() -> work.accept(machine), threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+    }
+
+    static void install(BootedMachine machine) {
+        machine.output(
+                "echo 'root:" + BootedMachine.PASSWORD + "' | chpasswd && apt-get install -y /media/quorate.deb");
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (BootedMachine machine : machines) {
+            machine.close();
+        }
+        network.close();
+        ExternalCommand.of("rm", "-rf", "--one-file-system", directory.toString())
+                .output();
+    }
+}

@@ -1,0 +1,7 @@
+package org.quorate.system;
+
+/** The implementation that a node runs: {@code REAL} is corosync. */
+public enum NodeImplementation {
+    REAL,
+    QUORATE
+}

@@ -1,9 +1,0 @@
-package org.quorate.system.differential.checker;
-
-import java.util.function.Consumer;
-
-/** An invariant that every run must satisfy, whatever faults occur. */
-interface Property {
-    /** Reports each violation in a run to the consumer. */
-    void check(RunHistory run, Consumer<String> wrong);
-}

@@ -1,0 +1,60 @@
+package org.quorate.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** A recorded command of Proxmox's pvecm and its output, with the addresses replaced by those of the test machines. */
+record RecordedPvecmCommand(int machine, String line, String stdout, String stderr, int exit) {
+    static List<RecordedPvecmCommand> of(String file) throws IOException {
+        String text = Files.readString(Path.of("src/test/resources/pvecm", file))
+                .replace("10.70.0.", "10.77.0.")
+                .replace("10.71.0.", "10.77.1.");
+        return Pattern.compile("(?ms)^\\[pvhp(\\d)]# ([^\n]*)\n(.*?)^rc=(\\d+)")
+                .matcher(text)
+                .results()
+                .map(step -> new RecordedPvecmCommand(
+                        Integer.parseInt(step.group(1)),
+                        step.group(2),
+                        stream(step.group(3), "1| "),
+                        stream(step.group(3), "2| "),
+                        Integer.parseInt(step.group(4))))
+                .toList();
+    }
+
+    private static String stream(String lines, String mark) {
+        return lines.lines()
+                .filter(line -> line.startsWith(mark))
+                .map(line -> line.substring(mark.length()) + '\n')
+                .collect(Collectors.joining());
+    }
+
+    /**
+     * Runs the command, and compares its output with the recording.
+     *
+     * @param prefix text to put before the command line, such as an environment variable
+     */
+    void replay(MachinePool room, String prefix) {
+        ExternalCommand.Outcome now = room.machine(machine).run(prefix + line);
+        assertThat(now.stderr()).as(line).isEqualTo(stderr);
+        assertThat(steady(now.stdout())).as(line).isEqualTo(steady(stdout));
+        assertThat(now.exit()).as(line).isEqualTo(exit);
+    }
+
+    /** Masks times, ring ids and random values. It reduces a file listing to modes, owners and names. */
+    private String steady(String text) {
+        if (line.startsWith("find")) {
+            return text.lines()
+                    .map(entry -> entry.replaceFirst("^ *\\d+ +\\d+ (\\S+) +\\d+ (\\S+) +(\\S+) [^/]*", "$1 $2 $3 "))
+                    .sorted()
+                    .collect(Collectors.joining("\n"));
+        }
+        return text.replaceAll(
+                "(?m)^ *(Date:|Ring ID:|Not Before|Not After|(\\p{XDigit}{2}:)+).*\n|OU = [0-9a-f-]{36}|AAAA\\S+", "");
+    }
+}
