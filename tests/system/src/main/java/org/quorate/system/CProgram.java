@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A program of ours in C, compiled once a run. */
+/** The C programs of the tests. Each is compiled once per test run. */
 enum CProgram {
     CPG_CLIENT("cpg-client", "-lcpg"),
     CLIENT_CALLS("client-calls", "-lcpg", "-lcmap", "-lcfg", "-lquorum", "-lvotequorum", "-lsam"),
@@ -48,7 +48,7 @@ enum CProgram {
             Path program = directory.resolve(name);
             List<String> command = new ArrayList<>(List.of("gcc", "-O2", "-o", program.toString(), file.toString()));
             command.addAll(libraries);
-            new Command(command).output();
+            new ExternalCommand(command).output();
             return program;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

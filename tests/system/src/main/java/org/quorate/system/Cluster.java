@@ -21,35 +21,38 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A ring of nodes of either kind, numbered from 1, in namespaces of their own. Nothing runs before {@link #startAll}.
- * Everything is gone after {@link #close}; the files stay for reading below the work directory.
+ * A ring of corosync and Quorate nodes, numbered from 1, each in its own network namespace. Nothing runs before
+ * {@link #startAll}. {@link #close} removes all processes and namespaces, but keeps the files below the work directory
+ * for inspection.
  */
 public final class Cluster implements AutoCloseable {
     private static final Duration USUAL_MERGE = Duration.ofSeconds(10);
-    /** Longer than a link of a ring with short timeouts takes to be down. */
+    /** This is longer than a link takes to go down in a ring with short timeouts. */
     private static final Duration LINK_DOWN = Duration.ofSeconds(3);
 
-    /** Every node runs the real program: tells a wrong expectation from a wrong node. */
+    /**
+     * Whether every node runs corosync. This helps to distinguish a wrong expectation in a test from a bug in Quorate.
+     */
     private static final boolean ORACLE_ONLY = Boolean.getBoolean("interop.oracleOnly");
 
     private static final Map<String, Integer> USES = new ConcurrentHashMap<>();
 
-    private final Network network;
+    private final BridgedTestNetwork network;
     private final RingSettings settings;
     private final SequencedMap<Integer, ClusterNode> nodes = new LinkedHashMap<>();
     private final List<CpgClient> clients = new ArrayList<>();
-    private final List<Qnetd> arbiters = new ArrayList<>();
-    private final Map<Integer, Namespace> serverMachines = new HashMap<>();
-    private final List<Qdevice> devices = new ArrayList<>();
+    private final List<QnetdTestProcess> arbiters = new ArrayList<>();
+    private final Map<Integer, TestNetworkNamespace> serverMachines = new HashMap<>();
+    private final List<QdeviceTestProcess> devices = new ArrayList<>();
 
-    private Cluster(Network network, RingSettings settings) {
+    private Cluster(BridgedTestNetwork network, RingSettings settings) {
         this.network = network;
         this.settings = settings;
     }
 
-    /** Prepares a ring; {@code name} is the directory its files go to. */
-    public static Cluster of(String name, RingSettings settings, Kind... kinds) {
-        Network network = Network.withLinks(settings.links());
+    /** Prepares a ring whose files go to the directory {@code name}. */
+    public static Cluster of(String name, RingSettings settings, NodeImplementation... kinds) {
+        BridgedTestNetwork network = BridgedTestNetwork.withLinks(settings.links());
         Cluster cluster = new Cluster(network, settings);
         try {
             cluster.addNodes(workDirectory().resolve(unique(name)), Arrays.asList(kinds));
@@ -60,7 +63,10 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** A second ring of one name must not wipe the logs of the first, which may have failed. The last ten of a name are kept. */
+    /**
+     * Returns a unique directory name, so that a second ring does not wipe the logs of a first one that may have
+     * failed. The last ten directories of each name are kept.
+     */
     private static String unique(String name) {
         int use = USES.merge(name, 1, (last, _) -> last % 10 + 1);
         return use == 1 ? name : name + '-' + use;
@@ -71,7 +77,7 @@ public final class Cluster implements AutoCloseable {
                 .toAbsolutePath();
     }
 
-    private void addNodes(Path directory, List<Kind> kinds) {
+    private void addNodes(Path directory, List<NodeImplementation> kinds) {
         deleteTree(directory);
         byte[] authkey = authkey(1);
         List<Integer> ids = new ArrayList<>();
@@ -79,13 +85,13 @@ public final class Cluster implements AutoCloseable {
             ids.add(id);
         }
         for (int id : ids) {
-            Namespace namespace = network.addNamespace(id);
+            TestNetworkNamespace namespace = network.addNamespace(id);
             if (settings.ipv6()) {
                 namespace.addIpv6();
             }
             Path own = directory.resolve("node" + id);
-            ClusterNode node = switch (ORACLE_ONLY ? Kind.REAL : kinds.get(id - 1)) {
-                case REAL -> new RealCorosync(id, namespace, own);
+            ClusterNode node = switch (ORACLE_ONLY ? NodeImplementation.REAL : kinds.get(id - 1)) {
+                case REAL -> new CorosyncTestNode(id, namespace, own);
                 case QUORATE -> new QuorateNode(id, namespace, own);
             };
             node.writeFiles(settings.text(ids, own.toString()), authkey);
@@ -93,13 +99,13 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Gives one node, not running, a configuration of its own. */
+    /** Gives one stopped node a configuration that differs from that of the others. */
     public void rewriteConfig(int id, RingSettings own) {
         ClusterNode node = node(id);
         node.writeFiles(own.text(List.copyOf(nodes.keySet()), node.directory().toString()), authkey(1));
     }
 
-    /** Gives these nodes, running or not, a nodelist of themselves alone. */
+    /** Gives these nodes, running or not, a nodelist that contains only them. */
     public void list(List<Integer> ids, RingSettings shared) {
         for (int id : ids) {
             node(id).writeFiles(shared.text(ids, node(id).directory().toString()), authkey(1));
@@ -114,7 +120,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** A key that differs with {@code variant}. */
+    /** Returns an authkey, which is different for each {@code variant}. */
     public static byte[] authkey(int variant) {
         byte[] key = new byte[256];
         for (int i = 0; i < key.length; i++) {
@@ -123,38 +129,39 @@ public final class Cluster implements AutoCloseable {
         return key;
     }
 
-    /** Starts the arbiter of the ring's quorum devices, on a machine of its own. */
-    public Qnetd startQnetd() {
-        return startQnetd(Kind.REAL);
+    /** Starts corosync-qnetd for the ring's QDevices, on a separate machine. */
+    public QnetdTestProcess startQnetd() {
+        return startQnetd(NodeImplementation.REAL);
     }
 
-    /** As {@link #startQnetd()}, with the program of the given kind. */
-    public Qnetd startQnetd(Kind kind) {
-        return startQnetd(kind, Qnetd.MACHINE, "-s off");
+    /** Works like {@link #startQnetd()}, but with the given implementation. */
+    public QnetdTestProcess startQnetd(NodeImplementation implementation) {
+        return startQnetd(implementation, QnetdTestProcess.MACHINE, "-s off");
     }
 
-    Qnetd startQnetd(Kind kind, int machine, String options) {
-        Qnetd arbiter = new Qnetd(
+    QnetdTestProcess startQnetd(NodeImplementation implementation, int machine, String options) {
+        QnetdTestProcess arbiter = new QnetdTestProcess(
                 serverMachines.computeIfAbsent(machine, network::addNamespace),
                 node(1).directory().resolveSibling("qnetd" + machine),
-                Qdevice.command(kind, "qnetd -f " + options));
+                QdeviceTestProcess.command(implementation, "qnetd -f " + options));
         arbiters.add(arbiter);
         return arbiter;
     }
 
-    /** Starts the quorum device of a running node that is in a ring. */
-    public Qdevice startQdevice(int id) {
-        return startQdevice(Kind.REAL, id);
+    /** Starts the QDevice of a running node that is in a ring. */
+    public QdeviceTestProcess startQdevice(int id) {
+        return startQdevice(NodeImplementation.REAL, id);
     }
 
-    /** As {@link #startQdevice(int)}, with the program of the given kind. */
-    public Qdevice startQdevice(Kind kind, int id) {
-        return startQdevice(kind, id, "");
+    /** Works like {@link #startQdevice(int)}, but with the given implementation. */
+    public QdeviceTestProcess startQdevice(NodeImplementation implementation, int id) {
+        return startQdevice(implementation, id, "");
     }
 
-    Qdevice startQdevice(Kind kind, int id, String options) {
+    QdeviceTestProcess startQdevice(NodeImplementation implementation, int id, String options) {
         node(id).awaitTakesClients();
-        Qdevice device = new Qdevice(node(id), Qdevice.command(kind, "qdevice -f " + options));
+        QdeviceTestProcess device =
+                new QdeviceTestProcess(node(id), QdeviceTestProcess.command(implementation, "qdevice -f " + options));
         devices.add(device);
         return device;
     }
@@ -175,16 +182,18 @@ public final class Cluster implements AutoCloseable {
         return node;
     }
 
-    public Stream<RealCorosync> realNodes() {
-        return nodes.values().stream().filter(RealCorosync.class::isInstance).map(RealCorosync.class::cast);
+    public Stream<CorosyncTestNode> realNodes() {
+        return nodes.values().stream()
+                .filter(CorosyncTestNode.class::isInstance)
+                .map(CorosyncTestNode.class::cast);
     }
 
     public Stream<QuorateNode> quorateNodes() {
         return nodes.values().stream().filter(QuorateNode.class::isInstance).map(QuorateNode.class::cast);
     }
 
-    public Faults faults() {
-        return new Faults(network, this);
+    public NetworkFaultInjector faults() {
+        return new NetworkFaultInjector(network, this);
     }
 
     public void startAll() {
@@ -192,12 +201,13 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Starts every node and waits until all are in one ring; returns the time from when the last node had its links to
-     * the ring, by their logs: what a process needs to get that far is no property of the protocol.
+     * Starts every node and waits until all are in one ring. Returns the time from the moment the last node had
+     * configured its links until the ring formed, according to the logs. The startup time of the processes is excluded
+     * because it is not a property of the protocol.
      */
     public Duration form() {
         startAll();
-        Membership ring = awaitRingOfAll(Duration.ofMinutes(1));
+        LoggedMembership ring = awaitRingOfAll(Duration.ofMinutes(1));
         long linksReady = nodes.values().stream()
                 .flatMap(node -> node.log().linesWith("Configured link number"))
                 .mapToLong(NodeLog::millis)
@@ -210,8 +220,8 @@ public final class Cluster implements AutoCloseable {
         return nodes.keySet().stream().mapToInt(Integer::intValue).toArray();
     }
 
-    /** Waits until exactly these nodes, and each of them, say that they form one ring; returns that membership. */
-    public Membership awaitRing(Duration limit, int... ids) {
+    /** Waits until each of these nodes reports a ring of exactly these nodes, and returns that membership. */
+    public LoggedMembership awaitRing(Duration limit, int... ids) {
         List<Integer> members = Arrays.stream(ids).boxed().toList();
         Deadline.in(limit)
                 .await(
@@ -227,21 +237,22 @@ public final class Cluster implements AutoCloseable {
     private void demandRunning(List<Integer> ids) {
         for (int id : ids) {
             if (!node(id).isRunning()) {
-                throw new AssertionError(node(id) + " does not run: " + node(id).standardOutput() + "\n" + describe());
+                throw new AssertionError(
+                        node(id) + " is not running: " + node(id).standardOutput() + "\n" + describe());
             }
         }
     }
 
-    public Membership awaitRingOfAll(Duration limit) {
+    public LoggedMembership awaitRingOfAll(Duration limit) {
         return awaitRing(limit, idsOfAll());
     }
 
     /**
-     * Ends all faults and waits until all nodes are one ring. Links of two hosts that come up at a real node in the same moment can leave
-     * it without an active link to one of them for good ({@link NodeLog#isBlindTo}): such a path is cut once more, whereupon both come up
-     * again.
+     * Removes all faults and waits until all nodes are in one ring. If the links to two hosts come up at the same
+     * moment, corosync can be left permanently without an active link to one of them ({@link NodeLog#isBlindTo}). Such
+     * a path is cut once more, which makes it come up properly.
      */
-    public Membership healAndAwaitRingOfAll(Duration limit) {
+    public LoggedMembership healAndAwaitRingOfAll(Duration limit) {
         faults().heal();
         List<Integer> all = List.copyOf(nodes.keySet());
         if (!Deadline.in(USUAL_MERGE).isMetBy(() -> areOneRing(all))) {
@@ -251,24 +262,25 @@ public final class Cluster implements AutoCloseable {
     }
 
     private void cutBlindPathsOnceMore() {
-        Map<Faults.Route, Double> blind = blindPaths();
+        Map<NetworkFaultInjector.LinkPath, Double> blind = blindPaths();
         if (!blind.isEmpty()) {
-            System.out.println("[interop] a real node has a link that is up and no active link to its host; cut again: "
-                    + blind.keySet());
+            System.out.println(
+                    "[interop] a corosync node has no active link to a host although a link is up; cutting again: "
+                            + blind.keySet());
             faults().lose(blind);
             Deadline.in(LINK_DOWN).elapse();
             faults().heal();
         }
     }
 
-    private Map<Faults.Route, Double> blindPaths() {
-        Map<Faults.Route, Double> blind = new HashMap<>();
+    private Map<NetworkFaultInjector.LinkPath, Double> blindPaths() {
+        Map<NetworkFaultInjector.LinkPath, Double> blind = new HashMap<>();
         for (ClusterNode node : nodes.values()) {
             for (ClusterNode other : nodes.values()) {
                 if (node.log().isBlindTo(other.id())) {
                     for (int link = 0; link < node.namespace().links(); link++) {
-                        blind.put(new Faults.Route(node.id(), other.id(), link), 1.0);
-                        blind.put(new Faults.Route(other.id(), node.id(), link), 1.0);
+                        blind.put(new NetworkFaultInjector.LinkPath(node.id(), other.id(), link), 1.0);
+                        blind.put(new NetworkFaultInjector.LinkPath(other.id(), node.id(), link), 1.0);
                     }
                 }
             }
@@ -276,7 +288,7 @@ public final class Cluster implements AutoCloseable {
         return blind;
     }
 
-    /** Waits until each node says that exactly these links to each other node are connected. */
+    /** Waits until each node reports exactly these links as connected to every other node. */
     public void awaitLinks(Duration limit, List<Integer> links) {
         for (ClusterNode node : nodes()) {
             for (ClusterNode peer : nodes()) {
@@ -292,26 +304,29 @@ public final class Cluster implements AutoCloseable {
     }
 
     public boolean areOneRing(List<Integer> ids) {
-        Optional<Membership> first = node(ids.getFirst()).log().lastMembership();
+        Optional<LoggedMembership> first = node(ids.getFirst()).log().lastMembership();
         return first.isPresent()
                 && first.get().members().equals(ids)
                 && ids.stream().allMatch(id -> {
-                    Optional<Membership> own = node(id).log().lastMembership();
+                    Optional<LoggedMembership> own = node(id).log().lastMembership();
                     return node(id).isRunning() && own.isPresent() && own.get().isSameRing(first.get());
                 });
     }
 
-    /** Opens a client on each of these nodes, lets all join the group and waits until everyone sees everyone. */
+    /** Opens a client on each of these nodes, joins all of them to the group, and waits until each sees all members. */
     public List<CpgClient> joinGroup(String group, int... ids) {
         return joinGroup(group, ids, node -> node.openCpg(group));
     }
 
-    /** As {@link #joinGroup}, with the same C program on libcpg on every node. */
+    /** Works like {@link #joinGroup}, but uses the same libcpg C program on every node. */
     public List<CpgClient> joinGroupByLibcpg(String group, int... ids) {
         return joinGroup(group, ids, node -> node.openLibcpg(group));
     }
 
-    /** As {@link #joinGroup}, with the clients that {@code opening} makes; they join in the order of {@code ids}. */
+    /**
+     * Works like {@link #joinGroup}, with the clients that {@code opening} creates. They join in the order of
+     * {@code ids}.
+     */
     public List<CpgClient> joinGroup(String group, int[] ids, Function<ClusterNode, CpgClient> opening) {
         List<CpgClient> joined = new ArrayList<>();
         for (int id : ids) {
@@ -331,7 +346,7 @@ public final class Cluster implements AutoCloseable {
         return joined;
     }
 
-    /** What a reader of a failed test needs. */
+    /** Returns the memberships and the end of the log of each node, for the message of a failed test. */
     public String describe() {
         return nodes.values().stream()
                 .map(node -> node + (node.isRunning() ? "" : " (not running)") + ": "
@@ -342,8 +357,8 @@ public final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         clients.forEach(CpgClient::close);
-        devices.forEach(Qdevice::kill);
-        arbiters.forEach(Qnetd::end);
+        devices.forEach(QdeviceTestProcess::kill);
+        arbiters.forEach(QnetdTestProcess::end);
         nodes.values().forEach(ClusterNode::endBestEffort);
         network.close();
     }

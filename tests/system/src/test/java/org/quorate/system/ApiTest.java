@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,11 +14,11 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The Java API cannot tell a real corosync from a node of ours, nor from one in its own process. */
+/** The Java API behaves the same with corosync, with a Quorate daemon and with an embedded node. */
 class ApiTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
 
-    /** A real node whose first probe is answered late looks again after half a minute. */
+    /** A corosync node whose first MTU probe is answered late probes again after half a minute. */
     private static final Duration DISCOVERY = Duration.ofMinutes(1);
 
     private static final int MESSAGES = 400;
@@ -35,13 +35,15 @@ class ApiTest extends InteropTest {
     private static List<String> storiesInsideANode() {
         try (Cluster cluster = Cluster.of("api-embedded", RingSettings.steady(), QUORATE, REAL)) {
             cluster.node(2).start();
-            Command.Outcome outcome = cluster.node(1).run(embedded(cluster, 1, "stories"));
+            ExternalCommand.Outcome outcome = cluster.node(1).run(embedded(cluster, 1, "stories"));
             assertThat(outcome.exit()).as("%s", outcome).isZero();
             return outcome.stdout().lines().toList();
         }
     }
 
-    /** The files of a node that is not started are there for the process that is it. */
+    /**
+     * Returns the command for a process that embeds a node. It uses the files of a cluster node that is not started.
+     */
     private static String[] embedded(Cluster cluster, int id, String... what) {
         ClusterNode node = cluster.node(id);
         List<String> arguments = new ArrayList<>(List.of(
@@ -52,12 +54,12 @@ class ApiTest extends InteropTest {
 
     @Test
     void oneOrderForApplicationsOnAllKinds() throws InterruptedException {
-        Kind[] kinds = {REAL, QUORATE, QUORATE};
+        NodeImplementation[] kinds = {REAL, QUORATE, QUORATE};
         try (Cluster cluster = Cluster.of("api-order", RingSettings.steady(), kinds)) {
             cluster.node(1).start();
             cluster.node(2).start();
             Deadline.in(CHANGE).await("clients", () -> takesClients(cluster.node(1)) && takesClients(cluster.node(2)));
-            List<Command.Outcome> outcomes = new ArrayList<>(Collections.nCopies(kinds.length, null));
+            List<ExternalCommand.Outcome> outcomes = new ArrayList<>(Collections.nCopies(kinds.length, null));
             List<Thread> runs = new ArrayList<>();
             for (int index = 0; index < kinds.length; index++) {
                 int at = index;
@@ -80,12 +82,15 @@ class ApiTest extends InteropTest {
                             assertThat(outcome.exit()).as("%s", outcome).isZero());
             assertThat(outcomes.get(0).stdout()).startsWith(3 * MESSAGES + " messages, ");
             assertThat(outcomes)
-                    .extracting(Command.Outcome::stdout)
+                    .extracting(ExternalCommand.Outcome::stdout)
                     .containsOnly(outcomes.get(0).stdout());
         }
     }
 
-    /** Not with the real one: in these tests its shared memory is in a mount namespace that ends with it. */
+    /**
+     * This is not tested with corosync, whose shared memory in these tests lies in a mount namespace that ends with its
+     * process.
+     */
     @Test
     void aMemberComesBackWhenItsDaemonDoes() throws IOException, InterruptedException {
         try (Cluster cluster = Cluster.of("api-back", RingSettings.quick(), QUORATE, REAL)) {
@@ -124,13 +129,13 @@ class ApiTest extends InteropTest {
         }
     }
 
-    private static List<String> stories(Kind kind) {
-        try (Cluster cluster = Cluster.of("api-" + kind, RingSettings.steady(), kind, REAL)) {
+    private static List<String> stories(NodeImplementation implementation) {
+        try (Cluster cluster = Cluster.of("api-" + implementation, RingSettings.steady(), implementation, REAL)) {
             cluster.form();
             Deadline.in(CHANGE).await("quorum", () -> cluster.node(1).isQuorate());
             Deadline.in(DISCOVERY).await("the path MTU", () -> cluster.node(1).pathMtu(2, 0) > 1300);
-            Command.Outcome outcome = cluster.node(1).run(javaCommand("org.quorate.system.api.ApiStories"));
-            assertThat(outcome.exit()).as("%s at %s", outcome, kind).isZero();
+            ExternalCommand.Outcome outcome = cluster.node(1).run(javaCommand("org.quorate.system.api.ApiStories"));
+            assertThat(outcome.exit()).as("%s at %s", outcome, implementation).isZero();
             return outcome.stdout().lines().toList();
         }
     }

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A program of docs/java/examples as a local client of a node. */
+/** Runs a program of docs/java/examples as a local client of a node. */
 final class ExampleProcess implements AutoCloseable {
     private static final Path EXAMPLES = Path.of("../..", "docs", "java", "examples");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -27,31 +27,33 @@ final class ExampleProcess implements AutoCloseable {
         String source = EXAMPLES.resolve(name + ".java").toAbsolutePath().toString();
         return new ExampleProcess(
                 name + " at " + node,
-                ClientProcess.start(new ProcessBuilder(node.beside(JavaCommand.of(source))).redirectErrorStream(true)));
+                ClientProcess.start(
+                        new ProcessBuilder(node.asLocalClient(JavaCommand.of(source))).redirectErrorStream(true)));
     }
 
-    /** By {@code docs/java/examples/run} of a source tree that has been built. */
+    /** Starts an example through {@code docs/java/examples/run} in a built source tree. */
     static ExampleProcess startByScript(ClusterNode node, Path root, String name) {
         String run = root.resolve("docs/java/examples/run").toString();
         return new ExampleProcess(
                 name + " at " + node + " by " + run,
-                ClientProcess.start(new ProcessBuilder(node.beside(List.of(run, name))).redirectErrorStream(true)));
+                ClientProcess.start(
+                        new ProcessBuilder(node.asLocalClient(List.of(run, name))).redirectErrorStream(true)));
     }
 
-    /** The one its node's other members see. */
+    /** Returns the process id that the other members of its group see. */
     long pid() {
         return process.process().pid();
     }
 
-    void tell(String line) {
+    void sendLine(String line) {
         try {
             process.process().outputWriter().append(line).append('\n').flush();
         } catch (IOException e) {
-            throw new UncheckedIOException(this + " takes no lines", e);
+            throw new UncheckedIOException(this + " does not accept input", e);
         }
     }
 
-    /** Waits for the next line that begins so, and returns it. */
+    /** Waits for the next line with this prefix, and returns it. */
     String await(String beginning) {
         String[] found = new String[1];
         Deadline.in(PATIENCE)
@@ -76,7 +78,7 @@ final class ExampleProcess implements AutoCloseable {
         return name;
     }
 
-    /** kill -9. */
+    /** Kills the process with SIGKILL. */
     void kill() {
         process.close();
     }

@@ -1,7 +1,7 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
+import static org.quorate.system.NodeImplementation.QUORATE;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The exit notice of docs/operating/failures.md on real processes. Node 3 is the one that exits. The token timeout is longer than any wait here, so a
- * ring without node 3 can only come from its notice.
+ * Tests the exit notice of docs/operating/failures.md with real processes. Node 3 is the one that exits. The token
+ * timeout is longer than any wait here, so only its notice can cause a ring without node 3.
  */
 class ExitNoticeTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
@@ -53,15 +53,15 @@ class ExitNoticeTest extends InteropTest {
             cluster.node(3).kill();
 
             cluster.awaitRing(LIMIT, 1, 2);
-            Streams.awaitDelivered(survivors, 400, LIMIT);
-            Streams.assertEqual(survivors);
+            DeliveryAssertions.awaitDelivered(survivors, 400, LIMIT);
+            DeliveryAssertions.assertEqual(survivors);
             assertThat(cluster.nodes().stream().flatMap(node -> node.log().linesWith("A processor failed")))
                     .isNotEmpty()
                     .allMatch(line -> line.endsWith(REASON));
 
             cluster.node(3).loseState();
             cluster.node(3).start();
-            Membership again = cluster.awaitRingOfAll(LIMIT);
+            LoggedMembership again = cluster.awaitRingOfAll(LIMIT);
             replay(cluster, captured);
             assertUnchanged(cluster, again);
         }
@@ -72,7 +72,7 @@ class ExitNoticeTest extends InteropTest {
     void noThreadOfTheDaemonHasTheIdlePolicy() {
         try (Cluster cluster = Cluster.of("exit-notice-policy", RING, QUORATE)) {
             cluster.form();
-            String policies = Command.of(
+            String policies = ExternalCommand.of(
                             "chrt",
                             "--all-tasks",
                             "--pid",
@@ -85,7 +85,7 @@ class ExitNoticeTest extends InteropTest {
     /** corosync would start its consensus timeout at the notice, and so could evict a node that is cut off too early. */
     @Test
     void thereIsNoNoticeWhileAMemberRunsCorosync() {
-        try (Cluster cluster = Cluster.of("exit-notice-mixed", RING, Kind.REAL, QUORATE, QUORATE)) {
+        try (Cluster cluster = Cluster.of("exit-notice-mixed", RING, NodeImplementation.REAL, QUORATE, QUORATE)) {
             form(cluster);
             assertThat(noticeFile(cluster)).isEmptyFile();
 
@@ -102,9 +102,9 @@ class ExitNoticeTest extends InteropTest {
             Path held = Files.createFile(cluster.node(3).directory().resolve("port-held"));
             cluster.node(3)
                     .namespace()
-                    .command("perl", "-e", HOLD_PORT, Namespace.address(3, 1) + ":5406", held.toString())
+                    .command("perl", "-e", HOLD_PORT, TestNetworkNamespace.address(3, 1) + ":5406", held.toString())
                     .output();
-            Membership ring = form(cluster);
+            LoggedMembership ring = form(cluster);
             assertThat(Files.readAllLines(noticeFile(cluster))).hasSize(4);
 
             Files.delete(held);
@@ -115,7 +115,7 @@ class ExitNoticeTest extends InteropTest {
         }
     }
 
-    /** The ring sequences begin again, so only the incarnation tells the old notice from a new one. */
+    /** The ring sequence numbers start over, so only the incarnation distinguishes the old notice from a new one. */
     @Tag("soak")
     @Test
     void aReplayIsIgnoredAfterAllStateWasWiped() throws IOException {
@@ -134,7 +134,7 @@ class ExitNoticeTest extends InteropTest {
                 node.loseState();
                 Files.delete(node.directory().resolve("corosync.log"));
             }
-            Membership fresh = form(cluster);
+            LoggedMembership fresh = form(cluster);
             assertThat(fresh.seq()).isLessThanOrEqualTo(oldSeq);
 
             replay(cluster, captured);
@@ -143,7 +143,7 @@ class ExitNoticeTest extends InteropTest {
         }
     }
 
-    /** Node 2 is stopped, which keeps node 1 in its gather. */
+    /** Node 2 is suspended, which keeps node 1 in the gather state. */
     @Tag("soak")
     @Test
     void aReplayIsIgnoredDuringAGather() throws IOException {
@@ -153,7 +153,7 @@ class ExitNoticeTest extends InteropTest {
             cluster.node(3).kill();
             cluster.awaitRing(LIMIT, 1, 2);
             cluster.node(3).start();
-            Membership again = cluster.awaitRingOfAll(LIMIT);
+            LoggedMembership again = cluster.awaitRingOfAll(LIMIT);
             cluster.awaitLinks(LIMIT, List.of(0));
 
             cluster.node(2).pause();
@@ -163,7 +163,7 @@ class ExitNoticeTest extends InteropTest {
 
             Deadline.in(LIMIT)
                     .await("a new ring", () -> cluster.awaitRingOfAll(LIMIT).seq() > again.seq());
-            assertThat(Histories.after(cluster.node(1), again))
+            assertThat(MembershipAssertions.after(cluster.node(1), again))
                     .allMatch(ring -> ring.members().contains(3));
         }
     }
@@ -171,7 +171,7 @@ class ExitNoticeTest extends InteropTest {
     @Test
     void nothingIsSentWhileTheDaemonLivesAndAReloadedKeyIsUsed() throws IOException {
         try (Cluster cluster = Cluster.of("exit-notice-alive", RING.withDebug(), QUORATE, QUORATE, QUORATE)) {
-            Membership before = form(cluster);
+            LoggedMembership before = form(cluster);
             ClusterNode node = cluster.node(3);
             Path file = noticeFile(cluster);
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
@@ -181,9 +181,10 @@ class ExitNoticeTest extends InteropTest {
             node.pause();
             assertThat(sendNow(node, file).stderr()).isEmpty();
             Path unlocked = Files.writeString(file.resolveSibling("copy.exit"), notice);
-            assertThat(sendNow(node, unlocked).stderr()).contains("not sent (a daemon has the port)");
+            assertThat(sendNow(node, unlocked).stderr()).contains("not sent (a running daemon is using the port)");
             node.resume();
-            assertThat(new Command(node.daemonCommand()).run().succeeded()).isFalse();
+            assertThat(new ExternalCommand(node.daemonCommand()).run().succeeded())
+                    .isFalse();
             assertThat(node.log().linesWith("Another Corosync instance is already running"))
                     .hasSize(1);
             assertThat(file).hasContent(notice);
@@ -200,13 +201,13 @@ class ExitNoticeTest extends InteropTest {
                                                     .count()
                                             == 1));
 
-            // as 'systemctl kill' and then ExecStopPost= do
+            // This imitates 'systemctl kill' followed by ExecStopPost=.
             node.killWatcher();
             Deadline.in(LIMIT)
                     .await(
                             "a warning",
                             () -> node.log()
-                                            .linesWith("The exit watcher has ended")
+                                            .linesWith("The exit watcher has exited")
                                             .count()
                                     == 1);
             node.kill();
@@ -247,8 +248,11 @@ class ExitNoticeTest extends InteropTest {
         }
     }
 
-    /** One node after the other, because corosync waits a token timeout if a third node comes while it commits to a second. */
-    private static Membership form(Cluster cluster) {
+    /**
+     * Starts the nodes one at a time, because corosync waits for a token timeout if a third node appears while it
+     * commits to a second.
+     */
+    private static LoggedMembership form(Cluster cluster) {
         cluster.node(1).start();
         cluster.node(2).start();
         cluster.awaitRing(LIMIT, 1, 2);
@@ -262,7 +266,10 @@ class ExitNoticeTest extends InteropTest {
         return cluster.node(3).directory().resolve("pid.exit");
     }
 
-    /** The datagrams as the wire would show them: the ping and the leave message, which are the same for both peers. */
+    /**
+     * Returns the datagrams of the notice as they appear on the wire: the ping and the leave message, which are the
+     * same for both peers.
+     */
     private static List<byte[]> notice(Cluster cluster) throws IOException {
         List<String> lines = Files.readAllLines(noticeFile(cluster));
         assertThat(lines).hasSize(4);
@@ -272,7 +279,7 @@ class ExitNoticeTest extends InteropTest {
                 .toList();
     }
 
-    private static Command.Outcome sendNow(ClusterNode node, Path file) {
+    private static ExternalCommand.Outcome sendNow(ClusterNode node, Path file) {
         return node.run("perl", SCRIPT.toAbsolutePath().toString(), "now", file.toString());
     }
 
@@ -290,11 +297,16 @@ class ExitNoticeTest extends InteropTest {
                 .isTrue();
     }
 
-    /** A message of node 3 reaches all, so they have read whatever came from its address before. */
-    private static void assertUnchanged(Cluster cluster, Membership ring) {
+    /**
+     * Asserts that the ring has not changed. Once a message of node 3 has reached all nodes, they have read all earlier
+     * packets from its address.
+     */
+    private static void assertUnchanged(Cluster cluster, LoggedMembership ring) {
         List<CpgClient> clients = cluster.joinGroup("unchanged", 1, 2, 3);
         clients.getLast().send(1, List.of(20), 0);
-        Streams.awaitDelivered(clients, 1, LIMIT);
-        cluster.nodes().forEach(node -> assertThat(Histories.after(node, ring)).isEmpty());
+        DeliveryAssertions.awaitDelivered(clients, 1, LIMIT);
+        cluster.nodes()
+                .forEach(node ->
+                        assertThat(MembershipAssertions.after(node, ring)).isEmpty());
     }
 }

@@ -1,15 +1,18 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code quorate firewall} with the kernel's filter, in the namespace of node 2. Node 3 is not listed, and plays the stranger. */
+/**
+ * Tests {@code quorate firewall} with the kernel's packet filter, in the namespace of node 2. Node 3 is not in the
+ * nodelist and acts as an outside host.
+ */
 class FirewallTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(60);
 
@@ -29,7 +32,7 @@ class FirewallTest extends InteropTest {
                     .isEqualTo(103);
             assertThat(rules(guarded)).isEmpty();
             Deadline.in(CHANGE).await("the links are seen to stay up", () -> appliesAndWatches(guarded));
-            assertThat(firewall(guarded, "--confirm").stdout()).contains("The rules stay");
+            assertThat(firewall(guarded, "--confirm").stdout()).contains("The rules are confirmed");
 
             assertThat(rules(guarded)).contains("counter packets 0 ");
             Deadline.in(CHANGE).await("the stranger's datagram is dropped", () -> {
@@ -40,7 +43,7 @@ class FirewallTest extends InteropTest {
             });
             cluster.awaitRing(CHANGE, 1, 2);
 
-            // the command has ended when the time is over, or has noticed that it was
+            // The command exits either when the time is over, or when it notices that the rules were reverted.
             assertThat(firewall(guarded, "--apply --yes --revert-after 1 --allow " + stranger.address())
                             .stdout())
                     .contains("The rules are loaded");
@@ -56,7 +59,10 @@ class FirewallTest extends InteropTest {
         }
     }
 
-    /** On a busy machine the daemon may answer late, and the command then cannot watch, or takes the rules back. */
+    /**
+     * Applies the rules, and returns whether the command could watch the links. On a busy machine the daemon may answer
+     * late, and the command then cannot watch them, or reverts the rules.
+     */
     private static boolean appliesAndWatches(ClusterNode node) {
         boolean isWatched =
                 firewall(node, "--apply --yes --revert-after 600").stdout().contains("No link went down");
@@ -66,11 +72,11 @@ class FirewallTest extends InteropTest {
         return isWatched;
     }
 
-    private static Command.Outcome firewall(ClusterNode node, String options) {
+    private static ExternalCommand.Outcome firewall(ClusterNode node, String options) {
         List<String> words = new ArrayList<>(
                 JavaCommand.quorate("firewall", "--config", node.config().toString()));
         words.addAll(List.of(options.split(" ", -1)));
-        return new Command(node.beside(words)).run((int) CHANGE.toSeconds());
+        return new ExternalCommand(node.asLocalClient(words)).run((int) CHANGE.toSeconds());
     }
 
     private static String rules(ClusterNode node) {

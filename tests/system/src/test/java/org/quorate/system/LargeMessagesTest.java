@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,16 +12,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Messages of a libcpg client that do not fit one request: the library sends them in parts (spec 30 §3.7), all or nothing arrives. */
+/**
+ * Tests libcpg messages that do not fit into one request. The library sends them in fragments (spec 30 §3.7), and they
+ * are delivered completely or not at all.
+ */
 class LargeMessagesTest extends InteropTest {
     private static final Duration DELIVERY = Duration.ofSeconds(60);
-    /** The largest that goes in one request. */
+    /** The size of the largest message that fits into one request. */
     private static final int ONE_REQUEST = 1_047_552;
 
     private static final int LARGE = 6_000_000;
     private static final MessagePattern PATTERN = new MessagePattern(LARGE);
 
-    static Stream<List<Kind>> rings() {
+    static Stream<List<NodeImplementation>> rings() {
         return Stream.of(List.of(REAL, QUORATE, QUORATE), List.of(QUORATE, REAL, REAL));
     }
 
@@ -33,8 +36,8 @@ class LargeMessagesTest extends InteropTest {
             List<Integer> sizes =
                     List.of(ONE_REQUEST - 1, ONE_REQUEST, ONE_REQUEST + 1, 10, 2 * ONE_REQUEST + 7, LARGE);
             clients.forEach(client -> client.send(sizes.size(), sizes, 0));
-            Streams.awaitDelivered(clients, 2L * sizes.size(), DELIVERY);
-            Streams.assertEqual(clients);
+            DeliveryAssertions.awaitDelivered(clients, 2L * sizes.size(), DELIVERY);
+            DeliveryAssertions.assertEqual(clients);
             for (CpgClient client : clients) {
                 assertThat(lengths(client)).containsExactlyInAnyOrderElementsOf(twice(sizes));
             }
@@ -47,18 +50,22 @@ class LargeMessagesTest extends InteropTest {
         return both;
     }
 
-    /** A client dies, then a node, each while its messages are on the way in parts: nobody is given a part or a mixture. */
+    /**
+     * First a client and then a node is killed while its fragments are in transit. No client receives a partial or
+     * mixed message.
+     */
     @ParameterizedTest
     @MethodSource("rings")
-    void whatASenderDidNotFinishIsDeliveredToNobody(List<Kind> kinds) {
-        try (Cluster cluster = Cluster.of("partial-messages", RingSettings.patient(), kinds.toArray(Kind[]::new))) {
+    void whatASenderDidNotFinishIsDeliveredToNobody(List<NodeImplementation> kinds) {
+        try (Cluster cluster =
+                Cluster.of("partial-messages", RingSettings.patient(), kinds.toArray(NodeImplementation[]::new))) {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroupByLibcpg("partial", 1, 2, 3);
             List<CpgClient> survivors = clients.subList(0, 2);
             CpgClient victim = clients.get(2);
 
             victim.flood(60_000, LARGE);
-            Streams.awaitDelivered(survivors, 2, DELIVERY);
+            DeliveryAssertions.awaitDelivered(survivors, 2, DELIVERY);
             victim.close();
             awaitMembers(survivors, 2);
             assertOnlyWholeMessages(survivors, 2);
@@ -68,7 +75,7 @@ class LargeMessagesTest extends InteropTest {
                 awaitMembers(survivors, 3);
                 survivors.forEach(CpgClient::reset);
                 second.flood(60_000, LARGE);
-                Streams.awaitDelivered(survivors, 2, DELIVERY);
+                DeliveryAssertions.awaitDelivered(survivors, 2, DELIVERY);
                 cluster.node(3).kill();
             }
             cluster.awaitRing(DELIVERY, 1, 2);
@@ -77,16 +84,19 @@ class LargeMessagesTest extends InteropTest {
 
             survivors.forEach(CpgClient::reset);
             survivors.forEach(client -> client.send(3, List.of(LARGE, 10, ONE_REQUEST), 0));
-            Streams.awaitDelivered(survivors, 6, DELIVERY);
-            Streams.assertEqual(survivors);
+            DeliveryAssertions.awaitDelivered(survivors, 6, DELIVERY);
+            DeliveryAssertions.assertEqual(survivors);
         }
     }
 
-    /** The sender's first, second, third … message, each whole and as it was sent, and the same number of them at each client. */
+    /**
+     * Asserts that each client has the same number of the sender's messages, in order from the first, each complete and
+     * unchanged.
+     */
     private static void assertOnlyWholeMessages(List<CpgClient> clients, int least) {
-        Streams.assertEqual(clients);
+        DeliveryAssertions.assertEqual(clients);
         for (CpgClient client : clients) {
-            List<String> delivered = Streams.messages(client);
+            List<String> delivered = DeliveryAssertions.messages(client);
             assertThat(delivered).hasSizeGreaterThanOrEqualTo(least);
             for (int i = 0; i < delivered.size(); i++) {
                 assertThat(delivered.get(i))
@@ -97,7 +107,7 @@ class LargeMessagesTest extends InteropTest {
     }
 
     private static List<Integer> lengths(CpgClient client) {
-        return Streams.messages(client).stream()
+        return DeliveryAssertions.messages(client).stream()
                 .map(line -> Integer.valueOf(line.split(" ")[3]))
                 .toList();
     }

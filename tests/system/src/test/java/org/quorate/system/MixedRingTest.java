@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,14 +12,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Both kinds form one ring, whatever the crypto. Recorded packets prove every cipher in the module knet, so most of them run live only in the soak. */
+/**
+ * corosync and Quorate form one ring with every crypto setting. The module knet tests every cipher with recorded
+ * packets, so most ciphers run here only in the soak tests.
+ */
 class MixedRingTest extends InteropTest {
-    /** Bytes; what is undiscovered yet is about 500, what 1500 bytes of Ethernet leave is about 1400. */
+    /** The MTU is about 500 bytes before discovery, and about 1400 bytes on Ethernet after it. */
     private static final int SMALLEST_DISCOVERED = 1000;
 
     /**
-     * A probe that is answered late, by a node that is just starting, counts as lost: the real node then stays at the smallest size
-     * until it looks again, by default after half a minute.
+     * A probe that a starting node answers late counts as lost. corosync then keeps the smallest MTU until its next
+     * discovery, by default after half a minute.
      */
     private static final RingSettings RING = RingSettings.steady().with("knet_pmtud_interval", "3");
 
@@ -47,14 +50,14 @@ class MixedRingTest extends InteropTest {
     @Tag("soak")
     @ParameterizedTest
     @MethodSource("rings")
-    void bothKindsFormOneRingWithEveryCipher(RingSettings settings, List<Kind> kinds) {
+    void bothKindsFormOneRingWithEveryCipher(RingSettings settings, List<NodeImplementation> kinds) {
         bothKindsFormOneRing(settings, kinds);
     }
 
     @ParameterizedTest
     @MethodSource("someRings")
-    void bothKindsFormOneRing(RingSettings settings, List<Kind> kinds) {
-        try (Cluster cluster = Cluster.of("mixed-ring", settings, kinds.toArray(Kind[]::new))) {
+    void bothKindsFormOneRing(RingSettings settings, List<NodeImplementation> kinds) {
+        try (Cluster cluster = Cluster.of("mixed-ring", settings, kinds.toArray(NodeImplementation[]::new))) {
             cluster.form();
 
             // A ring forms at the smallest MTU; each node's discovery ends when its own links have been probed.
@@ -76,8 +79,8 @@ class MixedRingTest extends InteropTest {
                         cluster.nodes().stream().filter(peer -> peer != node).map(peer -> node.pathMtu(peer.id(), 0)));
     }
 
-    /** The real node's tools show every node alike. */
-    private static void assertEqualMembers(Cluster cluster, RealCorosync node) {
+    /** Asserts that corosync's tools show every node in the same way. */
+    private static void assertEqualMembers(Cluster cluster, CorosyncTestNode node) {
         assertThat(node.quorumStatus())
                 .containsPattern("Nodes: +3\n")
                 .containsPattern("Quorate: +Yes\n")
@@ -92,7 +95,8 @@ class MixedRingTest extends InteropTest {
             if (peer != node) {
                 assertThat(node.knownNodes())
                         .containsPattern("nodeid: +" + peer.id() + " reachable\n   LINK: 0 udp \\("
-                                + Namespace.address(node.id(), 0) + "->" + Namespace.address(peer.id(), 0)
+                                + TestNetworkNamespace.address(node.id(), 0) + "->"
+                                + TestNetworkNamespace.address(peer.id(), 0)
                                 + "\\) enabled connected mtu: \\d{4}\n");
             }
         }

@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** corosync-notifyd tells of the same events whichever daemon it watches. */
+/** corosync-notifyd reports the same events whether it watches corosync or Quorate. */
 class NotifydTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
 
@@ -44,14 +44,15 @@ class NotifydTest extends InteropTest {
         return line.endsWith("is now quorate") || line.endsWith("has lost quorum") ? "quorum" : "members and clients";
     }
 
-    /** What it says at node 1 while the others die and return. */
-    private static List<String> events(Kind kind) {
-        try (Cluster cluster = Cluster.of("notifyd-" + kind, RingSettings.quick(), kind, REAL, REAL)) {
+    /** Returns what corosync-notifyd reports on node 1 while the other nodes are killed and restarted. */
+    private static List<String> events(NodeImplementation implementation) {
+        try (Cluster cluster =
+                Cluster.of("notifyd-" + implementation, RingSettings.quick(), implementation, REAL, REAL)) {
             cluster.form();
             ClusterNode node = cluster.node(1);
             Path output = node.directory().resolve("notifyd");
-            try (ClientProcess _ =
-                    ClientProcess.start(new ProcessBuilder(node.beside(List.of("corosync-notifyd", "-f", "-o", "-n")))
+            try (ClientProcess _ = ClientProcess.start(
+                    new ProcessBuilder(node.asLocalClient(List.of("corosync-notifyd", "-f", "-o", "-n")))
                             .redirectErrorStream(true)
                             .redirectOutput(output.toFile()))) {
                 settle(output, "is now quorate");
@@ -70,7 +71,8 @@ class NotifydTest extends InteropTest {
                 cluster.awaitRingOfAll(CHANGE);
                 settle(output, "link 0 to node 3 is now operational");
             }
-            // the debug lines are the library's; the test asks a real node by corosync-quorumtool, which is told of too
+            // The debug lines come from the library. The test queries a corosync node with corosync-quorumtool, whose
+            // connections are reported too.
             return lines(output).stream()
                     .filter(line -> line.startsWith("[notice]") && !line.contains("corosync-quorum"))
                     .map(line -> line.replaceAll("0x[0-9a-f]+\\.\\d+\\.", "CONNECTION."))
@@ -78,7 +80,10 @@ class NotifydTest extends InteropTest {
         }
     }
 
-    /** Waits until nothing has come for two seconds, and for a line that must come, however late it looks at the links. */
+    /**
+     * Waits until no line has arrived for two seconds, and then for a required line, however late corosync-notifyd
+     * polls the links.
+     */
     private static void settle(Path output, String end) {
         int before = -1;
         while (before != lines(output).size()) {

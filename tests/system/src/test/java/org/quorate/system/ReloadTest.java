@@ -1,18 +1,24 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code corosync-cfgtool -R} in a ring of both kinds: whichever node is asked, all reload, and the ring stays. */
+/**
+ * Tests {@code corosync-cfgtool -R} in a mixed ring. Whichever node gets the request, all nodes reload and the
+ * membership does not change.
+ */
 class ReloadTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(60);
-    /** So long that no busy machine loses the ring meanwhile: whether a reload disturbs it is the question. */
+    /**
+     * This timeout is so long that a busy machine does not lose the token, so any membership change is due to the
+     * reload.
+     */
     private static final int TOKEN_MS = 10_000;
 
     private static final RingSettings RING = RingSettings.quick().with("token", Integer.toString(TOKEN_MS));
@@ -20,20 +26,20 @@ class ReloadTest extends InteropTest {
     private static final String PHASE = "totemknet_crypto_reconfigure_phase ";
     private static final byte[] KEY_A = Cluster.authkey(1);
     private static final byte[] KEY_B = Cluster.authkey(2);
-    /** What each client sends meanwhile; the rate is in messages a second. */
+    /** The messages that each client sends during a reload. The rate is in messages per second. */
     private record Load(long messages, List<Integer> sizes, double rate) {}
 
     private static final Load LIGHT = new Load(60, List.of(20, 2000), 20);
     private static final Load HEAVY = new Load(600, List.of(20, 2000, 30_000), 200);
 
-    /** First byte of every knet packet that is not encrypted. */
+    /** The first byte of every unencrypted knet packet. */
     private static final int KNET_VERSION = 1;
 
     @Test
     void aTokenTimeoutReachesAllFromEitherKind() {
         try (Cluster cluster = Cluster.of("reload-token", RING, REAL, QUORATE, QUORATE)) {
             cluster.form();
-            Membership before = cluster.awaitRingOfAll(CHANGE);
+            LoggedMembership before = cluster.awaitRingOfAll(CHANGE);
             changeToken(cluster, 1, TOKEN_MS + 1500);
             changeToken(cluster, 2, TOKEN_MS + 1200);
             changeToken(cluster, 3, TOKEN_MS);
@@ -50,12 +56,15 @@ class ReloadTest extends InteropTest {
         }
     }
 
-    /** Working links stay where they are at either kind: the next reload, which goes through the ring, reaches all. */
+    /**
+     * Both implementations keep working links on their old port, so the next reload, which goes through the ring,
+     * reaches all nodes.
+     */
     @Test
     void anotherPortLeavesTheRingWhole() {
         try (Cluster cluster = Cluster.of("reload-port", RING, REAL, QUORATE, QUORATE)) {
             cluster.form();
-            Membership before = cluster.awaitRingOfAll(CHANGE);
+            LoggedMembership before = cluster.awaitRingOfAll(CHANGE);
             RingSettings moved = RING.withInterface(0, "mcastport", "6405");
             for (int asked = 1; asked <= 2; asked++) {
                 String token = Integer.toString(TOKEN_MS + asked);
@@ -73,7 +82,7 @@ class ReloadTest extends InteropTest {
     }
 
     private static void reload(ClusterNode node) {
-        Command.Outcome outcome = node.run("corosync-cfgtool", "-R");
+        ExternalCommand.Outcome outcome = node.run("corosync-cfgtool", "-R");
         assertThat(outcome.stdout()).as("%s %s", node, outcome).isEqualTo(DONE);
         assertThat(outcome.exit()).as("%s %s", node, outcome).isZero();
     }
@@ -88,10 +97,10 @@ class ReloadTest extends InteropTest {
                         () -> node.run("corosync-cmapctl", "-g", key).toString());
     }
 
-    private static void assertOneUndisturbedRing(Cluster cluster, Membership before) {
+    private static void assertOneUndisturbedRing(Cluster cluster, LoggedMembership before) {
         assertThat(cluster.areOneRing(List.of(1, 2, 3))).as(cluster.describe()).isTrue();
         for (ClusterNode node : cluster.nodes()) {
-            assertThat(Histories.after(node, before)).as("%s", node).isEmpty();
+            assertThat(MembershipAssertions.after(node, before)).as("%s", node).isEmpty();
         }
     }
 
@@ -104,13 +113,11 @@ class ReloadTest extends InteropTest {
             cluster.form();
             List<CpgClient> clients = cluster.joinGroup("rekey", 1, 2, 3);
 
-            // From its first key on, and until all send with it, the real node logs lines for each packet in clear;
-            // when the pipe
-            // to its logging thread is full, it sleeps over each line with the lock held that its reload waits for.
-            // More
-            // traffic here, and it stands still for up to a minute.
+            // From its first key on, and until all nodes send with it, corosync logs several lines for each unencrypted
+            // packet. When the pipe to its logging thread is full, it sleeps on each line while holding the lock that
+            // its reload waits for. With more traffic here, it would stall for up to a minute.
             rekey(cluster, clients, 2, encrypted, KEY_A, LIGHT);
-            Membership before = cluster.awaitRingOfAll(CHANGE);
+            LoggedMembership before = cluster.awaitRingOfAll(CHANGE);
             assertThat(sharesInClear(cluster, clients)).isZero();
             rekey(cluster, clients, 1, encrypted, KEY_B, HEAVY);
             rekey(cluster, clients, 3, encrypted, KEY_A, HEAVY);
@@ -124,14 +131,17 @@ class ReloadTest extends InteropTest {
     }
 
     /**
-     * The Quorate nodes, which enter the last phase only when every member has announced it. The log of corosync is no evidence: it has several lines
-     * for each packet in clear, and loses some lines then.
+     * Returns the Quorate nodes, which enter the last phase only when every member has announced it. corosync's log is
+     * unreliable here, because it has several lines for each unencrypted packet and then loses some lines.
      */
     private static List<ClusterNode> phaseWitnesses(Cluster cluster) {
         return List.of(cluster.node(2), cluster.node(3));
     }
 
-    /** Each change goes over to the new key first, and forgets the old one when all have done so (spec 30 §6.3). */
+    /**
+     * Returns the phases that a node has logged. Each key change first switches to the new key, and drops the old one
+     * when all nodes have switched (spec 30 §6.3).
+     */
     private static List<Integer> cryptoPhases(ClusterNode node) {
         return node.log()
                 .linesWith(PHASE)
@@ -147,9 +157,9 @@ class ReloadTest extends InteropTest {
         clients.forEach(client -> client.send(load.messages, load.sizes, load.rate));
         cluster.rewriteAll(settings, key);
         reload(cluster.node(asked));
-        Streams.awaitDelivered(clients, load.messages * clients.size(), Duration.ofSeconds(60));
-        Streams.assertEqual(clients);
-        // the tool does not wait for the change of keys, and the messages may be through before it
+        DeliveryAssertions.awaitDelivered(clients, load.messages * clients.size(), Duration.ofSeconds(60));
+        DeliveryAssertions.assertEqual(clients);
+        // The tool does not wait for the key change, and the messages may all be delivered before it completes.
         for (ClusterNode node : phaseWitnesses(cluster)) {
             Deadline.in(CHANGE)
                     .await(
@@ -159,12 +169,12 @@ class ReloadTest extends InteropTest {
         }
     }
 
-    /** Of the packets that node 2 receives while messages flow, the part that is not encrypted. */
+    /** Returns the fraction of unencrypted packets among those that node 2 receives while messages flow. */
     private static double sharesInClear(Cluster cluster, List<CpgClient> clients) {
-        try (Capture capture = Capture.of(cluster.node(2), 0)) {
+        try (PacketCapture capture = PacketCapture.of(cluster.node(2), 0)) {
             clients.forEach(CpgClient::reset);
             clients.forEach(client -> client.send(50, List.of(100), 20));
-            Streams.awaitDelivered(clients, 150, Duration.ofSeconds(20));
+            DeliveryAssertions.awaitDelivered(clients, 150, Duration.ofSeconds(20));
             List<byte[]> seen = capture.payloads();
             assertThat(seen).hasSizeGreaterThan(50);
             long clear = seen.stream()
@@ -182,12 +192,12 @@ class ReloadTest extends InteropTest {
     void aRefusedReloadChangesNothingAndIsAnsweredAlike() {
         try (Cluster cluster = Cluster.of("reload-refused", RING, REAL, QUORATE, QUORATE)) {
             cluster.form();
-            Membership before = cluster.awaitRingOfAll(CHANGE);
+            LoggedMembership before = cluster.awaitRingOfAll(CHANGE);
             for (RingSettings wrong :
                     List.of(RING.with("token", "abc"), RING.with("token", "5"), RING.with("crypto_cipher", "rot13"))) {
                 cluster.rewriteAll(wrong, KEY_A);
-                Command.Outcome real = cluster.node(1).run("corosync-cfgtool", "-R");
-                Command.Outcome ours = cluster.node(2).run("corosync-cfgtool", "-R");
+                ExternalCommand.Outcome real = cluster.node(1).run("corosync-cfgtool", "-R");
+                ExternalCommand.Outcome ours = cluster.node(2).run("corosync-cfgtool", "-R");
                 assertThat(real.exit()).as("%s", real).isPositive();
                 assertThat(ours.exit()).as("%s %s", wrong.totem(), ours).isEqualTo(real.exit());
                 assertThat(ours.stdout() + ours.stderr()).isEqualTo(real.stdout() + real.stderr());
@@ -198,12 +208,15 @@ class ReloadTest extends InteropTest {
         }
     }
 
-    /** One node cannot read what the others can: they change, it keeps what it has, and nobody leaves. */
+    /**
+     * One node cannot parse its file. The others apply the change, that node keeps its configuration, and no node
+     * leaves.
+     */
     @Test
     void aNodeThatCannotReadItsFileKeepsWhatItHas() {
         try (Cluster cluster = Cluster.of("reload-one-refuses", RING, REAL, QUORATE, QUORATE)) {
             cluster.form();
-            Membership before = cluster.awaitRingOfAll(CHANGE);
+            LoggedMembership before = cluster.awaitRingOfAll(CHANGE);
             cluster.rewriteAll(RING.with("token", Integer.toString(TOKEN_MS + 1500)), KEY_A);
             cluster.node(3).writeFiles("totem {\n", KEY_A);
             reload(cluster.node(1));

@@ -1,8 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,13 +10,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** {@code corosync-cfgtool -H} asks the clients that want to be asked (spec 30 §6.5): both kinds ask, count and answer alike. */
+/**
+ * {@code corosync-cfgtool -H} asks the clients that track shutdown requests (spec 30 §6.5). corosync and Quorate ask,
+ * count and answer alike.
+ */
 class ShutdownTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
 
     @Test
     void bothKindsNegotiateAlike() {
-        CompletableFuture<List<String>> other = Meanwhile.get(() -> tell(REAL));
+        CompletableFuture<List<String>> other = BackgroundTasks.get(() -> tell(REAL));
         List<String> ours = tell(QUORATE);
         List<String> real = other.join();
         assertThat(ours).containsExactlyElementsOf(real);
@@ -24,22 +27,22 @@ class ShutdownTest extends InteropTest {
         note("shutdown: " + real.size() + " answers alike");
     }
 
-    private static List<String> tell(Kind kind) {
-        try (Cluster cluster = Cluster.of("shutdown-" + kind, RingSettings.quick(), kind)) {
-            Story story = new Story(cluster, cluster.node(1), new ArrayList<>());
-            story.start();
-            story.refused();
-            story.anotherRequestIsPending();
-            story.start();
-            story.forced();
-            story.start();
-            story.agreed();
-            return story.told;
+    private static List<String> tell(NodeImplementation implementation) {
+        try (Cluster cluster = Cluster.of("shutdown-" + implementation, RingSettings.quick(), implementation)) {
+            ShutdownScenario shutdownScenario = new ShutdownScenario(cluster, cluster.node(1), new ArrayList<>());
+            shutdownScenario.start();
+            shutdownScenario.refused();
+            shutdownScenario.anotherRequestIsPending();
+            shutdownScenario.start();
+            shutdownScenario.forced();
+            shutdownScenario.start();
+            shutdownScenario.agreed();
+            return shutdownScenario.told;
         }
     }
 
-    /** What was said at one node, in order. */
-    private record Story(Cluster cluster, ClusterNode node, List<String> told) {
+    /** Runs the shutdown cases on one node, and records the outputs in order. */
+    private record ShutdownScenario(Cluster cluster, ClusterNode node, List<String> told) {
         void start() {
             node.start();
             cluster.awaitRing(CHANGE, 1);
@@ -49,7 +52,7 @@ class ShutdownTest extends InteropTest {
                             () -> node.run("corosync-cfgtool", "-s").succeeded());
         }
 
-        /** One objection is enough, and so is silence. */
+        /** One objection blocks the shutdown, and so does a client that does not answer. */
         void refused() {
             try (ShutdownTracker no = new ShutdownTracker(node, "no")) {
                 told.add("busy: " + shutDown());
@@ -69,12 +72,12 @@ class ShutdownTest extends InteropTest {
             told.add("runs: " + node.isRunning());
         }
 
-        /** A second request is refused at once; a client that goes away no longer objects. */
+        /** A second request is refused at once. A client that disconnects no longer objects. */
         void anotherRequestIsPending() {
             setTimeout("60000");
             CompletableFuture<String> first;
             try (ShutdownTracker silent = new ShutdownTracker(node, "nothing")) {
-                first = Meanwhile.get(this::shutDown);
+                first = BackgroundTasks.get(this::shutDown);
                 silent.awaitLine("asked");
                 told.add("second: " + shutDown());
                 told.add("runs: " + node.isRunning());
@@ -114,7 +117,7 @@ class ShutdownTest extends InteropTest {
             return text(node.run(words.toArray(String[]::new)));
         }
 
-        private static String text(Command.Outcome outcome) {
+        private static String text(ExternalCommand.Outcome outcome) {
             return "exit " + outcome.exit() + ", " + outcome.stdout() + outcome.stderr();
         }
     }

@@ -1,7 +1,7 @@
 package org.quorate.system;
 
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,8 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Totem over bare UDP on links whose packets are smaller than its messages. The largest, those of a recovery, exceed even
- * Ethernet's 1500 bytes, and there are some only when a node dies under load: then the others must get a new ring.
+ * Tests Totem over plain UDP on links whose MTU is smaller than its messages. The largest messages, those of a
+ * recovery, exceed even Ethernet's 1500 bytes. They occur only when a node crashes under load, and the others must then
+ * form a new ring.
  */
 class SmallPacketsTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(30);
@@ -43,37 +44,41 @@ class SmallPacketsTest extends InteropTest {
 
     @ParameterizedTest
     @MethodSource("some")
-    void aNodeDiesUnderLoad(String transport, boolean ipv6, int mtu, List<Kind> kinds) {
+    void aNodeDiesUnderLoad(String transport, boolean ipv6, int mtu, List<NodeImplementation> kinds) {
         aNodeDiesUnderLoad(transport, ipv6, List.of(mtu, mtu, mtu), kinds);
     }
 
-    private static void aNodeDiesUnderLoad(String transport, boolean ipv6, List<Integer> mtus, List<Kind> kinds) {
+    private static void aNodeDiesUnderLoad(
+            String transport, boolean ipv6, List<Integer> mtus, List<NodeImplementation> kinds) {
         RingSettings settings = RingSettings.quick().withTransport(transport);
-        try (Cluster cluster =
-                Cluster.of("small-packets", ipv6 ? settings.withIpv6() : settings, kinds.toArray(Kind[]::new))) {
+        try (Cluster cluster = Cluster.of(
+                "small-packets", ipv6 ? settings.withIpv6() : settings, kinds.toArray(NodeImplementation[]::new))) {
             cluster.nodes().forEach(node -> cluster.faults().setMtu(node.id(), 0, mtus.get(node.id() - 1)));
             cluster.startAll();
             cluster.awaitRingOfAll(CHANGE);
             List<CpgClient> clients = cluster.joinGroup("load", 1, 2, 3);
             clients.forEach(client -> client.send(MESSAGES, List.of(100, 1300, 5000), 0));
-            Streams.awaitDelivered(clients, 2000, CHANGE);
+            DeliveryAssertions.awaitDelivered(clients, 2000, CHANGE);
 
             cluster.node(3).kill();
             cluster.awaitRing(CHANGE, 1, 2);
             List<CpgClient> survivors = clients.subList(0, 2);
             long before = survivors.getFirst().account().count();
-            Streams.awaitDelivered(survivors, before + 1000, CHANGE);
+            DeliveryAssertions.awaitDelivered(survivors, before + 1000, CHANGE);
         }
     }
 
     @Tag("soak")
     @ParameterizedTest
     @MethodSource("all")
-    void aNodeDiesUnderLoadWhateverTheMtu(String transport, boolean ipv6, int mtu, List<Kind> kinds) {
+    void aNodeDiesUnderLoadWhateverTheMtu(String transport, boolean ipv6, int mtu, List<NodeImplementation> kinds) {
         aNodeDiesUnderLoad(transport, ipv6, mtu, kinds);
     }
 
-    /** Nodes on one network that disagree on its MTU: what is too large for a neighbour never arrives there. corosync gets no ring here. */
+    /**
+     * The nodes on one network have different MTUs, so a packet that is too large for a neighbor never arrives there.
+     * corosync forms no ring in this case.
+     */
     @Tag("soak")
     @ParameterizedTest
     @CsvSource({"udpu,false", "udpu,true", "udp,false", "udp,true"})

@@ -12,19 +12,19 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** From three bare machines to a cluster, and what its first days bring. */
-class ThreeMachinesTest extends MachineStory {
+/** Builds a cluster from three bare machines, and tests the common operations on it. */
+class ThreeMachinesTest extends BootedMachinesTestBase {
     private static final String CLASSIC = "PVECM_CLASSIC=1 ";
 
     @Test
-    @Step(from = "bare", to = "installed")
+    @MachineTestStep(from = "bare", to = "installed")
     @Order(1)
     void thePackageInstallsWhereNoJavaIs() throws IOException {
-        assertThat(Files.size(MachineRoom.debianPackage())).isLessThan(80_000_000);
+        assertThat(Files.size(MachinePool.debianPackage())).isLessThan(80_000_000);
         three.output("printf '127.0.0.1 localhost\\n127.0.1.1 pvhp3\\n' >/etc/hosts");
-        MachineRoom.inParallel(room.all(), MachineRoom::install);
+        MachinePool.inParallel(room.all(), MachinePool::install);
         assertThat(refused(three, "pvecm create lab"))
-                .contains("In line 2 of /etc/hosts replace 127.0.1.1 by this machine's address, such as 10.77.0.3");
+                .contains("In line 2 of /etc/hosts replace 127.0.1.1 with this machine's address, such as 10.77.0.3");
         three.output("sed -i s/127.0.1.1/10.77.0.3/ /etc/hosts; systemctl enable --now pve-cluster");
 
         one.output(
@@ -45,21 +45,22 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "installed", to = "installed")
+    @MachineTestStep(from = "installed", to = "installed")
     @Order(2)
     void aMachineAloneAnswersAsRecorded() throws IOException {
-        // its service has the machine's lock while it makes the first keys, and a command says so if it has to wait
+        // The service holds the machine's lock while it creates the first keys, and a command prints a line if it has
+        // to wait for it.
         one.await("test -e /etc/pve/local/pve-ssl.pem");
-        assertThat(RecordedCommand.of("cli-standalone.txt"))
+        assertThat(RecordedPvecmCommand.of("cli-standalone.txt"))
                 .hasSize(32)
                 .allSatisfy(command -> command.replay(room, ""));
     }
 
     @Test
-    @Step(from = "installed", to = "twoNodes")
+    @MachineTestStep(from = "installed", to = "twoNodes")
     @Order(3)
     void theOriginalsWayIsAsRecorded() throws IOException {
-        List<RecordedCommand> create = RecordedCommand.of("live-create.txt");
+        List<RecordedPvecmCommand> create = RecordedPvecmCommand.of("live-create.txt");
         assertInTheManual(one.output(create.getFirst().line()));
         one.await("! find /etc/pve ! -name '.*' ! -perm -u+w | grep .");
         String compared =
@@ -68,18 +69,18 @@ class ThreeMachinesTest extends MachineStory {
                 .filter(command -> command.line().matches(compared))
                 .forEach(command -> command.replay(room, ""));
 
-        List<RecordedCommand> join = RecordedCommand.of("live-join.txt");
+        List<RecordedPvecmCommand> join = RecordedPvecmCommand.of("live-join.txt");
         join.stream().takeWhile(command -> command.exit() != 0).forEach(command -> command.replay(room, ""));
         two.output(add(two) + " --classic");
-        // the service copies the joiner's key under the machine's lock, which no recorded command has waited for
+        // The service copies the new node's key under the machine's lock, which no recorded command had to wait for.
         one.await("grep -q root@pvhp2 /root/.ssh/authorized_keys2");
-        // from the joiner's first look to where the recorded run stops a node
+        // This replays from the new node's first command up to where the recorded run stops a node.
         join.stream()
                 .dropWhile(command -> command.machine() != 2)
                 .takeWhile(command -> !command.line().contains("--force"))
                 .filter(command -> command.line().matches(compared))
                 .forEach(command -> command.replay(room, CLASSIC));
-        List<RecordedCommand> rest = join.stream()
+        List<RecordedPvecmCommand> rest = join.stream()
                 .dropWhile(command -> !command.line().contains("--force"))
                 .toList();
         rest.getFirst().replay(room, CLASSIC);
@@ -96,7 +97,7 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "twoNodes", to = "oneNode")
+    @MachineTestStep(from = "twoNodes", to = "oneNode")
     @Order(4)
     void aRemovedNodeKeepsNoKeysIsToldWhyAndIsCleanedByOneCommand() {
         two.output(
@@ -112,10 +113,10 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "oneNode", to = "oneNode")
+    @MachineTestStep(from = "oneNode", to = "oneNode")
     @Order(5)
     void aJoinThatMustFailNamesTheCauseAndChangesNothing() {
-        assertRefused(two, typed("wrong") + "pvecm add 10.77.0.1" + links(two), "not root's password");
+        assertRefused(two, typed("wrong") + "pvecm add 10.77.0.1" + links(two), "wrong root password");
         assertThat(one.journal()).contains("authentication failure; rhost=10.77.0.2 user=root@pam");
         assertRefused(two, add(two) + " --fingerprint " + "AB:".repeat(31) + "AB", "Fingerprint not verified");
         assertRefused(two, add(two) + " --nodeid 1", "nodeid 1 already used by node 'pvhp1'");
@@ -144,19 +145,19 @@ class ThreeMachinesTest extends MachineStory {
         assertRefused(two, add(two), "link 1 from pvhp1: nothing arrives");
         two.network().filterInput(List.of());
         two.network().setMtu(0, 1400);
-        assertRefused(two, add(two), "link 0 from pvhp1: 1500 bytes, its MTU, do not arrive");
+        assertRefused(two, add(two), "link 0 from pvhp1: 1500 bytes (that node's MTU) do not arrive");
         two.network().setMtu(0, 1500);
         one.network().filterInput(List.of("udp dport 5406 drop"));
         assertRefused(two, add(two), "link 1 to pvhp1: no answer from UDP port 5406");
         one.network().filterInput(List.of());
-        assertTakenBack(
+        assertRolledBack(
                 two,
                 () -> assertThat(refused(two, signalled(add(two), "backup old", "KILL")))
                         .contains("backup old"));
     }
 
     @Test
-    @Step(from = "oneNode", to = "threeNodes")
+    @MachineTestStep(from = "oneNode", to = "threeNodes")
     @Order(6)
     void twoJoinAndTheFirstNeverLosesItsQuorum() throws IOException {
         String losses = "journalctl -u corosync | grep -c non-primary; true";
@@ -174,7 +175,7 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "threeNodes", to = "threeNodes")
+    @MachineTestStep(from = "threeNodes", to = "threeNodes")
     @Order(7)
     void theKeyIsForNobodyWithoutALogin() throws IOException {
         three.output("echo 'name: mail' >/etc/pve/lxc/200.conf");
@@ -224,7 +225,7 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "threeNodes", to = "threeNodes")
+    @MachineTestStep(from = "threeNodes", to = "threeNodes")
     @Order(8)
     void rootIsNotLockedOutWithoutTheFileSystem() {
         three.output("systemctl stop pve-cluster");
@@ -239,7 +240,7 @@ class ThreeMachinesTest extends MachineStory {
 
     /** The daemon's own watcher sends the notice, or ExecStopPost= if systemd has killed the watcher, too. */
     @Test
-    @Step(from = "threeNodes", to = "threeNodes")
+    @MachineTestStep(from = "threeNodes", to = "threeNodes")
     @Order(9)
     void aCrashIsAnnouncedAndSystemdRestartsTheDaemon() {
         for (String kill : List.of("kill -9 $(pidof corosync)", "systemctl kill -s KILL corosync")) {
@@ -259,19 +260,19 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "threeNodes", to = "threeNodes")
+    @MachineTestStep(from = "threeNodes", to = "threeNodes")
     @Order(10)
     void theLastOneWritesWhenItIsToldAndTheOthersComeBackByThemselves() throws IOException {
         two.pullThePlug();
         three.pullThePlug();
         one.await("corosync-quorumtool -s | grep -q '^Nodes: *1$'");
-        // the file system hears of it after the engine
+        // pmxcfs learns of the loss of quorum later than corosync.
         one.await("grep -q '\"quorate\": 0' /etc/pve/.members");
         assertThat(refused(one, "touch /etc/pve/alone")).contains("Permission denied");
         assertThat(refused(one, "pvecm delnode pvhp3")).contains("run 'pvecm expected 1'");
-        assertThat(refused(one, "pvecm expected 1")).contains("could split the cluster");
+        assertThat(refused(one, "pvecm expected 1")).contains("could cause a split brain");
         assertInTheManual(one.output("echo yes | pvecm expected 1 && touch /etc/pve/alone"));
-        // the third machine misses this version, and would end with its old one
+        // The third machine misses this version, and its corosync would exit with the old one.
         one.output(
                 "perl -pe 's/(config_version: )(\\d+)/$1.($2+1)/e' /etc/pve/corosync.conf >/etc/pve/corosync.conf.new");
         two.powerOn();
@@ -283,11 +284,11 @@ class ThreeMachinesTest extends MachineStory {
         three.powerOn();
         three.awaitBoot();
         assertOneCluster(one, two, three);
-        three.output("test -e /etc/pve/alone && journalctl -u corosync | grep 'took version'");
+        three.output("test -e /etc/pve/alone && journalctl -u corosync | grep 'fetched version'");
     }
 
     @Test
-    @Step(from = "threeNodes", to = "twoNodesWithADevice")
+    @MachineTestStep(from = "threeNodes", to = "twoNodesWithADevice")
     @Order(11)
     void twoNodesWithAQuorumDeviceOutliveEitherOfThem() throws IOException {
         three.output("pvecm leave --yes && systemctl enable --now corosync-qnetd");
@@ -301,7 +302,7 @@ class ThreeMachinesTest extends MachineStory {
         assertGoesOnWithout(two, one);
         one.powerOn();
         one.awaitBoot();
-        // the file system looks for its engine once a second
+        // pmxcfs tries to connect to corosync once per second.
         one.await("grep -q '\"quorate\": 1' /etc/pve/.members");
         assertGoesOnWithout(one, two);
         two.powerOn();
@@ -310,7 +311,7 @@ class ThreeMachinesTest extends MachineStory {
     }
 
     @Test
-    @Step(from = "twoNodesWithADevice", to = "twoNodesAndAServer")
+    @MachineTestStep(from = "twoNodesWithADevice", to = "twoNodesAndAServer")
     @Order(12)
     void theQuorumDeviceIsRemoved() {
         two.await("touch /etc/pve/word");
@@ -319,7 +320,7 @@ class ThreeMachinesTest extends MachineStory {
         one.await("! test -e /etc/corosync/qdevice && ! systemctl is-active corosync-qdevice");
     }
 
-    /** docs/operating/pvecm.md shows this output. */
+    /** Asserts that docs/operating/pvecm.md shows this output. */
     private static void assertInTheManual(String output) throws IOException {
         UnaryOperator<String> steady = text -> text.replaceAll(
                         "(?m)(?<=^Date:|^Ring ID:|^Config Version:|fingerprint is|/backup/config-).*|(?<=: |\\? )yes$| +$",

@@ -1,18 +1,24 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two links between nodes of both kinds: one may fail or change its MTU, and nothing but the traffic's path changes. */
+/**
+ * corosync and Quorate nodes have two links. One link fails or changes its MTU, and only the path of the traffic
+ * changes.
+ */
 class TwoLinksTest extends InteropTest {
     private static final Duration NOTICE = Duration.ofSeconds(15);
-    /** Heartbeats wait longer for a young link, ten times at first: a cut then costs the token (spec 10 §8.4). */
+    /**
+     * The heartbeat timeout of a new link is longer, at first by a factor of ten, so an early cut would lose the token
+     * (spec 10 §8.4).
+     */
     private static final Duration HEARTBEATS_SETTLE = Duration.ofSeconds(10);
 
     @Test
@@ -25,7 +31,7 @@ class TwoLinksTest extends InteropTest {
                 .withInterface(1, "knet_link_priority", "20");
         try (Cluster cluster = Cluster.of("two-links", settings, REAL, QUORATE, QUORATE)) {
             cluster.form();
-            Membership before = cluster.awaitRingOfAll(NOTICE);
+            LoggedMembership before = cluster.awaitRingOfAll(NOTICE);
             cluster.awaitLinks(NOTICE, List.of(0, 1));
             List<CpgClient> clients = cluster.joinGroup("links", 1, 2, 3);
 
@@ -50,7 +56,7 @@ class TwoLinksTest extends InteropTest {
             cluster.awaitLinks(NOTICE, List.of(0, 1));
 
             for (ClusterNode node : cluster.nodes()) {
-                assertThat(Histories.after(node, before))
+                assertThat(MembershipAssertions.after(node, before))
                         .as("memberships of %s", node)
                         .isEmpty();
                 assertThat(node.log().linesWith("link: 1 is down"))
@@ -65,15 +71,15 @@ class TwoLinksTest extends InteropTest {
         RingSettings settings = RingSettings.defaults().withLinks(2).withCrypto("nss", "aes256", "sha256");
         try (Cluster cluster = Cluster.of("link-mtu", settings, REAL, QUORATE, REAL)) {
             cluster.form();
-            Membership before = cluster.awaitRingOfAll(NOTICE);
+            LoggedMembership before = cluster.awaitRingOfAll(NOTICE);
             cluster.awaitLinks(NOTICE, List.of(0, 1));
             List<CpgClient> clients = cluster.joinGroup("mtu", 1, 2, 3);
             clients.forEach(client -> client.send(600, List.of(100, 1400, 30_000), 60));
             long full = cluster.node(2).pathMtu(1, 0);
             cluster.faults().setMtu(0, 1000);
-            Streams.awaitDelivered(clients, 1800, Duration.ofSeconds(90));
-            Streams.assertEqual(clients);
-            assertThat(Histories.after(cluster.node(1), before)).isEmpty();
+            DeliveryAssertions.awaitDelivered(clients, 1800, Duration.ofSeconds(90));
+            DeliveryAssertions.assertEqual(clients);
+            assertThat(MembershipAssertions.after(cluster.node(1), before)).isEmpty();
             note("path MTU " + full + ", then " + cluster.node(2).pathMtu(1, 0) + " (node 1 says "
                     + cluster.node(1).pathMtu(2, 0) + ")");
         }
@@ -85,8 +91,8 @@ class TwoLinksTest extends InteropTest {
         long usedBefore = packets(cluster, used);
         long idleBefore = packets(cluster, idle);
         clients.forEach(client -> client.send(100, List.of(20, 5000), 0));
-        Streams.awaitDelivered(clients, 300, Duration.ofSeconds(30));
-        Streams.assertEqual(clients);
+        DeliveryAssertions.awaitDelivered(clients, 300, Duration.ofSeconds(30));
+        DeliveryAssertions.assertEqual(clients);
         long usedNow = packets(cluster, used) - usedBefore;
         long idleNow = packets(cluster, idle) - idleBefore;
         assertThat(idleNow)
@@ -95,7 +101,10 @@ class TwoLinksTest extends InteropTest {
         assertThat(usedNow).isPositive();
     }
 
-    /** corosync reports a link's new state before it chooses the best link anew. */
+    /**
+     * Waits until a node has chosen this link, because corosync reports a link's new state before it chooses the best
+     * link again.
+     */
     private static void awaitChoice(Cluster cluster, ClusterNode node, int link) {
         for (ClusterNode peer : cluster.nodes()) {
             if (peer != node) {

@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code quorate up} with shared files, from the first command to the last, as root and as a user without privileges. The commands run
- * in name spaces of their own, so that nothing else of the machine is in the way.
+ * Tests {@code quorate up} with shared files from the first command to the last, as root and as an unprivileged user.
+ * The commands run in private namespaces, so that nothing else on the machine interferes.
  */
 class UpTest extends LocalClusterTest {
-    private Command.Outcome write(int node, String content) {
+    private ExternalCommand.Outcome write(int node, String content) {
         return as("sh", "-c", "LC_ALL=C; echo " + content + " >" + file(node));
     }
 
-    private Command.Outcome read(int node) {
+    private ExternalCommand.Outcome read(int node) {
         return as("cat", file(node).toString());
     }
 
@@ -31,8 +31,9 @@ class UpTest extends LocalClusterTest {
         return cluster.resolve("node" + node + "/pve/f");
     }
 
-    private static void await(String what, Supplier<Command.Outcome> command, Predicate<Command.Outcome> end) {
-        List<Command.Outcome> last = new ArrayList<>();
+    private static void await(
+            String what, Supplier<ExternalCommand.Outcome> command, Predicate<ExternalCommand.Outcome> end) {
+        List<ExternalCommand.Outcome> last = new ArrayList<>();
         Deadline.seconds(LIMIT_SECONDS)
                 .await(
                         what,
@@ -47,7 +48,7 @@ class UpTest extends LocalClusterTest {
     void aLoopbackInterfaceThatIsDownIsNamed() {
         assertThat(in("ip", "address", "flush", "dev", "lo").succeeded()).isTrue();
         assertThat(in("ip", "link", "set", "lo", "down").succeeded()).isTrue();
-        assertThat(quorate("up", "--no-follow").stderr()).contains("127.0.0.1 is no address of this machine");
+        assertThat(quorate("up", "--no-follow").stderr()).contains("127.0.0.1 is not an address of this machine");
     }
 
     @Test
@@ -58,14 +59,15 @@ class UpTest extends LocalClusterTest {
     @Test
     @Tag("soak")
     void filesAreSharedWithQuorumByAUserWithoutPrivileges() {
-        assumeTrue(Command.of("sh", "-c", "command -v fusermount3").run().succeeded(), "fusermount3 is needed");
         assumeTrue(
-                Command.of("grep", "-q", "^NoNewPrivs:.*0", "/proc/self/status")
+                ExternalCommand.of("sh", "-c", "command -v fusermount3").run().succeeded(), "fusermount3 is needed");
+        assumeTrue(
+                ExternalCommand.of("grep", "-q", "^NoNewPrivs:.*0", "/proc/self/status")
                         .run()
                         .succeeded(),
-                "programs get no privileges here, and fusermount3 needs them");
+                "NoNewPrivs is set here, but fusermount3 must be setuid root");
         becomeNobody();
-        // where only root may open the device, the name space has one that all may open
+        // Only root may be allowed to open /dev/fuse, so the namespace gets a device that everyone may open.
         Path device = work.resolve("device");
         assumeTrue(
                 in(
@@ -89,7 +91,7 @@ class UpTest extends LocalClusterTest {
             kill(daemonPid);
             succeed(command);
             assertThat(filesPid).hasContent(files);
-            await("a write after " + command[0], () -> write(1, command[0]), Command.Outcome::succeeded);
+            await("a write after " + command[0], () -> write(1, command[0]), ExternalCommand.Outcome::succeeded);
         }
         assertThat(quorate("start", "1").exit()).isEqualTo(101);
 
@@ -121,7 +123,7 @@ class UpTest extends LocalClusterTest {
     }
 
     private void filesAreSharedWithQuorum() {
-        Command.Outcome up = quorate("up", "--no-follow");
+        ExternalCommand.Outcome up = quorate("up", "--no-follow");
         assertThat(up.exit()).as("%s", up).isZero();
         assertThat(up.stdout())
                 .contains("Shared files (quorate pmxcfs):")
@@ -130,7 +132,7 @@ class UpTest extends LocalClusterTest {
                 .contains("  $ echo x >" + cluster.resolve("node1/pve/try.txt") + "    # is refused\n")
                 .contains("  $ quorate start 2 --dir " + cluster + "; quorate start 3 --dir " + cluster + "    #");
         assertThat(write(1, "before").succeeded()).isTrue();
-        // a write returns when its own node has it
+        // A write returns as soon as its own node has it.
         await(
                 "it to be read on node 3",
                 () -> read(3),
@@ -141,11 +143,11 @@ class UpTest extends LocalClusterTest {
                         .flatMap(id -> new NodeLog(cluster.resolve("node" + id + "/corosync.log"))
                                 .linesWith("node 2 has exited, as its machine reports")))
                 .isNotEmpty();
-        Command.Outcome kill = quorate("kill", "3");
+        ExternalCommand.Outcome kill = quorate("kill", "3");
         assertThat(kill.stdout()).startsWith("node3 killed\n").endsWith("node1 is NOT QUORATE: activity blocked\n");
-        // until then a write could succeed, and change what is read below
+        // Until then a write could succeed, and change what is read below.
         await(
-                "the file system to hear of it",
+                "pmxcfs to notice the loss of quorum",
                 () -> as("cat", cluster.resolve("node1/pve/.members").toString()),
                 outcome -> outcome.stdout().contains("\"quorate\": 0"));
         await(
@@ -159,16 +161,16 @@ class UpTest extends LocalClusterTest {
                 () -> quorate("doctor"),
                 outcome -> outcome.exit() == 2
                         && outcome.stdout()
-                                .startsWith("FAILURE  the engine of node2 (node 2) does not run [QR-SVC-001]")
+                                .startsWith("FAILURE  corosync is not running on node2 (node 2) [QR-SVC-001]")
                         && outcome.stdout().contains(" quorate start 3 --dir " + cluster + '\n'));
         await(
-                "the history to tell it",
+                "the history to show the loss of quorum",
                 () -> quorate("history"),
                 outcome -> outcome.stdout().contains("node1 lost quorum"));
 
         succeed("start", "2");
         succeed("start", "3");
-        await("something to be written again", () -> write(1, "after"), Command.Outcome::succeeded);
+        await("something to be written again", () -> write(1, "after"), ExternalCommand.Outcome::succeeded);
         await(
                 "it to be read on node 3",
                 () -> read(3),

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.system.api.ZeroCopyAttempts;
 
-/** A client that names files of others to the daemon, which runs as root, gets errors and nothing else. */
+/** A client that passes other users' files to the daemon, which runs as root, gets errors and has no other effect. */
 class ZeroCopyTest extends InteropTest {
     @TempDir
     Path directory = Path.of("");
@@ -19,14 +19,15 @@ class ZeroCopyTest extends InteropTest {
     @Test
     void aClientReachesNoFilesByTheDaemonsRights() throws Exception {
         try (FileChannel _ = lockZeroCopyFiles();
-                Cluster cluster = Cluster.of("zero-copy", RingSettings.quick(), Kind.QUORATE)) {
+                Cluster cluster = Cluster.of("zero-copy", RingSettings.quick(), NodeImplementation.QUORATE)) {
             cluster.form();
             ClusterNode node = cluster.node(1);
             List<CpgClient> others = cluster.joinGroupByLibcpg("others", 1);
             Path victim = Files.writeString(directory.resolve("victim"), "of somebody else");
 
-            Command.Outcome outcome = node.run(JavaCommand.of(ZeroCopyAttempts.class.getName(), victim.toString())
-                    .toArray(String[]::new));
+            ExternalCommand.Outcome outcome =
+                    node.run(JavaCommand.of(ZeroCopyAttempts.class.getName(), victim.toString())
+                            .toArray(String[]::new));
 
             assertThat(outcome.stdout()).as(outcome.stderr()).isEqualTo("""
                     a file elsewhere: ACCESS
@@ -40,13 +41,13 @@ class ZeroCopyTest extends InteropTest {
                     a request cut short: INVALID_PARAM
                     """);
             assertThat(victim).hasContent("of somebody else");
-            node.log().awaitLine("Refusing zero copy to the client of cpg");
-            assertThat(node.log().linesWith("Refusing zero copy to the client of cpg"))
+            node.log().awaitLine("Rejected a zero-copy request from the cpg client");
+            assertThat(node.log().linesWith("Rejected a zero-copy request from the cpg client"))
                     .singleElement()
                     .asString()
-                    .contains("'" + victim + "' is no name that libcpg gives to a file for zero copy");
+                    .contains("'" + victim + "' is not the name of a libcpg zero-copy file");
             others.forEach(client -> client.send(100, List.of(100), 0));
-            Streams.awaitDelivered(others, 100, Duration.ofSeconds(10));
+            DeliveryAssertions.awaitDelivered(others, 100, Duration.ofSeconds(10));
         }
     }
 }

@@ -10,37 +10,42 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.system.CpgClient;
-import org.quorate.system.FloodCheck;
+import org.quorate.system.DeliveryVerifier;
 import org.quorate.system.MessagePattern;
 
-/** Speaks as cpg-client.c does by standard input and output, as far as a benchmark asks: join, expect, flood, ping, reset, report. */
+/**
+ * Implements the line protocol of cpg-client.c on standard input and output, as far as the benchmark needs it: join,
+ * expect, flood, ping, reset and report.
+ */
 final class LineProtocol {
     /** Joins a group, whose events then go to {@link #onMessage} and {@link #onMembers}. */
-    interface Joining {
+    interface GroupJoiner {
         Sender join(String group) throws Exception;
     }
 
     interface Sender {
-        /** Waits while senders are held back; the array is the caller's again afterwards. */
+        /**
+         * Sends a message, and blocks while flow control holds senders back. The caller may reuse the array afterwards.
+         */
         void send(byte[] content) throws Exception;
     }
 
-    private final MessagePattern pattern = new MessagePattern(FloodCheck.MAX_SIZE);
+    private final MessagePattern pattern = new MessagePattern(DeliveryVerifier.MAX_SIZE);
     private final Semaphore echoes = new Semaphore(0);
     private volatile boolean isPinging;
     private @Nullable Sender sender;
     private long sequence;
 
-    // ---- under this object's lock
-    private final FloodCheck check = new FloodCheck();
+    // This object's lock guards the following fields.
+    private final DeliveryVerifier check = new DeliveryVerifier();
     private long count;
     private long bytes;
     private long firstNanos;
     private long lastNanos;
 
-    /** Obeys until the input ends. */
-    void serve(Joining joining) throws Exception {
-        // The harness learns of a failure by the end of the process.
+    /** Executes commands until the input ends. */
+    void serve(GroupJoiner groupJoiner) throws Exception {
+        // The harness detects a failure by the exit of the process.
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
             failure.printStackTrace();
             Runtime.getRuntime().halt(1);
@@ -51,7 +56,7 @@ final class LineProtocol {
             String[] words = line.split(" ");
             switch (words[0]) {
                 case "join" -> {
-                    sender = joining.join(words[1]);
+                    sender = groupJoiner.join(words[1]);
                     say("joined", "");
                 }
                 case "expect" -> expect(Integer.parseInt(words[1]));
@@ -137,7 +142,10 @@ final class LineProtocol {
                                 nanos[times - 1]));
     }
 
-    /** A group has one sender, so what is delivered to one who pings is the echo. */
+    /**
+     * Counts and verifies a delivery. A group has only one sender, so a message that is delivered during a ping is the
+     * ping's own.
+     */
     synchronized void onMessage(byte[] buffer, int offset, int length) {
         lastNanos = System.nanoTime();
         if (count++ == 0) {

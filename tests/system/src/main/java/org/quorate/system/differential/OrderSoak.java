@@ -17,24 +17,27 @@ import java.util.stream.IntStream;
 import org.quorate.system.Cluster;
 import org.quorate.system.ClusterNode;
 import org.quorate.system.Deadline;
-import org.quorate.system.Kind;
+import org.quorate.system.NodeImplementation;
 import org.quorate.system.RingSettings;
 import org.quorate.system.differential.checker.ClientHistory;
 import org.quorate.system.differential.checker.ClientName;
 import org.quorate.system.differential.checker.Observation;
-import org.quorate.system.differential.checker.RingName;
+import org.quorate.system.differential.checker.ObservedRingId;
 import org.quorate.system.differential.checker.RunHistory;
 import org.quorate.system.differential.checker.VotingRules;
 
 /**
- * One ring of nodes of both kinds, several clients on each that send without a pause, and one random node at a time that is killed,
- * stopped or cut off. A phase of the history is one fault, or some in a row; it ends when everybody has been together again for a while
- * and each client has been told its votes. Messages go on all the time.
+ * Runs a ring of corosync and Quorate nodes, each with several clients that send continuously, while one random node at
+ * a time is killed, suspended or partitioned. A phase of the history consists of one or more consecutive faults. It
+ * ends when all nodes have been in one ring for a while and each client has queried its votes.
  */
 final class OrderSoak implements AutoCloseable {
     private static final int CLIENTS_A_NODE = 2;
     private static final Duration FORMING = Duration.ofSeconds(60);
-    /** Longer than nodes take to be one ring again; after it a real node that has forgotten a path is helped. */
+    /**
+     * This is longer than the nodes normally take to merge. After it, the test helps a corosync node that has no active
+     * link to a peer.
+     */
     private static final Duration USUAL_RETURN = Duration.ofSeconds(15);
 
     private static final Duration RETURN = Duration.ofSeconds(60);
@@ -42,30 +45,30 @@ final class OrderSoak implements AutoCloseable {
     private static final Duration DRAIN = Duration.ofSeconds(60);
     private static final int MOST_FAULTS_IN_A_ROW = 3;
     private static final int MOST_MILLIS_BETWEEN = 1500;
-    /** In one ring: longer than it takes to notice that a node has not been there. */
+    /** The ring must be stable for this time, which is longer than it takes to detect that a node was absent. */
     private static final long SETTLED_MILLIS = 2500;
 
-    /** Without any message after everything has been sent. */
+    /** After everything has been sent, no message may arrive for this time. */
     private static final long QUIET_MILLIS = 3000;
 
     private final Cluster cluster;
     private final String ring;
     private final long seed;
     private final long startNanos = System.nanoTime();
-    private final List<ProcessClient> clients = new CopyOnWriteArrayList<>();
+    private final List<ProcessObservingClient> clients = new CopyOnWriteArrayList<>();
     private final Map<ClientName, RandomTraffic> traffic = new TreeMap<>();
     private final Map<Integer, Integer> lives = new TreeMap<>();
     private final List<String> steps = new ArrayList<>();
     private final Map<NodeFault.Kind, Integer> faults = new TreeMap<>();
     private volatile boolean isSending = true;
 
-    OrderSoak(String name, long seed, RingSettings settings, List<Kind> kinds) {
+    OrderSoak(String name, long seed, RingSettings settings, List<NodeImplementation> kinds) {
         this.seed = seed;
         ring = name + " with seed " + seed + " " + kinds;
-        cluster = Cluster.of(name, settings, kinds.toArray(Kind[]::new));
+        cluster = Cluster.of(name, settings, kinds.toArray(NodeImplementation[]::new));
     }
 
-    /** Lets faults happen for so long; the history ends when everything that was sent has come. */
+    /** Injects faults for the given time. The history ends when all messages that were sent have arrived. */
     RunHistory run(Duration length) {
         cluster.startAll();
         cluster.awaitRingOfAll(FORMING);
@@ -91,7 +94,8 @@ final class OrderSoak implements AutoCloseable {
     private void openClients(ClusterNode node) {
         int life = lives.merge(node.id(), 1, Integer::sum);
         for (int number = 1; number <= CLIENTS_A_NODE; number++) {
-            ProcessClient client = new ProcessClient(new ClientName(node.id(), number, life), node, this::nowMillis);
+            ProcessObservingClient client =
+                    new ProcessObservingClient(new ClientName(node.id(), number, life), node, this::nowMillis);
             client.phase(steps.size() - 1);
             client.join();
             clients.add(client);
@@ -104,7 +108,7 @@ final class OrderSoak implements AutoCloseable {
 
     private void keepSending() {
         while (isSending) {
-            for (ProcessClient client : living()) {
+            for (ProcessObservingClient client : living()) {
                 if (client.isInGroup() && client.hasSentAll()) {
                     client.send(traffic.computeIfAbsent(client.name(), name -> new RandomTraffic(name, seed))
                             .next());
@@ -124,7 +128,7 @@ final class OrderSoak implements AutoCloseable {
         }
     }
 
-    private List<ProcessClient> living() {
+    private List<ProcessObservingClient> living() {
         return clients.stream().filter(client -> !client.hasEnded()).toList();
     }
 
@@ -146,7 +150,7 @@ final class OrderSoak implements AutoCloseable {
             case KILLED -> {
                 victim.kill();
                 pass(fault.millis());
-                clientsOf(victim).forEach(ProcessClient::endWithNode);
+                clientsOf(victim).forEach(ProcessObservingClient::endWithNode);
                 victim.start();
             }
             case HELD_UP, STOPPED -> {
@@ -175,26 +179,26 @@ final class OrderSoak implements AutoCloseable {
         if (!Deadline.in(USUAL_RETURN).isMetBy(this::areTogether)) {
             cluster.healAndAwaitRingOfAll(RETURN);
         }
-        Settling settling = new Settling();
-        await(RETURN, "all clients to stay in one ring and one group", settling::isDone);
-        living().forEach(StageClient::tellVotes);
+        StableRingDetector detector = new StableRingDetector();
+        await(RETURN, "all clients to stay in one ring and one group", detector::isDone);
+        living().forEach(ObservingClient::queryVotes);
         await(
                 ANSWER,
-                "each client to be told its votes",
-                () -> living().stream().allMatch(StageClient::hasToldVotes));
+                "each client to report its votes",
+                () -> living().stream().allMatch(ObservingClient::hasReportedVotes));
     }
 
-    private List<ProcessClient> clientsOf(ClusterNode node) {
+    private List<ProcessObservingClient> clientsOf(ClusterNode node) {
         return living().stream()
                 .filter(client -> client.name().node() == node.id())
                 .toList();
     }
 
     private boolean areTogether() {
-        List<ProcessClient> all = living();
+        List<ProcessObservingClient> all = living();
         int nodes = cluster.nodes().size();
         return all.size() == CLIENTS_A_NODE * nodes
-                && all.stream().map(StageClient::ring).distinct().count() == 1
+                && all.stream().map(ObservingClient::ring).distinct().count() == 1
                 && all.stream()
                         .allMatch(client -> client.ring()
                                         .filter(now -> now.members().size() == nodes)
@@ -203,8 +207,8 @@ final class OrderSoak implements AutoCloseable {
                                 && all.stream().allMatch(client::sees));
     }
 
-    /** Being together in the same ring for a while. */
-    private final class Settling {
+    /** Detects when all clients have stayed in the same ring for a while. */
+    private final class StableRingDetector {
         private Optional<Observation.Ring> last = Optional.empty();
         private long sinceMillis;
 
@@ -251,14 +255,14 @@ final class OrderSoak implements AutoCloseable {
                 cluster.realNodes().map(ClusterNode::id).collect(Collectors.toSet()),
                 VotingRules.majorityOf(cluster.nodes().size()),
                 steps,
-                clients.stream().map(StageClient::history).toList());
+                clients.stream().map(ObservingClient::history).toList());
     }
 
-    /** What happened, in one line. */
+    /** Returns a one-line summary of the run. */
     String figures(RunHistory run) {
         long sent = 0;
         long bytes = 0;
-        Set<RingName> rings = new HashSet<>();
+        Set<ObservedRingId> rings = new HashSet<>();
         for (ClientHistory client : run.clients()) {
             for (Observation observation : client.observations()) {
                 if (observation instanceof Observation.Sent message) {
@@ -277,7 +281,7 @@ final class OrderSoak implements AutoCloseable {
     @Override
     public void close() {
         isSending = false;
-        clients.forEach(ProcessClient::close);
+        clients.forEach(ProcessObservingClient::close);
         cluster.close();
     }
 }

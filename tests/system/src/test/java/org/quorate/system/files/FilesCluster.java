@@ -22,9 +22,9 @@ import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.pmxcfs.store.SqliteTreeDatabase;
 import org.quorate.system.Cluster;
 import org.quorate.system.Deadline;
-import org.quorate.system.Kind;
+import org.quorate.system.NodeImplementation;
 import org.quorate.system.PmxcfsNode;
-import org.quorate.system.Qdevice;
+import org.quorate.system.QdeviceTestProcess;
 import org.quorate.system.RingSettings;
 
 /** A ring with Quorate's pmxcfs on every node, and with Quorate's QDevice if the settings have one. */
@@ -38,9 +38,14 @@ final class FilesCluster implements AutoCloseable {
     private final Cluster ring;
     private final List<RecordedMount> mounts;
 
-    /** @param name of the directory for logs and histories; clusters that run at the same time need different names */
-    FilesCluster(String name, RingSettings settings, List<Kind> kinds) {
-        ring = Cluster.of(name, settings, kinds.toArray(Kind[]::new));
+    /**
+     * Prepares the cluster.
+     *
+     * @param name the name of the directory for logs and histories; clusters that run at the same time need different
+     *     names
+     */
+    FilesCluster(String name, RingSettings settings, List<NodeImplementation> kinds) {
+        ring = Cluster.of(name, settings, kinds.toArray(NodeImplementation[]::new));
         mounts = ring.nodes().stream()
                 .map(node -> new RecordedMount(node.id(), new PmxcfsNode(node)))
                 .toList();
@@ -49,9 +54,9 @@ final class FilesCluster implements AutoCloseable {
     void start() {
         ring.form();
         if (hasQdevice()) {
-            ring.startQnetd(Kind.QUORATE);
-            List<Qdevice> devices = ids().stream()
-                    .map(id -> ring.startQdevice(Kind.QUORATE, id))
+            ring.startQnetd(NodeImplementation.QUORATE);
+            List<QdeviceTestProcess> devices = ids().stream()
+                    .map(id -> ring.startQdevice(NodeImplementation.QUORATE, id))
                     .toList();
             devices.forEach(device -> Deadline.in(LIMIT).await("the QDevice to vote", device::votes, device::log));
         }
@@ -83,12 +88,12 @@ final class FilesCluster implements AutoCloseable {
         return ring.node(1).directory().getParent();
     }
 
-    /** Whether a node's pmxcfs reports quorum. Asking writes nothing, so an idle node stays idle. */
+    /** Returns whether a node's pmxcfs reports quorum. The query writes nothing, so an idle node stays idle. */
     boolean isQuorate(int id) {
         return members(id).stream().anyMatch(line -> line.contains("\"quorate\": 1"));
     }
 
-    /** Whether each of these nodes reports quorum, and so many nodes online. */
+    /** Returns whether each of these nodes reports quorum, and as many nodes online as are in the list. */
     boolean areQuorateTogether(List<Integer> ids) {
         return ids.stream()
                 .allMatch(id -> isQuorate(id)
@@ -111,7 +116,10 @@ final class FilesCluster implements AutoCloseable {
         }
     }
 
-    /** Waits until all nodes are merged and each has made a change, which is ordered behind all earlier calls on that node. */
+    /**
+     * Waits until all nodes are merged and each has made a change, which is ordered after all earlier calls on that
+     * node.
+     */
     void awaitRecovery() {
         awaitMerge();
         mounts.forEach(mount -> await(mount.process() + " to be writable", mount.process()::isWritable));

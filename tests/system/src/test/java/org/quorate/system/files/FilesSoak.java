@@ -7,35 +7,36 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.quorate.system.ClusterNode;
+import org.quorate.system.CorosyncTestNode;
 import org.quorate.system.Deadline;
 import org.quorate.system.NetworkCut;
-import org.quorate.system.RealCorosync;
-import org.quorate.system.files.Workload.Mode;
+import org.quorate.system.files.NodeFileWorkload.Mode;
 
 /**
- * Injects one random fault after the other. Every kind of fault occurs once before any occurs again.
+ * Injects random faults in sequence. Every kind of fault occurs once before any occurs again.
  *
- * <p>The manual allows a loss if all nodes that have a change are away while voters without a running pmxcfs give the others quorum. To
- * stay clear of that case, the cluster recovers fully before and after each kill. Other faults may hit nodes that are still synchronizing.
+ * <p>The manual allows a loss if all nodes that have a change are unreachable while voters without a running pmxcfs
+ * give the others quorum. To avoid that case, the cluster recovers fully before and after each kill. Other faults may
+ * hit nodes that are still synchronizing.
  */
 final class FilesSoak {
     private static final int FAULTS_IN_A_ROUND = 3;
 
-    /** This is longer than the 5 s after which a node that is appending loses its turn. */
+    /** This is longer than the 5 s after which a node that is appending loses the append lock. */
     private static final int APPENDER_STALL_MILLIS = 8000;
 
     private enum Fault {
-        /** kill -9 of pmxcfs, which is restarted later. */
+        /** pmxcfs gets SIGKILL and is restarted later. */
         KILL_PMXCFS,
-        /** kill -9 of the daemon, which is restarted later. */
+        /** The daemon gets SIGKILL and is restarted later. */
         KILL_NODE,
-        /** kill -9 of most daemons: nobody may write until they are back. */
+        /** A majority of the daemons gets SIGKILL. No node may write until they are back. */
         KILL_MAJORITY,
-        /** SIGSTOP of the daemon. */
+        /** The daemon gets SIGSTOP. */
         STOP_DAEMON,
-        /** SIGSTOP of pmxcfs alone. */
+        /** Only pmxcfs gets SIGSTOP. */
         STOP_PMXCFS,
-        /** SIGSTOP of pmxcfs alone for 8 s, while all nodes append. */
+        /** Only pmxcfs gets SIGSTOP, for 8 s, while all nodes append. */
         STOP_APPENDER,
         /** Every node loses 5 to 30 % of its datagrams. */
         PACKET_LOSS,
@@ -72,7 +73,7 @@ final class FilesSoak {
         return end.passed() && counts.size() == Fault.values().length;
     }
 
-    private Fault draw(Round round) {
+    private Fault draw(FileWorkloadRound round) {
         if (deck.isEmpty()) {
             deck.addAll(List.of(Fault.values()));
             Collections.shuffle(deck, round.random());
@@ -81,7 +82,7 @@ final class FilesSoak {
         return deck.removeLast();
     }
 
-    private void inject(Round round, Fault fault) {
+    private void inject(FileWorkloadRound round, Fault fault) {
         int id = round.someNodes(1).getFirst();
         round.note(fault + " is next; if it needs a single node, that is node " + id);
         Runnable lasting = () -> round.pass(200, 3500);
@@ -131,24 +132,24 @@ final class FilesSoak {
         round.note(fault + " is over");
     }
 
-    private void partition(Round round, NetworkCut cut, Runnable lasting) {
+    private void partition(FileWorkloadRound round, NetworkCut cut, Runnable lasting) {
         int largestMinority = (cluster.ids().size() - 1) / 2;
         round.partition(round.someNodes(round.random().nextInt(1, largestMinority + 1)), cut, lasting);
     }
 
     /** Runs an action in the middle of a burst, so that it hits calls in progress. */
-    private static void burst(Round round, List<Integer> nodes, Mode mode, Runnable action) {
+    private static void burst(FileWorkloadRound round, List<Integer> nodes, Mode mode, Runnable action) {
         round.setMode(nodes, mode);
         round.pass(50, 200);
         action.run();
         round.setMode(nodes, Mode.STEADY);
     }
 
-    private void killNodes(Round round, List<Integer> ids, Runnable lasting) {
+    private void killNodes(FileWorkloadRound round, List<Integer> ids, Runnable lasting) {
         cluster.awaitRecovery();
         // The private /run of a real corosync ends with its process, so the pmxcfs that shares it is restarted, too.
         List<Integer> real = ids.stream()
-                .filter(id -> cluster.ring().node(id) instanceof RealCorosync)
+                .filter(id -> cluster.ring().node(id) instanceof CorosyncTestNode)
                 .toList();
         burst(round, ids, Mode.WRITE_BURST, () -> {
             for (int id : ids) {

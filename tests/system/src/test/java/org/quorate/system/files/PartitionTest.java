@@ -1,11 +1,11 @@
 package org.quorate.system.files;
 
-import static org.quorate.system.Kind.QUORATE;
-import static org.quorate.system.Kind.REAL;
 import static org.quorate.system.NetworkCut.CANNOT_RECEIVE;
 import static org.quorate.system.NetworkCut.CANNOT_SEND;
 import static org.quorate.system.NetworkCut.DROP;
 import static org.quorate.system.NetworkCut.REJECT;
+import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.NodeImplementation.REAL;
 
 import java.time.Duration;
 import java.util.List;
@@ -14,15 +14,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.system.InteropTest;
-import org.quorate.system.Kind;
 import org.quorate.system.NetworkCut;
+import org.quorate.system.NodeImplementation;
 import org.quorate.system.RingSettings;
 
 /**
- * Cuts one node off again and again, with writes and locks on both sides before, during and after each cut, and has {@link FilesChecker}
- * check each partition. A cut lasts until the node has lost quorum and the others have gone on without it. The seed is printed. {@code
- * -Dinterop.seed=} repeats its cuts, and {@code -Dinterop.partitions=} sets their number. The tests can run at the same time in separate
- * JVMs.
+ * Repeatedly cuts one node off, with writes and locks on both sides before, during and after each cut, and has
+ * {@link FilesChecker} check each partition. A cut lasts until the node has lost quorum and the others have evicted it.
+ * The seed is printed. {@code -Dinterop.seed=} repeats its cuts, and {@code -Dinterop.partitions=} sets their number.
+ * The tests can run at the same time in separate JVMs.
  */
 class PartitionTest extends InteropTest {
     private static final int LONG_RUN = 200;
@@ -63,14 +63,14 @@ class PartitionTest extends InteropTest {
         partition("partitions-qdevice", LONG_RUN, RING_WITH_QDEVICE, List.of(QUORATE, QUORATE, QUORATE));
     }
 
-    /** A single node goes on, so it must have every change that the other one acknowledged. */
+    /** A single node continues, so it must have every change that the other one acknowledged. */
     @Tag("soak")
     @Test
     void onTwoNodesBehindAQdevice() throws Exception {
         partition("partitions-two-nodes", LONG_RUN, RING_WITH_QDEVICE, List.of(QUORATE, QUORATE));
     }
 
-    private static void partition(String name, int usualCount, RingSettings settings, List<Kind> kinds)
+    private static void partition(String name, int usualCount, RingSettings settings, List<NodeImplementation> kinds)
             throws Exception {
         long seed = Long.getLong("interop.seed", new SplittableRandom().nextLong(1_000_000));
         int count = Integer.getInteger("interop.partitions", usualCount);
@@ -88,13 +88,13 @@ class PartitionTest extends InteropTest {
         }
     }
 
-    private static void partitionOnce(FilesCluster cluster, Round round, NetworkCut cut) {
+    private static void partitionOnce(FilesCluster cluster, FileWorkloadRound round, NetworkCut cut) {
         List<Integer> minority = round.someNodes(1);
         List<Integer> majority = round.nodesBut(minority);
         round.pass(100, 250);
         round.partition(minority, cut, () -> {
             cluster.await(
-                    majority + " to go on without " + minority + ", and that node to lose quorum, after " + cut,
+                    majority + " to continue without " + minority + ", and that node to lose quorum, after " + cut,
                     () -> !cluster.isQuorate(minority.getFirst()) && cluster.areQuorateTogether(majority));
             round.note("only the majority has quorum");
             round.probe(minority);

@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A message comes to a client once. */
-final class NoDuplicates implements Property {
+/** Checks that no message is delivered to a client twice. */
+final class NoDuplicates implements HistoryProperty {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {
         for (ClientHistory client : run.clients()) {

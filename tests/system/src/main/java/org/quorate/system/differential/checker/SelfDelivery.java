@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** A client that lives to the end gets all its own messages. */
-final class SelfDelivery implements Property {
+/** Checks that a client that survives to the end receives all its own messages. */
+final class SelfDelivery implements HistoryProperty {
     @Override
     public void check(RunHistory run, Consumer<String> wrong) {
         for (ClientHistory client : run.clients()) {

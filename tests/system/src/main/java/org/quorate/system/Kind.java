@@ -1,7 +1,0 @@
-package org.quorate.system;
-
-/** Which program a node runs. */
-public enum Kind {
-    REAL,
-    QUORATE
-}
