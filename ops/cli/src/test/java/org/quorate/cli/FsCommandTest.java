@@ -151,7 +151,7 @@ final class FsCommandTest {
         assertThat(fs("rm", "c.cfg")).isEqualTo(ExitCode.ERROR);
         assertThat(console.err()).isEqualTo("quorate: 'c.cfg': no such file or directory\n");
         assertThat(fs("rm", "priv")).isEqualTo(ExitCode.ERROR);
-        assertThat(console.err()).isEqualTo("quorate: 'priv': not empty\n");
+        assertThat(console.err()).isEqualTo("quorate: 'priv': directory not empty\n");
     }
 
     @Test

@@ -133,8 +133,7 @@ final class RecordAndReplayCommandTest {
     void recordsIntoAFileOfItsOwner() throws Exception {
         assertThat(Main.execute("record", "--socket", socket(), file("b.rec"))).isEqualTo(ExitCode.OK);
         assertThat(console.out())
-                .matches("Recorded in " + file("b.rec")
-                        + ": \\d+ inputs in \\d+\\.\\d s, from the start of the node on\n");
+                .matches("Recorded in " + file("b.rec") + ": \\d+ inputs in \\d+\\.\\d s, since the node started\n");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(Path.of(file("b.rec")))))
                 .isEqualTo("rw-------");
         assertThat(plain(Path.of(file("b.rec")))).contains(SAID);
@@ -233,7 +232,7 @@ final class RecordAndReplayCommandTest {
         assertThat(console.out())
                 .startsWith("Recording of node 1, Quorate ")
                 .contains("\n  written because of  quorate record\n")
-                .containsPattern("\n {2}holds {15}\\d+ inputs in \\d+\\.\\d s, from the start of the node on\n")
+                .containsPattern("\n {2}holds {15}\\d+ inputs in \\d+\\.\\d s, since the node started\n")
                 .contains("20 client messages")
                 .doesNotContain("payloads")
                 .containsPattern("\nReplayed to identical outputs: all \\d+ inputs\n$");

@@ -13,6 +13,7 @@ import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.peer.PeerClient;
@@ -36,7 +37,7 @@ public final class AuthkeyRotation {
         this.configRolloutVerifier = new ConfigRolloutVerifier(managedHost);
     }
 
-    /** Rotates the key, or completes an interrupted rotation that any node has begun. */
+    /** Rotates the key. It first completes an interrupted rotation that any node has begun. */
     public void run(OperatorConsole operator) throws IOException {
         EditableCorosyncConf _ = managedHost.etcPve().requireCluster();
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator);
@@ -45,7 +46,14 @@ public final class AuthkeyRotation {
             requireRotatable(conf);
             configRolloutVerifier.requireOnline(conf);
             try {
-                rotate(conf, change, operator);
+                if (StagedAuthkey.isSelectedBy(conf)) {
+                    // A node that was removed since the interruption may have this key, so a fresh rotation follows.
+                    operator.print("completing an interrupted rotation");
+                    install(conf, managedHost.files().read(StagedAuthkey.FILE), change, operator);
+                }
+                rotate(managedHost.etcPve().requireCluster(), change, operator);
+                // The ticket key was replicated under the old authkey, and a login is enough to obtain the new one.
+                new ClusterCertificates(managedHost).revokeLogins(operator);
             } catch (IOException e) {
                 throw new OperationException(
                         OperationException.of(e).text()
@@ -54,6 +62,7 @@ public final class AuthkeyRotation {
         }
         managedHost.logToCluster("rotated the authkey", operator);
         operator.print("All nodes use the new authkey, and the old key is no longer accepted.");
+        operator.print("All logins and join tokens are revoked.");
         operator.print("If the old key may have been misused, run 'pvecm rotate ca' next.");
     }
 
@@ -77,23 +86,22 @@ public final class AuthkeyRotation {
 
     private void rotate(EditableCorosyncConf conf, CorosyncConfTransaction change, OperatorConsole operator)
             throws IOException {
-        boolean isResumed = StagedAuthkey.isSelectedBy(conf);
-        byte[] key = isResumed
-                ? managedHost.files().read(StagedAuthkey.FILE)
-                : Secrets.random(managedHost.random(), StagedAuthkey.KEY_BYTES);
-        if (isResumed) {
-            operator.print("continuing an interrupted rotation");
-        } else {
-            operator.print("sending the new key to " + NodelistEntry.names(conf.nodes()));
-            callAll(
-                    conf.nodes(),
-                    StagedAuthkey.STAGE_PATH,
-                    Map.of("key", HexFormat.of().formatHex(key)));
-            // A node that has failed meanwhile would miss the switch.
-            configRolloutVerifier.requireOnline(conf);
-            operator.print("switching all nodes to the new key");
-            configRolloutVerifier.requireOnline(change.publish(next -> next.setKeyFile(StagedAuthkey.FILE)));
-        }
+        byte[] key = Secrets.random(managedHost.random(), StagedAuthkey.KEY_BYTES);
+        operator.print("sending the new key to " + NodelistEntry.names(conf.nodes()));
+        callAll(
+                conf.nodes(),
+                StagedAuthkey.STAGE_PATH,
+                Map.of("key", HexFormat.of().formatHex(key)));
+        // A node that has failed meanwhile would miss the switch.
+        configRolloutVerifier.requireOnline(conf);
+        operator.print("switching all nodes to the new key");
+        configRolloutVerifier.requireOnline(change.publish(next -> next.setKeyFile(StagedAuthkey.FILE)));
+        install(conf, key, change, operator);
+    }
+
+    private void install(
+            EditableCorosyncConf conf, byte[] key, CorosyncConfTransaction change, OperatorConsole operator)
+            throws IOException {
         operator.print("writing the new key to " + StandardPaths.AUTHKEY + " on all nodes");
         callAll(conf.nodes(), StagedAuthkey.INSTALL_PATH, Map.of("sha256", Secrets.sha256(key)));
         configRolloutVerifier.requireOnline(change.publish(next -> next.setKeyFile(null)));

@@ -59,7 +59,7 @@ public final class CaRotation {
                                 .generate(KeyPairSource.Type.RSA_2048)
                                 .getPrivate()));
             }
-            new ClusterCertificates(managedHost).replaceTicketKey(operator);
+            new ClusterCertificates(managedHost).revokeLogins(operator);
         } catch (IOException | GeneralSecurityException e) {
             throw new OperationException(
                     (e instanceof IOException failure
@@ -67,7 +67,7 @@ public final class CaRotation {
                                     : e.getMessage()) + "\nThe rotation is not finished. Run 'pvecm rotate ca' again.");
         }
         managedHost.logToCluster("rotated the cluster CA", operator);
-        operator.print("The cluster has a new CA, and all logins have ended. Clients must now trust "
+        operator.print("The cluster has a new CA, and all logins and join tokens are revoked. Clients must now trust "
                 + ClusterCertificates.CA + " and the new fingerprints.");
         if (managedHost.hasPveproxy()) {
             operator.print("Run 'systemctl restart pveproxy' on every node.");

@@ -127,6 +127,12 @@ public final class ClusterCertificates {
         }
     }
 
+    /** Invalidates all tickets and all unused join tokens. Either of them is enough to obtain the authkey. */
+    public void revokeLogins(OperatorConsole operator) throws IOException {
+        replaceTicketKey(operator);
+        files.deleteTree(JoinToken.DIRECTORY);
+    }
+
     private void ensureTicketKeys(OperatorConsole operator) throws IOException {
         byte[] half = Pem.of(
                 ensureKey(TICKET_KEY, KeyPairSource.Type.RSA_2048, operator).getPublic());

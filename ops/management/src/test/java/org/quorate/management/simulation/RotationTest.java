@@ -10,7 +10,6 @@ import static org.quorate.management.simulation.OperationScenarios.switchedOff;
 import static org.quorate.management.simulation.OperationScenarios.withMachine;
 
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +19,8 @@ import org.quorate.host.StandardPaths;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.keys.ClusterCertificates;
+import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.simulation.OperationScenario.Operation;
 
@@ -95,12 +96,30 @@ class RotationTest {
     }
 
     @Test
-    void anotherNodeCompletesAnInterruptedRotationWithTheSameKey() {
+    void anotherNodeCompletesAnInterruptedRotationAndDiscardsItsKey() {
         FakeCluster completed = after(halfRotated(), rotateAuthkey("c"));
+        String key = key(completed, "c");
+        assertThat(key).isNotIn(key(halfRotated(), "c"), key(THREE, "c"));
         for (FakeNode node : completed.nodes) {
-            assertThat(node.files.content(StandardPaths.AUTHKEY).chars().toArray())
-                    .containsOnly(HexFormat.fromHexDigits("ab"));
+            assertThat(node.files.content(StandardPaths.AUTHKEY)).isEqualTo(key).isEqualTo(key(completed, node.label));
             assertThat(node.files.content(StandardPaths.COROSYNC_CONF)).doesNotContain("keyfile");
+        }
+    }
+
+    @Test
+    void eachRotationRevokesTicketsAndJoinTokens() {
+        Path token = JoinToken.DIRECTORY.resolve("unused");
+        FakeCluster start = after(THREE, on("a", (managedHost, _) -> {
+            managedHost.files().createDirectories(JoinToken.DIRECTORY);
+            managedHost.etcPve().write(token, "secret");
+        }));
+        assertThat(start.node("b").files.content(token)).isEqualTo("secret");
+        for (Operation rotation : List.of(rotateAuthkey("a"), rotateCa())) {
+            FakeNode node = after(start, rotation).node("b");
+            assertThat(node.files.content(token)).isEmpty();
+            assertThat(node.files.content(ClusterCertificates.TICKET_KEY))
+                    .isNotEmpty()
+                    .isNotEqualTo(start.node("b").files.content(ClusterCertificates.TICKET_KEY));
         }
     }
 
