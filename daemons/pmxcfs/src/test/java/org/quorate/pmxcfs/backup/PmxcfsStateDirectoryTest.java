@@ -134,7 +134,7 @@ class PmxcfsStateDirectoryTest {
         try (WalBackedDatabase database =
                 WalBackedDatabase.open(file, WalBackedDatabase.Settings.DEFAULT, LogSink.NONE)) {
             Tree tree = database.loadTree(STAMP);
-            put(tree, "early", "in the data base");
+            put(tree, "early", "in the database");
             database.flush();
             put(tree, "late", "in the journal");
             copy(living, killed);

@@ -72,7 +72,7 @@ class ClusterIdentityFileTest {
         start(true).remember(OURS, KEY);
         configured = "others";
         assertThat(start(false).relationTo(OURS, KEY))
-                .as("before its engines are started anew")
+                .as("before its services are restarted")
                 .isEqualTo(Relation.HOME);
         assertThat(start(false).relationTo(OTHERS, KEY)).as("afterwards").isEqualTo(Relation.HOME);
     }

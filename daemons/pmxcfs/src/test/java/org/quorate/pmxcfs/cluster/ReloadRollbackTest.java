@@ -63,7 +63,7 @@ class ReloadRollbackTest {
         assertThat(after(0.5, trial, OLD_QUORATE)).isEqualTo(Action.RELOAD);
         says("b", OLD, Stance.KEPT);
         assertThat(until(Action.RELOAD, trial(true), OLD_QUORATE))
-                .as("not for ever")
+                .as("not forever")
                 .isEqualTo(5);
     }
 

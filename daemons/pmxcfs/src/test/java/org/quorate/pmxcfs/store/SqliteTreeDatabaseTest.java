@@ -244,7 +244,8 @@ class SqliteTreeDatabaseTest {
     @Test
     void refusesWhatIsNoDataBase() throws Exception {
         Files.writeString(
-                file(), "this is a text that somebody has put here, longer than a header of a data base is, 100 bytes");
+                file(),
+                "this is a text that somebody has put here, longer than the header of a database is, 100 bytes");
         DatabaseException refusal =
                 catchThrowableOfType(DatabaseException.class, () -> SqliteTreeDatabase.open(file()));
         assertThat(refusal)
