@@ -290,6 +290,7 @@ public final class ReplicatedTreeWriter implements Writing {
     private void show(boolean now) {
         if (now != quorate) {
             quorate = now;
+            status.quorumChanged();
             log.log(Domain.STATUS, Level.NOTICE, now ? "node has quorum" : "node lost quorum");
         }
     }

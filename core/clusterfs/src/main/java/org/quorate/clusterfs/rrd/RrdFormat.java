@@ -3,7 +3,7 @@ package org.quorate.clusterfs.rrd;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The three kinds of RRD files, and the columns of each (spec 60 §5.5). */
+/** The three kinds of RRD files in the formats of Proxmox VE 9 and 8, and the columns of each (spec 60 §5.5). */
 public enum RrdFormat {
     NODE(
             "pve-node-9.0",
@@ -16,7 +16,10 @@ public enum RrdFormat {
             "netin netout diskread diskwrite",
             "memhost pressurecpusome pressurecpufull pressureiosome pressureiofull pressurememorysome"
                     + " pressurememoryfull"),
-    STORAGE("pve-storage-9.0", "total used", "", "");
+    STORAGE("pve-storage-9.0", "total used", "", ""),
+    NODE_OF_VE_8("pve2-node", NODE, 12),
+    GUEST_OF_VE_8("pve2-vm", GUEST, 10),
+    STORAGE_OF_VE_8("pve2-storage", STORAGE, 2);
 
     /** The interval between two values, in seconds. */
     public static final int STEP = 60;
@@ -26,14 +29,34 @@ public enum RrdFormat {
     /** The archives, each as the number of steps per row and the number of rows. */
     private static final List<String> ROWS = List.of("1:1440", "30:1440", "360:1440", "10080:570");
 
+    private static final List<String> ROWS_OF_VE_8 = List.of("1:70", "30:70", "180:70", "720:70", "10080:70");
+
     private final String directory;
+    private final boolean isOfVe8;
     private final List<String> sources = new ArrayList<>();
 
     RrdFormat(String directory, String gauges, String counters, String moreGauges) {
         this.directory = directory;
+        this.isOfVe8 = false;
         add(gauges, "GAUGE");
         add(counters, "DERIVE");
         add(moreGauges, "GAUGE");
+    }
+
+    /** Proxmox VE 9 has only appended columns. */
+    RrdFormat(String directory, RrdFormat later, int columns) {
+        this.directory = directory;
+        this.isOfVe8 = true;
+        sources.addAll(later.sources.subList(0, columns));
+    }
+
+    /** Returns the format in which Proxmox VE 8 reads the same values. */
+    RrdFormat ofVe8() {
+        return switch (this) {
+            case NODE, NODE_OF_VE_8 -> NODE_OF_VE_8;
+            case GUEST, GUEST_OF_VE_8 -> GUEST_OF_VE_8;
+            case STORAGE, STORAGE_OF_VE_8 -> STORAGE_OF_VE_8;
+        };
     }
 
     private void add(String names, String type) {
@@ -58,7 +81,7 @@ public enum RrdFormat {
     public List<String> definitions() {
         List<String> all = new ArrayList<>(sources);
         for (String function : FUNCTIONS) {
-            ROWS.forEach(rows -> all.add("RRA:" + function + ":0.5:" + rows));
+            (isOfVe8 ? ROWS_OF_VE_8 : ROWS).forEach(rows -> all.add("RRA:" + function + ":0.5:" + rows));
         }
         return all;
     }

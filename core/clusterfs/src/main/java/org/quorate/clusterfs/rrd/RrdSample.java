@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,15 @@ public record RrdSample(String file, RrdFormat format, String values) {
             kept = kept.subList(0, Math.min(kept.size(), form.format().columns() + 1));
         }
         return String.join(":", kept);
+    }
+
+    /** Returns this sample for the file that Proxmox VE 8 reads, without the columns that it does not have. */
+    public RrdSample forVe8() {
+        RrdFormat old = format.ofVe8();
+        return new RrdSample(
+                old.directory() + file.substring(file.indexOf('/')),
+                old,
+                Stream.of(values.split(":", -1)).limit(old.columns() + 1L).collect(Collectors.joining(":")));
     }
 
     /**

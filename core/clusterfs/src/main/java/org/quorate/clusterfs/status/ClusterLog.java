@@ -182,10 +182,10 @@ public final class ClusterLog {
                         Integer.toUnsignedString(entry.pid()),
                         text(entry.node()),
                         text(entry.ident()),
-                        text(entry.message()));
+                        JsonText.ofLogMessage(SurrogateEscape.decode(entry.message())));
     }
 
     private static String text(byte[] bytes) {
-        return SurrogateEscape.decode(bytes);
+        return JsonText.escaped(SurrogateEscape.decode(bytes));
     }
 }

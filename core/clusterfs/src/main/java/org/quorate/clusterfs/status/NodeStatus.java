@@ -122,6 +122,11 @@ public final class NodeStatus {
                         .formatted(information.name(), Long.toUnsignedString(information.version())));
     }
 
+    /** Gives {@code .members} a new version. Proxmox's programs read it again only then, and would otherwise keep the old quorum. */
+    public void quorumChanged() {
+        clusterVersion++;
+    }
+
     /** Sets the nodes that are in the status group. */
     void onlineChanged(Set<Integer> nodeIds) {
         online.clear();
@@ -302,10 +307,12 @@ public final class NodeStatus {
 
     private static String keyTable(String name, Map<String, Value> table) {
         String lines = table.entrySet().stream()
-                .map(entry ->
-                        "\"%s\": %d".formatted(entry.getKey(), entry.getValue().version()))
+                .map(entry -> "\"%s\": %d"
+                        .formatted(
+                                JsonText.escaped(entry.getKey()),
+                                entry.getValue().version()))
                 .collect(Collectors.joining(",\n"));
-        return "\"" + name + "\": {\n" + lines + "}\n";
+        return "\"" + JsonText.escaped(name) + "\": {\n" + lines + "}\n";
     }
 
     /** Returns the content of {@code .members}. */
@@ -317,7 +324,7 @@ public final class NodeStatus {
                     "nodename": "%s",
                     "version": %s
                     }
-                    """.formatted(node, Integer.toUnsignedString(clusterVersion));
+                    """.formatted(JsonText.escaped(node), Integer.toUnsignedString(clusterVersion));
         }
         String nodes = shown.nodes().stream().map(this::memberLine).collect(Collectors.joining(",\n"));
         return """
@@ -330,9 +337,9 @@ public final class NodeStatus {
                   }
                 }
                 """.formatted(
-                        node,
+                        JsonText.escaped(node),
                         Integer.toUnsignedString(clusterVersion),
-                        shown.name(),
+                        JsonText.escaped(shown.name()),
                         Long.toUnsignedString(shown.version()),
                         shown.nodes().size(),
                         quorate ? 1 : 0,
@@ -343,10 +350,10 @@ public final class NodeStatus {
         String address = addresses.get(each.name());
         return "  \"%s\": { \"id\": %s, \"online\": %d%s}"
                 .formatted(
-                        each.name(),
+                        JsonText.escaped(each.name()),
                         Integer.toUnsignedString(each.nodeId()),
                         online.contains(each.nodeId()) ? 1 : 0,
-                        address == null ? "" : ", \"ip\": \"" + address + "\"");
+                        address == null ? "" : ", \"ip\": \"" + JsonText.escaped(address) + "\"");
     }
 
     /** Returns the content of {@code .vmlist}. */
@@ -362,7 +369,11 @@ public final class NodeStatus {
 
     private static String guestLine(Guest guest) {
         return "\"%d\": { \"node\": \"%s\", \"type\": \"%s\", \"version\": %d }"
-                .formatted(guest.vmid(), guest.node(), guest.type().word(), guest.version());
+                .formatted(
+                        guest.vmid(),
+                        JsonText.escaped(guest.node()),
+                        guest.type().word(),
+                        guest.version());
     }
 
     /** Returns the content of {@code .clusterlog}. */

@@ -47,16 +47,18 @@ class ReplicatedTreeWriterTest {
     private int joins;
     private long seconds = 1000;
     private ReplicatedTreeWriter node;
+    private NodeStatus status;
 
     @BeforeEach
     void identify() throws Exception {
         LogSink log = (domain, level, text) -> lines.add(level.word() + ": " + text);
         Tree tree = Tree.create(TreeStore.NONE, log, new Stamp(0, 1000, 0));
+        status = new NodeStatus("a", 1000, SELF.pid(), log);
         node = new ReplicatedTreeWriter(
                 tree,
                 CommitLog.open(tree, CommitLogStorage.NONE),
                 (losing, common) -> "nowhere",
-                new NodeStatus("a", 1000, SELF.pid(), log),
+                status,
                 "10.0.0.1",
                 reload -> {},
                 ReplicationSettings.DEFAULT,
@@ -209,5 +211,15 @@ class ReplicatedTreeWriterTest {
         node.identified(new CpgProcessId(3, SELF.pid()));
 
         assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
+    }
+
+    /** Proxmox's programs keep their copy of .members for as long as its version stays the same. */
+    @Test
+    void eachChangeOfQuorumIsANewVersionOfTheMembers() {
+        String before = status.membersText(true);
+        node.quorumChanged(RING, true, WriteQuorumRule.ofRing(CLUSTER));
+        String quorate = status.membersText(true);
+        node.quorumUnknown();
+        assertThat(List.of(before, quorate, status.membersText(true))).doesNotHaveDuplicates();
     }
 }
