@@ -21,6 +21,9 @@ final class QnetdClientState {
     long heartbeatMillis;
     boolean keepsActive;
 
+    /** Whether the client has shown the certificate of its cluster. */
+    boolean isVerified;
+
     /** The last vote that was sent to the client and, below, the last ACK or NACK. */
     @Nullable
     QnetdVote lastVote;

@@ -124,6 +124,10 @@ final class QnetdHandshake implements QnetConnection.Receiver {
                 hasTls || settings.tls() != TlsMode.REQUIRED,
                 QnetdErrorCode.TLS_REQUIRED,
                 "TLS is required but doesn't started yet");
+        if (!hasTls && qnetdRequestHandler == null && cluster != null && server.isCertified(cluster)) {
+            throw new QnetdRequestException(
+                    QnetdErrorCode.TLS_REQUIRED, "TLS is required, because cluster " + cluster + " has a certificate");
+        }
     }
 
     private void onPreinit(TlvOptions request) throws QnetdRequestException {
@@ -199,6 +203,7 @@ final class QnetdHandshake implements QnetConnection.Receiver {
                 qnetdRequestHandler == null, QnetdErrorCode.DUPLICATE_NODE_ID, "Received a second init message");
         QnetdClientState client = new QnetdClientState(request, address, connection);
         client.keepsActive = settings.advanced().isOn("keep_active_partition_tie_breaker");
+        client.isVerified = hasTls && settings.requiresCertificate();
         if (hasTls) {
             client.tls = settings.requiresCertificate() ? "Yes (client certificate verified)" : "Yes";
         }

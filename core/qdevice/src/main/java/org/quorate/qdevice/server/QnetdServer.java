@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
+import java.util.function.Predicate;
 import org.quorate.base.log.Level;
 import org.quorate.base.time.Timers;
 import org.quorate.qdevice.QdeviceLog;
@@ -12,6 +13,7 @@ import org.quorate.qdevice.QnetConnection;
 import org.quorate.qdevice.wire.QnetAlgorithmType;
 import org.quorate.qdevice.wire.QnetdErrorCode;
 import org.quorate.qdevice.wire.TieBreaker;
+import org.quorate.qdevice.wire.TlsMode;
 
 /**
  * Implements corosync-qnetd as a deterministic, single-threaded object. It keeps no state for a cluster whose last
@@ -36,7 +38,20 @@ public final class QnetdServer {
 
     int connections;
 
+    private final Predicate<String> hasCertificate;
+
+    /** Creates a server that has signed no certificates. */
     public QnetdServer(QnetdSettings settings, Timers timers, QdeviceLog log) {
+        this(settings, _ -> false, timers, log);
+    }
+
+    /**
+     * Creates a server.
+     *
+     * @param hasCertificate tells by its name whether a certificate was signed for a cluster
+     */
+    public QnetdServer(QnetdSettings settings, Predicate<String> hasCertificate, Timers timers, QdeviceLog log) {
+        this.hasCertificate = hasCertificate;
         this.settings = settings;
         this.timers = timers;
         this.log = log;
@@ -67,6 +82,16 @@ public final class QnetdServer {
                             "Maximum clients reached. Disconnecting the oldest client that has not joined a cluster");
         }
         return connections < limit;
+    }
+
+    /** Returns whether a cluster's nodes can prove who they are, so that a client without TLS must be an impostor. */
+    boolean isCertified(String cluster) {
+        QnetdVoteAlgorithm connected = clusters.get(cluster);
+        return settings.tls() != TlsMode.UNSUPPORTED
+                && settings.requiresCertificate()
+                && (hasCertificate.test(cluster)
+                        || (connected != null
+                                && connected.clients.values().stream().anyMatch(client -> client.isVerified)));
     }
 
     /** Adds a client to its cluster (spec 80 §3.3.1, steps 8 and 9). */

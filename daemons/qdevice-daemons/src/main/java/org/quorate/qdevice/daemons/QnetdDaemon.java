@@ -50,9 +50,9 @@ public final class QnetdDaemon implements QdeviceDaemonRunner.RunningDaemon {
         this.settings = settings;
         this.loop = loop;
         this.log = log;
-        server = new QnetdServer(settings, loop.timers, log);
         authority = new QnetdCertificateAuthority(
                 new NssDatabase(Path.of(settings.advanced().text("nss_db_dir"))));
+        server = new QnetdServer(settings, authority::hasSigned, loop.timers, log);
         String nickname = settings.advanced().text("cert_nickname");
         tls = settings.tls() == TlsMode.UNSUPPORTED
                 ? null

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -123,6 +124,15 @@ public record QnetdCertificateAuthority(NssDatabase store) {
             throw new IOException("a cluster name must not contain a slash");
         }
         return store.file("cluster-" + cluster + ".crt");
+    }
+
+    /** Returns whether the certificate of a cluster is stored here. The name may come from anybody. */
+    public boolean hasSigned(String cluster) {
+        try {
+            return Files.exists(certificateOf(cluster));
+        } catch (IOException | InvalidPathException noFileName) {
+            return false;
+        }
     }
 
     public Path keep(String cluster, byte[] certificate) throws IOException {
