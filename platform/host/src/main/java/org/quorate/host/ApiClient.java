@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
@@ -19,9 +20,15 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -38,14 +45,21 @@ import org.quorate.posix.net.NameResolver;
  * threads may share it.
  */
 public final class ApiClient {
-    public static final int PORT = 8006;
     public static final String PREFIX = "/api2/json";
     /** The cookie that carries the ticket of a login. */
     public static final String COOKIE = "PVEAuthCookie";
 
     public static final String CSRF_HEADER = "CSRFPreventionToken";
 
+    /** The {@code Server} header of quorate-api. Releases before the move to Jetty send none. */
+    public static final String SERVER = "Quorate";
+
+    /** Closes the connections of servers that keep sending, but too slowly. */
+    private static final ScheduledThreadPoolExecutor DEADLINES = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("request-deadlines").factory());
+
     static {
+        DEADLINES.setRemoveOnCancelPolicy(true);
         // The JDK would repeat a POST whose response is lost. It reads this property once, before the first request of
         // the process.
         System.setProperty("sun.net.http.retryPost", "false");
@@ -54,36 +68,83 @@ public final class ApiClient {
     /**
      * The limits of one request. Timeouts are rounded up to at least 1 ms.
      *
-     * @param read the longest time without data from the server, during the handshake and afterwards
-     * @param bodyBytes the size at which a response is truncated
+     * @param read the longest time from the connection to the end of the response
+     * @param bodyBytes the size of the largest response that is accepted
      */
     public record Limits(Duration connect, Duration read, int bodyBytes) {}
 
-    /** A response with any status. The reason phrase is empty if the server has sent none. */
-    public record Response(int status, String reason, byte[] body) {}
+    /**
+     * A response with any status.
+     *
+     * @param reason empty if the server has sent no reason phrase
+     * @param headers by name, in any case
+     * @param fingerprint that of the server's certificate
+     */
+    public record Response(int status, String reason, Map<String, String> headers, String fingerprint, byte[] body) {
+        /** Returns whether a server other than quorate-api, usually pveproxy, has not understood the request or its ticket. */
+        boolean isForeignRefusal() {
+            return (status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_NOT_IMPLEMENTED)
+                    && !SERVER.equals(headers.get("Server"));
+        }
+    }
 
-    private final int port;
+    /** Signals that no connection was established, so that the server has received nothing of the request. */
+    private static final class NotConnectedException extends IOException {
+        NotConnectedException(IOException cause) {
+            super(cause);
+        }
+
+        IOException reason() {
+            return (IOException) Objects.requireNonNull(getCause());
+        }
+    }
+
+    private final List<Integer> ports;
+    private final int portBesidePveproxy;
     private final SSLContext tls;
 
-    /** Creates a client. Only tests pass a port other than the standard one. */
-    ApiClient(int port, @Nullable String fingerprint) {
-        this.port = port;
+    /**
+     * Creates a client.
+     *
+     * @param ports the ports to try, until one accepts a connection
+     * @param portBesidePveproxy the port to ask when pveproxy has refused a request
+     */
+    ApiClient(List<Integer> ports, int portBesidePveproxy, SSLContext tls) {
+        this.ports = ports;
+        this.portBesidePveproxy = portBesidePveproxy;
+        this.tls = tls;
+    }
+
+    static SSLContext tls(@Nullable String fingerprint) {
         try {
-            tls = SSLContext.getInstance("TLS");
+            SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(new KeyManager[0], new TrustManager[] {new FingerprintTrustManager(fingerprint)}, null);
+            return tls;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java runtime has no TLS", e);
         }
     }
 
+    /** Another node most likely uses the same port as this one. */
+    private static List<Integer> usualPorts() {
+        return Stream.of(ApiSettings.localPort(), ApiSettings.STANDARD_PORT)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns a client with the same trust that talks only to one port. */
+    public ApiClient onPort(int port) {
+        return new ApiClient(List.of(port), port, tls);
+    }
+
     /** Returns a client that sends nothing to a server whose certificate has another {@link #fingerprint}. Case does not matter. */
     public static ApiClient pinnedTo(String fingerprint) {
-        return new ApiClient(PORT, Objects.requireNonNull(fingerprint));
+        return new ApiClient(usualPorts(), ApiSettings.PORT_BESIDE_PVEPROXY, tls(Objects.requireNonNull(fingerprint)));
     }
 
     /** Returns a client that accepts any certificate. It must not be given secrets, and its responses may come from anybody. */
     public static ApiClient unverified() {
-        return new ApiClient(PORT, null);
+        return new ApiClient(usualPorts(), ApiSettings.PORT_BESIDE_PVEPROXY, tls(null));
     }
 
     /** Returns the SHA-256 hash of a certificate, in the form {@code 0B:30:…}. */
@@ -99,13 +160,20 @@ public final class ApiClient {
 
     /** Returns the fingerprint of the certificate that a host presents now. No request is sent. */
     public static String fingerprintAt(String host, Duration connect, Duration handshake) throws IOException {
-        return fingerprintAt(host, PORT, connect, handshake);
+        List<Integer> ports = usualPorts();
+        try {
+            return fingerprintAt(host, ports.getFirst(), connect, handshake);
+        } catch (IOException e) {
+            if (ports.size() == 1) {
+                throw e;
+            }
+            return fingerprintAt(host, ports.getLast(), connect, handshake);
+        }
     }
 
     static String fingerprintAt(String host, int port, Duration connect, Duration handshake) throws IOException {
         // The context is a new one, because a resumed session would report the certificate of an earlier connection.
-        try (SSLSocket socket =
-                (SSLSocket) new ApiClient(port, null).tls.getSocketFactory().createSocket()) {
+        try (SSLSocket socket = (SSLSocket) tls(null).getSocketFactory().createSocket()) {
             socket.connect(new InetSocketAddress(NameResolver.numeric(host), port), millis(connect));
             socket.setSoTimeout(millis(handshake));
             socket.startHandshake();
@@ -114,8 +182,8 @@ public final class ApiClient {
     }
 
     /**
-     * Sends a request on a connection of its own. A POST is sent at most once; the JDK repeats other requests once if the server closes the
-     * connection without a response.
+     * Sends a request on a connection of its own. A POST is carried out at most once; the JDK repeats other requests once if the server
+     * closes the connection without a response. A request that pveproxy refuses is repeated to a quorate-api beside it.
      *
      * @param path without {@link #PREFIX}, and valid in a URI
      * @param parameters the form of a POST, or else the query
@@ -133,27 +201,94 @@ public final class ApiClient {
         String form = parameters.entrySet().stream()
                 .map(each -> each.getKey() + '=' + URLEncoder.encode(each.getValue(), UTF_8))
                 .collect(Collectors.joining("&"));
-        boolean hasBody = method.equals("POST");
-        HttpsURLConnection connection = open(host, path + (hasBody || form.isEmpty() ? "" : '?' + form), limits);
-        try {
-            connection.setRequestMethod(method);
-            headers.forEach(connection::setRequestProperty);
-            if (hasBody) {
-                connection.setDoOutput(true);
-                connection.getOutputStream().write(form.getBytes(UTF_8));
+        Request request = new Request(host, method, path, form, headers, limits);
+        NotConnectedException first = null;
+        for (int port : ports) {
+            try {
+                Response response = send(request, port);
+                return response.isForeignRefusal() && !ports.contains(portBesidePveproxy)
+                        ? askBeside(request, response)
+                        : response;
+            } catch (NotConnectedException e) {
+                first = first == null ? e : first;
             }
-            int status = connection.getResponseCode();
-            try (InputStream body = status < HttpURLConnection.HTTP_BAD_REQUEST
-                    ? connection.getInputStream()
-                    : connection.getErrorStream()) {
-                return new Response(
-                        status,
-                        Objects.requireNonNullElse(connection.getResponseMessage(), ""),
-                        body == null ? new byte[0] : body.readNBytes(limits.bodyBytes));
+        }
+        throw Objects.requireNonNull(first).reason();
+    }
+
+    private record Request(
+            String host, String method, String path, String form, Map<String, String> headers, Limits limits) {}
+
+    private Response askBeside(Request request, Response refusal) throws IOException {
+        try {
+            Response second = send(request, portBesidePveproxy);
+            // After a 501 of pveproxy, the caller can still fall back to Proxmox's requests with the same ticket.
+            return second.status == HttpURLConnection.HTTP_UNAUTHORIZED ? refusal : second;
+        } catch (NotConnectedException noQuorate) {
+            return refusal;
+        }
+    }
+
+    private Response send(Request request, int port) throws IOException {
+        boolean hasBody = request.method.equals("POST");
+        Limits limits = request.limits;
+        HttpsURLConnection connection = open(
+                request.host,
+                port,
+                request.path + (hasBody || request.form.isEmpty() ? "" : '?' + request.form),
+                limits);
+        connection.setRequestMethod(request.method);
+        request.headers.forEach(connection::setRequestProperty);
+        connection.setDoOutput(hasBody);
+        // Closing a connection can block, so each gets a thread for that.
+        Future<?> deadline = DEADLINES.schedule(
+                () -> Thread.ofPlatform().daemon().start(connection::disconnect),
+                (long) millis(limits.connect) + millis(limits.read),
+                TimeUnit.MILLISECONDS);
+        try {
+            String fingerprint;
+            try {
+                connection.connect();
+                fingerprint = fingerprint(connection.getServerCertificates()[0]);
+            } catch (IOException e) {
+                throw new NotConnectedException(e);
+            }
+            if (hasBody) {
+                connection.getOutputStream().write(request.form.getBytes(UTF_8));
+            }
+            Response response = receive(connection, fingerprint, limits.bodyBytes);
+            if (!deadline.isDone()) {
+                return response;
+            }
+        } catch (IOException | RuntimeException e) {
+            // The JDK throws all kinds of exceptions when another thread closes its connection.
+            if (!deadline.isDone() || e instanceof NotConnectedException) {
+                throw e;
             }
         } finally {
+            deadline.cancel(false);
             connection.disconnect();
         }
+        throw new SocketTimeoutException("the response took too long");
+    }
+
+    private static Response receive(HttpsURLConnection connection, String fingerprint, int maxBytes)
+            throws IOException {
+        int status = connection.getResponseCode();
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        connection.getHeaderFields().forEach((name, values) -> {
+            if (name != null) {
+                headers.put(name, String.join(", ", values));
+            }
+        });
+        InputStream in =
+                status < HttpURLConnection.HTTP_BAD_REQUEST ? connection.getInputStream() : connection.getErrorStream();
+        byte[] body = in == null ? new byte[0] : in.readNBytes(maxBytes + 1);
+        if (body.length > maxBytes) {
+            throw new IOException("the response is larger than " + maxBytes + " bytes");
+        }
+        return new Response(
+                status, Objects.requireNonNullElse(connection.getResponseMessage(), ""), headers, fingerprint, body);
     }
 
     /** Computes the first message of a handshake without a network, so that its classes are loaded or get into an AOT cache. */
@@ -164,7 +299,7 @@ public final class ApiClient {
                 ByteBuffer.allocate(0), ByteBuffer.allocate(engine.getSession().getPacketBufferSize()));
     }
 
-    private HttpsURLConnection open(String host, String target, Limits limits) throws IOException {
+    private HttpsURLConnection open(String host, int port, String target, Limits limits) throws IOException {
         URI server;
         try {
             server = new URI("https", null, NameResolver.numeric(host), port, null, null, null);

@@ -32,6 +32,9 @@ public final class StandardPaths {
     /** The file that a command locks while it changes the membership of this machine. */
     public static final Path PVECM_LOCK = Path.of("/var/lock/pvecm.lock");
 
+    /** Proxmox's service on port 8006. Where it is installed, the machine runs Proxmox VE. */
+    public static final Path PVEPROXY = Path.of("/usr/bin/pveproxy");
+
     /** A directory that exists only if systemd manages this machine. */
     public static final Path SYSTEMD_MARKER = Path.of("/run/systemd/system");
 

@@ -6,6 +6,7 @@ import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,14 @@ import java.util.Optional;
  * datagrams.
  */
 public final class Libc {
+    static {
+        String architecture = System.getProperty("os.arch");
+        if (!List.of("amd64", "aarch64").contains(architecture)) {
+            throw new UnsupportedOperationException(
+                    "Quorate runs only on amd64 and arm64, whose system calls it knows, and not on " + architecture);
+        }
+    }
+
     private static final Linker LINKER = Linker.nativeLinker();
     private static final SymbolLookup SYMBOLS = LINKER.defaultLookup();
     private static final Linker.Option CAPTURE_ERRNO = Linker.Option.captureCallState("errno");

@@ -40,9 +40,18 @@ public final class Pam {
      * @return the reason for the refusal, or {@code null} if the password is correct and the account may be used
      */
     public static @Nullable String objection(String service, String user, String password, String remoteHost) {
-        if (password.isEmpty() || password.indexOf(0) >= 0) {
-            return "no password";
-        }
+        return password.isEmpty() || password.indexOf(0) >= 0
+                ? "no password"
+                : objection(service, user, password, remoteHost, List.of("pam_authenticate", "pam_acct_mgmt"));
+    }
+
+    /** Returns why the account may not be used, for example because it has expired, or {@code null}. No password is checked. */
+    public static @Nullable String accountObjection(String service, String user, String remoteHost) {
+        return objection(service, user, "", remoteHost, List.of("pam_acct_mgmt"));
+    }
+
+    private static @Nullable String objection(
+            String service, String user, String password, String remoteHost, List<String> steps) {
         SymbolLookup pam;
         try {
             pam = SymbolLookup.libraryLookup("libpam.so.0", Arena.global());
@@ -73,7 +82,7 @@ public final class Pam {
             }
             MemorySegment handle = started.get(ADDRESS, 0);
             status = (int) call(pam, "pam_set_item", int.class, handle, RHOST, arena.allocateFrom(remoteHost));
-            for (String step : List.of("pam_authenticate", "pam_acct_mgmt")) {
+            for (String step : steps) {
                 status = status == SUCCESS ? (int) call(pam, step, int.class, handle, DISALLOW_NULL_AUTHTOK) : status;
             }
             String text = ((MemorySegment) call(pam, "pam_strerror", MemorySegment.class, handle, status)).getString(0);

@@ -1,0 +1,71 @@
+package org.quorate.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.base.IpAddress;
+
+class ApiSettingsTest {
+    private static ApiSettings parse(String text) throws IOException {
+        return ApiSettings.parse(Path.of("api.conf"), text, 8006);
+    }
+
+    @Test
+    void anEmptyFileLeavesEverythingOpenOnTheDefaultPort() throws IOException {
+        assertThat(parse("# nothing\n\n")).isEqualTo(new ApiSettings(true, List.of(), false, 8006, Set.of()));
+    }
+
+    @Test
+    void everyKeyIsReadAlsoAsWindowsSavesIt() throws IOException {
+        assertThat(
+                        parse(
+                                "\uFEFFenabled: No\r\n listen :10.0.0.1, fd00::1 # two\r\nport:\t8443\r\nlogin: metrics openapi"))
+                .isEqualTo(new ApiSettings(
+                        false,
+                        List.of(IpAddress.of("10.0.0.1"), IpAddress.of("fd00::1")),
+                        false,
+                        8443,
+                        Set.of(ApiSettings.Page.METRICS, ApiSettings.Page.OPENAPI)));
+        assertThat(parse("listen: all").listensEverywhere()).isTrue();
+        assertThat(parse("login: all").needsLogin()).containsExactlyInAnyOrder(ApiSettings.Page.values());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "port=8006|expected 'KEY: VALUE'",
+                "logon: all|expected 'KEY: VALUE'",
+                "port: 443|from 1024 to 65535",
+                "port: 65536|from 1024 to 65535",
+                "listen: 10.0.0.1:8006|without a port",
+                "listen: 0.0.0.0|or 'all'",
+                "listen:|IP addresses",
+                "listen: ,|IP addresses",
+                "login: metric|'metric' is not valid for 'login'",
+                "login:|none, all",
+                "enabled: yes|is set twice"
+            })
+    void anErrorNamesItsLine(String line, String advice) {
+        assertThatThrownBy(() -> parse("enabled: yes\n" + line))
+                .hasMessageStartingWith("api.conf, line 2: ")
+                .hasMessageContaining(advice);
+    }
+
+    @Test
+    void theMarkerFileStillClosesTheDashboard(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("api.conf");
+        assertThat(ApiSettings.read(file).needsLogin()).isEmpty();
+        Files.createFile(directory.resolve("dashboard-needs-login"));
+        assertThat(ApiSettings.read(file).needsLogin()).containsExactly(ApiSettings.Page.DASHBOARD);
+    }
+}
