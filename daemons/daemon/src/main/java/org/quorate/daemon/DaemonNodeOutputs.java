@@ -18,6 +18,7 @@ import org.quorate.daemon.control.NodeOperations.Completion;
 import org.quorate.daemon.log.LogSinks;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
+import org.quorate.host.ModuleJars;
 import org.quorate.knet.PreparedDatagram;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.local.SystemdNotify;
@@ -83,6 +84,7 @@ final class DaemonNodeOutputs extends RealMachineNodeOutputs {
     @Override
     public void ready() {
         super.ready();
+        ModuleJars.keepOpen();
         try {
             systemd.ready();
         } catch (PosixException e) {

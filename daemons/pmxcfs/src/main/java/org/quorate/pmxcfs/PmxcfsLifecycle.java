@@ -3,6 +3,7 @@ package org.quorate.pmxcfs;
 import java.util.OptionalInt;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
+import org.quorate.host.ModuleJars;
 import org.quorate.pmxcfs.files.Owner;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.file.ExclusiveFileLock;
@@ -104,6 +105,7 @@ final class PmxcfsLifecycle implements AutoCloseable {
      * on.
      */
     void notifySystemd() throws PmxcfsStartException {
+        ModuleJars.keepOpen();
         SystemdNotify systemd = SystemdNotify.fromEnvironment();
         try {
             systemd.ready();

@@ -25,6 +25,7 @@ import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.host.StandardPaths;
 import org.quorate.pmxcfs.cluster.ClusterIdentityFile;
 import org.quorate.pmxcfs.cluster.CorosyncConfGuard;
 import org.quorate.pmxcfs.cluster.CorosyncConnection;
@@ -66,6 +67,7 @@ final class PmxcfsServices implements AutoCloseable {
     private @Nullable Pve2IpcServer pve2IpcServer;
     private @Nullable RrdFileWriter samples;
     private @Nullable DatabaseFlushOnOpen readers;
+    private @Nullable SshKeysCopier sshKeys;
     private final AtomicReference<@Nullable Throwable> failure;
     private boolean closed;
 
@@ -135,6 +137,10 @@ final class PmxcfsServices implements AutoCloseable {
             mount = FuseMount.at(options.mount(), mounted, log);
         }
         serve(options.ipcName(), sockets(options), owner.group());
+        // Proxmox VE has no such copy.
+        if (StandardPaths.ETC_PVE.equals(options.mount()) && !Files.exists(StandardPaths.PVEPROXY)) {
+            sshKeys = SshKeysCopier.start(options.stateDirectory(), thread, log);
+        }
     }
 
     private void serveTools(Path socket, MountedFiles files, Path database) {
@@ -362,6 +368,9 @@ final class PmxcfsServices implements AutoCloseable {
             return;
         }
         closed = true;
+        if (sshKeys != null) {
+            sshKeys.close();
+        }
         thread.refuseCallers();
         if (tools != null) {
             tools.close();

@@ -28,15 +28,15 @@ public final class FuseMount implements AutoCloseable {
     /**
      * The paths of libfuse in the distributions. The name without a version number belongs to the development package.
      */
-    private static final List<String> LIBRARIES = List.of(
-            "/usr/lib/x86_64-linux-gnu/libfuse3.so.3",
-            "/usr/lib/aarch64-linux-gnu/libfuse3.so.3",
-            "/usr/lib/x86_64-linux-gnu/libfuse3.so.4",
-            "/usr/lib/aarch64-linux-gnu/libfuse3.so.4",
-            "/usr/lib64/libfuse3.so.3",
-            "/usr/lib64/libfuse3.so.4",
-            "/usr/lib/libfuse3.so.3",
-            "/usr/lib/libfuse3.so.4");
+    private static final List<String> LIBRARIES = Stream.of(
+                    // A machine may also have the libraries of another architecture.
+                    System.getProperty("os.arch").equals("amd64")
+                            ? "/usr/lib/x86_64-linux-gnu"
+                            : "/usr/lib/aarch64-linux-gnu",
+                    "/usr/lib64",
+                    "/usr/lib")
+            .flatMap(directory -> Stream.of(directory + "/libfuse3.so.3", directory + "/libfuse3.so.4"))
+            .toList();
 
     private final Path directory;
     private final FuseSession session;

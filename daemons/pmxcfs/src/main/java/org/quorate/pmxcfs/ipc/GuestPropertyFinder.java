@@ -1,11 +1,14 @@
 package org.quorate.pmxcfs.ipc;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.clusterfs.status.JsonText;
 
 /**
  * Finds properties of the form {@code name: value} in guest configurations (spec 60 §7). Its strings have one character
@@ -25,7 +28,7 @@ final class GuestPropertyFinder {
         Map<String, String> found = find(new String(configuration, ISO_8859_1));
         List<String> shown = names.stream()
                 .filter(found::containsKey)
-                .map(name -> "\"%s\": \"%s\"".formatted(name, found.getOrDefault(name, "")))
+                .map(name -> "\"%s\": \"%s\"".formatted(escaped(name), found.getOrDefault(name, "")))
                 .toList();
         if (!shown.isEmpty()) {
             guests.add("\"%d\":{%s}".formatted(vmid, String.join(",", shown)));
@@ -62,7 +65,10 @@ final class GuestPropertyFinder {
     }
 
     private static String escaped(String value) {
-        return value.replace("\\", "\\\\").replace("\"", "\\\"");
+        return new String(
+                JsonText.escaped(SurrogateEscape.decode(value.getBytes(ISO_8859_1)))
+                        .getBytes(UTF_8),
+                ISO_8859_1);
     }
 
     byte[] text() {

@@ -6,22 +6,26 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.rrd.RrdSample;
 import org.quorate.clusterfs.status.SampleListener;
+import org.quorate.host.ProxmoxVersion;
 
 /**
  * Writes the nodes' load statistics to RRD files on its own thread, through rrdcached if that responds and otherwise
- * through rrdtool. Samples come from the owner thread, which never blocks, so they are dropped while one of these
- * programs hangs.
+ * through rrdtool. Samples come from the owner thread, which never blocks, so they wait in a {@link SampleBacklog} while neither program works.
  */
 public final class RrdFileWriter implements SampleListener, AutoCloseable {
-    private static final int WAITING = 1000;
+    private static final long RETRY_MILLIS = 500;
+
+    /** How often one sample may break the connection to rrdcached. A restart of rrdcached does that once. */
+    private static final int MOST_BREAKS = 3;
+
+    private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long END_MILLIS = 1000;
 
     /**
@@ -45,17 +49,25 @@ public final class RrdFileWriter implements SampleListener, AutoCloseable {
         }
     }
 
+    /** Returns the version of Proxmox's package pve-cluster, or an empty string. */
+    @FunctionalInterface
+    interface PveClusterVersion {
+        String get() throws IOException;
+    }
+
     private final Settings settings;
     private final LogSink log;
-    private final BlockingQueue<Runnable> waiting = new ArrayBlockingQueue<>(WAITING);
+    private final PveClusterVersion version;
+    private final SampleBacklog waiting = new SampleBacklog();
     private final Thread thread;
     private volatile @Nullable RrdcachedClient cached;
     private volatile @Nullable RrdtoolProcess tool;
     private boolean saidThatNoneIsKept;
-    private volatile boolean saidThatSomeAreDropped;
-    private volatile boolean ending;
+    private long failedStartNanos;
+    private int breaks;
 
-    private RrdFileWriter(Settings settings, LogSink log) {
+    private RrdFileWriter(Settings settings, PveClusterVersion version, LogSink log) {
+        this.version = version;
         this.settings = settings;
         this.log = log;
         this.thread = Thread.ofPlatform().daemon().name("RRD writer").unstarted(this::run);
@@ -63,44 +75,66 @@ public final class RrdFileWriter implements SampleListener, AutoCloseable {
 
     /** Starts the thread. No file is created before the first sample. */
     public static RrdFileWriter start(Settings settings, LogSink log) {
-        RrdFileWriter files = new RrdFileWriter(settings, log);
+        return start(settings, ProxmoxVersion::ofPveCluster, log);
+    }
+
+    static RrdFileWriter start(Settings settings, PveClusterVersion version, LogSink log) {
+        RrdFileWriter files = new RrdFileWriter(settings, version, log);
         files.thread.start();
         return files;
     }
 
     @Override
     public void sampled(String name, String text) {
-        if (!waiting.offer(() -> keep(name, text)) && !saidThatSomeAreDropped) {
-            saidThatSomeAreDropped = true;
+        if (waiting.add(new SampleBacklog.Entry(name, text))) {
             log.log(Domain.STATUS, Level.NOTICE, "RRD updates are dropped: rrdcached or rrdtool is not responding");
         }
     }
 
     private void run() {
         try {
-            while (!ending) {
-                waiting.take().run();
-                saidThatSomeAreDropped = saidThatSomeAreDropped && !waiting.isEmpty();
+            for (SampleBacklog.Entry next = waiting.take(); next != null; next = waiting.take()) {
+                keep(next.name(), next.text());
             }
         } catch (InterruptedException end) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void keep(String name, String text) {
-        RrdSample sample = RrdSample.of(name, text);
-        if (sample == null) {
+    private void keep(String name, String text) throws InterruptedException {
+        RrdSample parsed = RrdSample.of(name, text);
+        if (parsed == null) {
             log.log(Domain.STATUS, Level.CRIT, "RRD update error: unknown/wrong key " + name);
             return;
         }
+        RrdSample sample = isOnVe8() ? parsed.forVe8() : parsed;
         Path file = settings.directory().resolve(sample.file());
         if (!sample.isWellFormed()) {
             say("RRD update error %s: expected a timestamp followed by values: %s".formatted(file, text));
             return;
         }
+        breaks = 0;
+        // The package of rrdcached creates the directory. Without it, nothing is going to want the samples.
+        while (!write(file, sample) && breaks < MOST_BREAKS && Files.isDirectory(settings.directory())) {
+            Thread.sleep(RETRY_MILLIS);
+        }
+    }
+
+    /** This is asked for each sample, because an upgrade to Proxmox VE 9 need not restart this process. */
+    private boolean isOnVe8() {
+        try {
+            return version.get().matches("[1-8]\\..*");
+        } catch (IOException e) {
+            say("RRD update error: cannot tell the release of Proxmox VE: " + e.getMessage());
+            return false;
+        }
+    }
+
+    /** Returns whether a program has accepted or refused the sample. */
+    private boolean write(Path file, RrdSample sample) {
         RrdcachedClient daemon = connected();
         if (daemon != null && keepBy(daemon, file, sample)) {
-            return;
+            return true;
         }
         RrdtoolProcess program = started();
         if (program != null) {
@@ -116,6 +150,7 @@ public final class RrdFileWriter implements SampleListener, AutoCloseable {
                 say("RRD update error %s: %s".formatted(file, broken.getMessage()));
             }
         }
+        return program != null || cached != null;
     }
 
     /** Sends a sample to rrdcached, and returns whether it was accepted. */
@@ -130,6 +165,7 @@ public final class RrdFileWriter implements SampleListener, AutoCloseable {
         } catch (IOException broken) {
             daemon.close();
             cached = null;
+            breaks++;
             say("RRDC update error %s: %s".formatted(file, broken.getMessage()));
         }
         return false;
@@ -168,11 +204,13 @@ public final class RrdFileWriter implements SampleListener, AutoCloseable {
 
     private @Nullable RrdtoolProcess started() {
         RrdtoolProcess present = tool;
-        if (present == null) {
+        // A failed start is repeated only now and then, because each attempt forks.
+        if (present == null && (!saidThatNoneIsKept || System.nanoTime() - failedStartNanos > RESTART_NANOS)) {
             try {
                 present = RrdtoolProcess.start(settings.rrdtool());
                 tool = present;
             } catch (IOException none) {
+                failedStartNanos = System.nanoTime();
                 if (!saidThatNoneIsKept) {
                     saidThatNoneIsKept = true;
                     say("RRD files are not written: rrdcached is not listening at %s, and %s is not installed"
@@ -190,9 +228,7 @@ public final class RrdFileWriter implements SampleListener, AutoCloseable {
     /** Stops the thread after allowing one second for the queued samples. */
     @Override
     public void close() {
-        if (!waiting.offer(() -> ending = true)) {
-            thread.interrupt();
-        }
+        waiting.close();
         try {
             thread.join(END_MILLIS);
             if (thread.isAlive()) {

@@ -76,6 +76,8 @@ class RecordedRequestsTest {
             case 2 -> text.replaceFirst("\"version\": \\d+", "\"version\": N");
             case 3 ->
                 sorted(text.replaceAll("\"version\": \\d+", "\"version\": N").replaceAll("}}?,?\n", "}\n"));
+            // The original leaves a backslash as it is, which is not valid JSON.
+            case 8 -> text.replace("back \\\\ uml", "back \\ uml");
             case 10 -> sorted(text);
             default -> text;
         };

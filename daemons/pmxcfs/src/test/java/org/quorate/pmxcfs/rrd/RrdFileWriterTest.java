@@ -13,8 +13,10 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -244,5 +246,58 @@ class RrdFileWriterTest {
                 "diskwrite].type = \"DERIVE\"\n",
                 now,
                 "1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17");
+    }
+
+    @Test
+    void proxmoxVe8GetsItsOwnFilesWhicheverReleaseSendsTheValues() throws Exception {
+        require("rrdtool");
+        long now = System.currentTimeMillis() / 1000;
+        Path db = directory.resolve("db");
+        try (RrdFileWriter files = RrdFileWriter.start(settings(), () -> "8.1.3", (_, _, text) -> lines.add(text))) {
+            files.sampled("pve2-node/n1", "1:2:" + now + ":1:2:3:4:5:6:7:8:9:10:11:12");
+            files.sampled("pve-vm-9.0/100", "1:name:running:0:" + now + ":1:2:3:4:5:6:7:8:9:10:11:12:13:14:15:16:17");
+            files.sampled("pve2-storage/n1/s", now + ":100:50");
+            await("the last file", () -> Files.exists(db.resolve("pve2-storage/n1/s")));
+        }
+        assertThat(lines).isEmpty();
+        assertThat(db.toFile().list()).containsExactlyInAnyOrder("pve2-node", "pve2-vm", "pve2-storage");
+        assertThat(output("rrdtool", "lastupdate", db + "/pve2-node/n1"))
+                .endsWith("netout\n\n" + now + ": 1 2 3 4 5 6 7 8 9 10 11 12\n");
+        assertThat(output("rrdtool", "lastupdate", db + "/pve2-vm/100"))
+                .endsWith("diskwrite\n\n" + now + ": 1 2 3 4 5 6 7 8 9 10\n");
+        assertThat(output("rrdtool", "info", db + "/pve2-vm/100"))
+                .contains("rra[3].pdp_per_row = 720\n", "rra[9].rows = 70\n");
+    }
+
+    @Test
+    void aBurstThatArrivesWhileRrdcachedIsDownIsWrittenLaterInOrder() throws Exception {
+        Path db = Files.createDirectory(directory.resolve("db"));
+        List<String> updates = new ArrayList<>();
+        try (RrdFileWriter files =
+                start(new RrdFileWriter.Settings(db, directory.resolve("socket"), directory + "/no-rrdtool"))) {
+            for (int i = 0; i < 3000; i++) {
+                files.sampled("pve-storage-9.0/n1/s" + i % 1500, (1000 + i) + ":1:2");
+                updates.add("UPDATE " + db + "/pve-storage-9.0/n1/s" + i % 1500 + ' ' + (1000 + i) + ":1:2");
+            }
+            await("the complaint", () -> lines.size() == 1);
+            try (FakeRrdcached daemon = new FakeRrdcached(directory.resolve("socket"), _ -> "0 done\n")) {
+                await("all samples", () -> daemon.lines().contains(updates.getLast()));
+                assertThat(daemon.lines())
+                        .filteredOn(line -> line.startsWith("UPDATE"))
+                        .isEqualTo(updates);
+            }
+        }
+        assertThat(lines).hasSize(1);
+    }
+
+    @Test
+    void aFullBacklogDropsItsOldestSamplesAndSaysSoOnce() throws InterruptedException {
+        SampleBacklog backlog = new SampleBacklog();
+        String text = "x".repeat(4000);
+        assertThat(IntStream.range(0, 10 * SampleBacklog.MAX_BYTES / 4000)
+                        .filter(i -> backlog.add(new SampleBacklog.Entry("" + i, text))))
+                .hasSize(1);
+        assertThat(Integer.parseInt(Objects.requireNonNull(backlog.take()).name()))
+                .isGreaterThan(9 * SampleBacklog.MAX_BYTES / 4000);
     }
 }
