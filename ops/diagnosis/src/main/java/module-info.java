@@ -6,6 +6,7 @@ module org.quorate.diagnosis {
     requires org.quorate.client;
     requires org.quorate.config;
     requires transitive com.fasterxml.jackson.databind;
+    requires jdk.net;
     requires static transitive org.jspecify;
 
     exports org.quorate.diagnosis;

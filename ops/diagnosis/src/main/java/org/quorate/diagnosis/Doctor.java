@@ -48,20 +48,13 @@ public final class Doctor {
      *     unknown
      */
     public static DoctorReport examine(ClusterFacts cluster, boolean everyNodeMustAnswer) {
-        DoctorCheckContext exam = new DoctorCheckContext(cluster, everyNodeMustAnswer, ZoneId.systemDefault());
+        List<String> failures = new ArrayList<>();
+        List<Finding> all = runChecks(cluster, everyNodeMustAnswer, failures);
         List<String> unknown = unknown(cluster);
-        boolean isComplete = cluster.own().facts().unknown().isEmpty();
-        for (HealthCheck check : checks()) {
-            try {
-                exam.run(check);
-            } catch (RuntimeException e) {
-                // Another node can send arbitrary facts. If they break one check, the other checks are still useful.
-                unknown.add(TextFormatting.printable("the check " + check.code() + " has failed: " + e));
-                isComplete = false;
-            }
-        }
-        Map<Boolean, List<Finding>> isNote =
-                exam.findings().stream().collect(Collectors.partitioningBy(each -> each.severity() == Severity.NOTE));
+        unknown.addAll(failures);
+        boolean isComplete = cluster.own().facts().unknown().isEmpty() && failures.isEmpty();
+        Map<Boolean, List<Finding>> isNote = withProvenAdvice(all, cluster, everyNodeMustAnswer).stream()
+                .collect(Collectors.partitioningBy(each -> each.severity() == Severity.NOTE));
         List<Finding> findings = isNote.getOrDefault(false, List.of());
         DoctorReport.Status status;
         if (findings.isEmpty()) {
@@ -74,6 +67,46 @@ public final class Doctor {
         return new DoctorReport(status, findings, isNote.getOrDefault(true, List.of()), unknown);
     }
 
+    private static List<Finding> runChecks(ClusterFacts cluster, boolean everyNodeMustAnswer, List<String> failures) {
+        DoctorCheckContext exam = new DoctorCheckContext(cluster, everyNodeMustAnswer, ZoneId.systemDefault());
+        for (HealthCheck check : checks()) {
+            try {
+                exam.run(check);
+            } catch (RuntimeException e) {
+                // Another node can send arbitrary facts. If they break one check, the other checks are still useful.
+                failures.add(TextFormatting.printable("the check " + check.code() + " has failed: " + e));
+            }
+        }
+        return exam.findings();
+    }
+
+    /**
+     * Withholds all advice that the checks would not give without the unproven answers. An impostor can then cause a false alarm, but
+     * can neither hide a finding nor choose what root is told to do.
+     */
+    private static List<Finding> withProvenAdvice(
+            List<Finding> findings, ClusterFacts cluster, boolean everyNodeMustAnswer) {
+        List<String> unproven = cluster.answers().stream()
+                .filter(NodeQueryResult::unproven)
+                .map(NodeQueryResult::name)
+                .toList();
+        if (unproven.isEmpty()) {
+            return findings;
+        }
+        List<Finding> proven = runChecks(cluster.proven(), everyNodeMustAnswer, new ArrayList<>());
+        String caution = TextFormatting.printable(
+                "No fix is suggested, because this finding depends on the unauthenticated answer of "
+                        + TextFormatting.all(unproven) + ". Log in there, and run 'quorate doctor' as root.");
+        Stream<Finding> shown = findings.stream()
+                .map(finding ->
+                        proven.stream().anyMatch(finding::hasSameFix) ? finding : finding.withoutCommand(caution));
+        Stream<Finding> hidden =
+                proven.stream().filter(finding -> findings.stream().noneMatch(finding::hasSameFix));
+        return Stream.concat(shown, hidden)
+                .sorted(Comparator.comparing(finding -> finding.severity() != Severity.FAILURE))
+                .toList();
+    }
+
     private static List<String> unknown(ClusterFacts cluster) {
         List<String> lines = new ArrayList<>();
         for (NodeQueryResult nodeQueryResult : cluster.answers()) {
@@ -81,6 +114,10 @@ public final class Doctor {
             if (nodeQueryResult.facts() == null) {
                 lines.add("the state of " + node + ": " + nodeQueryResult.failure());
             } else {
+                if (nodeQueryResult.unproven()) {
+                    lines.add("whether the answer of " + node
+                            + " is genuine: it has proven neither the authkey nor its certificate");
+                }
                 nodeQueryResult
                         .facts()
                         .unknown()

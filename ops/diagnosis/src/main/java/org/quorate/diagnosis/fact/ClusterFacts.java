@@ -29,6 +29,19 @@ public record ClusterFacts(
         return id == 0 ? name : name + " (node " + id + ')';
     }
 
+    /** Returns these facts as if the nodes whose answers are unproven had not answered. */
+    public ClusterFacts proven() {
+        return new ClusterFacts(
+                own,
+                answers.stream()
+                        .map(each -> each.unproven()
+                                ? new NodeQueryResult(
+                                        each.id(), each.name(), null, each.address(), "not authenticated", 0)
+                                : each)
+                        .toList(),
+                practice);
+    }
+
     /** Returns the nodes that answered, sorted by id. */
     public List<RespondingNode> nodes() {
         List<RespondingNode> nodes = new ArrayList<>();
@@ -74,6 +87,11 @@ public record ClusterFacts(
     /** Returns whether the node is in the {@linkplain #mainRing main partition}. */
     public boolean isIn(long id) {
         return mainRing().filter(ring -> ring.members().contains(id)).isPresent();
+    }
+
+    /** Returns the host of qnetd according to the local corosync.conf, or an empty string. */
+    public String qnetdHost() {
+        return own.facts().written().text("quorum.device.net.host");
     }
 
     /** Returns the time of collection by the local clock, in ms since the epoch. */

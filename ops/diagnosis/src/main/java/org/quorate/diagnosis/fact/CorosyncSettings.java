@@ -22,6 +22,19 @@ public record CorosyncSettings(Map<String, String> values) {
     private static final int LINKS = 8;
     private static final int FIRST_PORT = 5405;
 
+    /** Hides the command lines of the heuristics, which may contain passwords. That includes those that an older release has sent. */
+    public CorosyncSettings {
+        if (values.keySet().stream().anyMatch(CorosyncSettings::isCommandLine)) {
+            values = new TreeMap<>(values);
+            values.replaceAll((key, value) -> isCommandLine(key) ? "(hidden)" : value);
+        }
+    }
+
+    private static boolean isCommandLine(String key) {
+        return key.startsWith("quorum.device.heuristics.")
+                && !key.matches(".*\\.heuristics\\.(mode|timeout|sync_timeout|interval)");
+    }
+
     /**
      * An entry of the node list.
      *

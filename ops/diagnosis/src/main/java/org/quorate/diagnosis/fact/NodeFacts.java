@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param device {@code null} without a QDevice
  * @param events the logged events, oldest first
  * @param log the last lines of corosync's log, oldest first
+ * @param pveCluster the version of Proxmox's package pve-cluster; empty if it is not installed
  * @param unknown what could not be determined, with the reason. The keys must not change: nodes of other
  *     releases match them, and they are the values of a metric label.
  */
@@ -43,6 +44,7 @@ public record NodeFacts(
         @Nullable QdeviceFacts device,
         List<LoggedEvent> events,
         List<CollectedLogLine> log,
+        String pveCluster,
         Map<String, String> unknown) {
     public static final String RING = "the engine's state";
     public static final String COUNTERS = "the engine's counters";
@@ -77,6 +79,7 @@ public record NodeFacts(
                 null,
                 List.of(),
                 List.of(),
+                "",
                 Map.of(RING, reason, CONF, reason, PROGRAMS, reason));
     }
 

@@ -6,9 +6,22 @@ import org.jspecify.annotations.Nullable;
  * The result of querying one node of the node list.
  *
  * @param facts the node's facts; {@code null} if it did not answer
- * @param address the address at which it answered, otherwise its first address; always taken from the local node list
+ * @param address the address at which it answered, otherwise its first address; always taken from a local file
  * @param failure why there are no facts
  * @param skewMs the minimum amount by which its clock is ahead of the local clock; negative if it is behind
+ * @param unproven whether the facts may come from an impostor, because the answer was not authenticated
  */
 public record NodeQueryResult(
-        long id, String name, @Nullable NodeFacts facts, String address, String failure, long skewMs) {}
+        long id,
+        String name,
+        @Nullable NodeFacts facts,
+        String address,
+        String failure,
+        long skewMs,
+        boolean unproven) {
+    /** Creates a result whose facts, if it has any, are known to come from that node. */
+    public NodeQueryResult(
+            long id, String name, @Nullable NodeFacts facts, String address, String failure, long skewMs) {
+        this(id, name, facts, address, failure, skewMs, false);
+    }
+}

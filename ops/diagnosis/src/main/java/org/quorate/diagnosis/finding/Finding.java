@@ -20,4 +20,13 @@ public record Finding(
         String headline,
         List<String> evidence,
         String advice,
-        String command) {}
+        String command) {
+    /** Returns whether both findings are of one check, and tell the operator to do the same. */
+    public boolean hasSameFix(Finding other) {
+        return code.equals(other.code) && advice.equals(other.advice) && command.equals(other.command);
+    }
+
+    public Finding withoutCommand(String otherAdvice) {
+        return new Finding(code, severity, stage, node, headline, evidence, otherAdvice, "");
+    }
+}

@@ -51,7 +51,7 @@ public final class FindingBuilder {
     }
 
     Finding finish() {
-        return new Finding(
+        Finding finding = new Finding(
                 check.code(),
                 severity,
                 check.stage(),
@@ -59,6 +59,11 @@ public final class FindingBuilder {
                 TextFormatting.printable(headline),
                 evidence.stream().map(TextFormatting::printable).toList(),
                 TextFormatting.printable(advice),
-                TextFormatting.printable(command));
+                command);
+        // A command in which a character was replaced would act on something else than the check has meant.
+        return TextFormatting.printable(command).equals(command) && command.indexOf('\uFFFD') < 0
+                ? finding
+                : finding.withoutCommand(finding.advice()
+                        + " The command is not shown, because a name in it has unprintable characters.");
     }
 }

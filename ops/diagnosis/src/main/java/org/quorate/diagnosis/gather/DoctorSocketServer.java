@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import jdk.net.ExtendedSocketOptions;
 import org.quorate.diagnosis.fact.ClusterFacts;
 
 /**
@@ -35,27 +37,32 @@ public final class DoctorSocketServer {
 
     private static final int MAX_BUDGET_MS = 10_000;
 
-    private final Function<Boolean, ClusterFactsCollector> surveys;
+    private final Function<RealClusterFactsCollector.Reach, ClusterFactsCollector> surveys;
+    private final BooleanSupplier isForAllUsers;
     private final Consumer<String> complaints;
     private final Semaphore places = new Semaphore(MOST_AT_ONCE);
 
     /**
      * Creates a server.
      *
-     * @param surveys returns a thread-safe collector, given whether other nodes are to be queried
+     * @param surveys returns a thread-safe collector, given how other nodes are to be queried
+     * @param isForAllUsers whether callers other than root are served
      */
-    public DoctorSocketServer(Function<Boolean, ClusterFactsCollector> surveys, Consumer<String> complaints) {
+    public DoctorSocketServer(
+            Function<RealClusterFactsCollector.Reach, ClusterFactsCollector> surveys,
+            BooleanSupplier isForAllUsers,
+            Consumer<String> complaints) {
+        this.isForAllUsers = isForAllUsers;
         this.surveys = surveys;
         this.complaints = complaints;
     }
 
     /** Starts serving in background threads until the returned channel is closed. */
-    public ServerSocketChannel listen(Path socket, boolean isForAllUsers) throws IOException {
+    public ServerSocketChannel listen(Path socket) throws IOException {
         Files.deleteIfExists(socket);
         ServerSocketChannel server =
                 ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket));
-        Files.setPosixFilePermissions(
-                socket, PosixFilePermissions.fromString(isForAllUsers ? "rw-rw-rw-" : "rw-------"));
+        Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw-rw-"));
         Thread.ofPlatform().daemon().name("surveys").start(() -> accept(server));
         return server;
     }
@@ -64,8 +71,12 @@ public final class DoctorSocketServer {
         try {
             while (true) {
                 SocketChannel caller = server.accept();
-                if (places.tryAcquire()) {
-                    Thread.ofPlatform().daemon().name("survey").start(() -> serve(caller));
+                boolean isRoot = caller.getOption(ExtendedSocketOptions.SO_PEERCRED)
+                        .user()
+                        .getName()
+                        .equals("root");
+                if ((isRoot || isForAllUsers.getAsBoolean()) && places.tryAcquire()) {
+                    Thread.ofPlatform().daemon().name("survey").start(() -> serve(caller, isRoot));
                 } else {
                     caller.close();
                 }
@@ -77,11 +88,11 @@ public final class DoctorSocketServer {
         }
     }
 
-    private void serve(SocketChannel caller) {
+    private void serve(SocketChannel caller, boolean isRoot) {
         try (caller) {
             // The timeout closes the channel, which ends a read or write that is waiting for a stopped caller.
             long _ = ProbeDeadline.of(Duration.ofMillis(2 * MAX_BUDGET_MS))
-                    .await(ProbeDeadline.begin("survey", () -> answer(caller)));
+                    .await(ProbeDeadline.begin("survey", () -> answer(caller, isRoot)));
         } catch (IOException callerIsGone) {
             // The caller then collects the facts itself.
         } finally {
@@ -89,14 +100,14 @@ public final class DoctorSocketServer {
         }
     }
 
-    private long answer(SocketChannel caller) throws IOException {
+    private long answer(SocketChannel caller, boolean isRoot) throws IOException {
         ByteBuffer request = ByteBuffer.wrap(Channels.newInputStream(caller).readNBytes(REQUEST_BYTES));
         if (request.capacity() < REQUEST_BYTES) {
             return 0;
         }
         OutputStream out = Channels.newOutputStream(caller);
         out.write('\n');
-        ClusterFactsCollector collector = surveys.apply(request.get() == 1);
+        ClusterFactsCollector collector = surveys.apply(RealClusterFactsCollector.Reach.of(request.get() == 1, isRoot));
         byte[] json = FactsJson.MAPPER.writeValueAsBytes(
                 collector.take(Duration.ofMillis(Math.clamp(request.getInt(), 1000, MAX_BUDGET_MS))));
         out.write(json);

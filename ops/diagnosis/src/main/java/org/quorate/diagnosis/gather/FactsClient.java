@@ -1,122 +1,131 @@
 package org.quorate.diagnosis.gather;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
+import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.NodeQueryResult;
-import org.quorate.host.ApiClient;
-import org.quorate.posix.net.NameResolver;
-import org.quorate.posix.process.UnixAccounts;
+import org.quorate.diagnosis.finding.FixCommandBuilder;
 
-/**
- * Queries one node for its facts, on port 8006 or, failing that, over ssh as root. It does not verify the node's
- * certificate or host key, because the trust anchors are in /etc/pve, which may be the thing that is broken. This is
- * safe because it sends nothing but the query, and treats the answer as untrusted.
- */
+/** Queries one node for its facts, over HTTPS or, failing that, over ssh as root. */
 final class FactsClient {
-    /** The head start that each link has over the next one. */
-    private static final int STAGGER_MS = 100;
-
-    private static final int CONNECT_MS = 1500;
     /** The minimum time that a query over ssh needs to start a JVM on the other node and collect the facts. */
     private static final int LEAST_FOR_SSH_MS = 1500;
 
-    /** Setting up TLS takes a new JVM half a second, so one thread does it, once, while the first connections are opened. */
-    private static final Future<ApiClient> CLIENT = ProbeDeadline.begin("tls", ApiClient::unverified);
+    /** The time that is reserved for returning an unproven answer after a wait for a better one. */
+    private static final int MARGIN_MS = 100;
 
     private FactsClient() {}
 
     /**
-     * Queries a node.
+     * Queries a node of the local node list. The node has at least one address.
      *
-     * @param addresses the node's addresses, from the local node list
+     * @param own the local corosync.conf
+     * @param mayUseSsh whether root has asked; nobody else may cause root's logins on other nodes
      */
-    static NodeQueryResult ask(long id, String name, List<String> addresses, ProbeDeadline probeDeadline) {
-        String address = addresses.isEmpty() ? name : addresses.getFirst();
-        long sentMs = System.currentTimeMillis();
-        String failure;
+    static NodeQueryResult ask(
+            NodePaths site,
+            CorosyncSettings own,
+            CorosyncSettings.ConfiguredNode node,
+            boolean mayUseSsh,
+            ProbeDeadline deadline) {
+        NodeQueryResult result;
         try {
-            address = firstOpen(addresses, ApiClient.PORT, probeDeadline);
-            return answer(id, name, address, byHttps(address, probeDeadline), sentMs);
+            result = new HttpsFactsQuery(site, own, node, deadline.less(MARGIN_MS)).ask();
         } catch (IOException e) {
-            failure = "port " + ApiClient.PORT + ": " + e.getMessage();
+            result = failed(node, String.valueOf(e.getMessage()));
+        }
+        boolean isProven = result.facts() != null && !result.unproven();
+        if (isProven || !mayUseSsh || !ProbeSubprocess.exists("ssh") || deadline.leftMs() <= LEAST_FOR_SSH_MS) {
+            return result;
         }
         try {
-            if (UnixAccounts.effectiveUser() == 0
-                    && ProbeSubprocess.exists("ssh")
-                    && probeDeadline.leftMs() > LEAST_FOR_SSH_MS) {
-                return answer(id, name, address, bySsh(address, probeDeadline), sentMs);
-            }
+            return bySsh(site, node, result, deadline.less(MARGIN_MS));
         } catch (IOException e) {
-            failure += "; ssh: " + e.getMessage();
+            return result.facts() != null ? result : failed(node, result.failure() + "; ssh: " + e.getMessage());
         }
-        return new NodeQueryResult(id, name, null, address, failure, 0);
     }
 
-    private static NodeQueryResult answer(long id, String name, String address, JsonNode answer, long sentMs)
-            throws IOException {
-        long skewMs = FactsResponse.skewMs(answer, sentMs, System.currentTimeMillis());
-        return new NodeQueryResult(id, name, FactsJson.read(answer.path("facts")), address, "", skewMs);
+    private static NodeQueryResult failed(CorosyncSettings.ConfiguredNode node, String failure) {
+        return new NodeQueryResult(
+                node.id(), node.name(), null, node.addresses().firstEntry().getValue(), failure, 0);
     }
 
     /**
-     * Returns the first address that accepts a connection. The addresses are tried in parallel, so that a dead link
-     * does not use up the time.
+     * Parses a response. One is parsed at a time, because the tree of a hostile response can take 20 MB.
+     *
+     * @param pointer the place of the {@link FactsResponse} in the JSON
      */
-    private static String firstOpen(List<String> addresses, int port, ProbeDeadline probeDeadline) throws IOException {
-        CompletableFuture<String> first = new CompletableFuture<>();
-        AtomicInteger left = new AtomicInteger(addresses.size());
-        for (String address : addresses) {
-            Future<Boolean> _ = ProbeDeadline.begin("connecting", () -> {
-                Thread.sleep((long) STAGGER_MS * addresses.indexOf(address));
-                try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-                    if (!first.isDone()) {
-                        socket.connect(new InetSocketAddress(NameResolver.numeric(address), port), CONNECT_MS);
-                    }
-                    return first.complete(address);
-                } catch (IOException e) {
-                    return left.decrementAndGet() == 0 && first.completeExceptionally(e);
+    static NodeQueryResult result(
+            CorosyncSettings.ConfiguredNode node,
+            String address,
+            byte[] body,
+            String pointer,
+            long sentMs,
+            boolean isProven)
+            throws IOException {
+        long receivedMs = System.currentTimeMillis();
+        synchronized (FactsClient.class) {
+            JsonNode answer = FactsJson.parseResponse(body).at(pointer);
+            return new NodeQueryResult(
+                    node.id(),
+                    node.name(),
+                    FactsJson.read(answer.path("facts")),
+                    address,
+                    "",
+                    FactsResponse.skewMs(answer, sentMs, receivedMs),
+                    !isProven);
+        }
+    }
+
+    /** An answer is proven if ssh knows the host key. Otherwise it is still better than none. */
+    private static NodeQueryResult bySsh(
+            NodePaths site, CorosyncSettings.ConfiguredNode node, NodeQueryResult soFar, ProbeDeadline deadline)
+            throws IOException {
+        String name = FixCommandBuilder.name(node.name());
+        // The known hosts are in /etc/pve, and ssh would hang with it.
+        if (!ProbeSubprocess.isStuckOn(site.mount().toString())) {
+            try {
+                return ssh(
+                        node,
+                        soFar.address(),
+                        true,
+                        deadline,
+                        "-oHostKeyAlias=" + name,
+                        "-oGlobalKnownHostsFile=/etc/ssh/ssh_known_hosts " + site.mount() + "/nodes/" + name
+                                + "/ssh_known_hosts");
+            } catch (IOException e) {
+                if (soFar.facts() != null || !String.valueOf(e.getMessage()).contains("Host key verification failed")) {
+                    throw e;
                 }
-            });
+            }
         }
-        return probeDeadline.await(first);
+        return soFar.facts() != null
+                ? soFar
+                : ssh(
+                        node,
+                        soFar.address(),
+                        false,
+                        deadline,
+                        "-oUserKnownHostsFile=/dev/null",
+                        "-oGlobalKnownHostsFile=/dev/null");
     }
 
-    private static JsonNode byHttps(String address, ProbeDeadline probeDeadline) throws IOException {
-        ApiClient.Response response = probeDeadline
-                .await(CLIENT)
-                .send(
-                        address,
-                        "GET",
-                        FactsResponse.PATH,
-                        Map.of(),
-                        Map.of(),
-                        new ApiClient.Limits(
-                                probeDeadline.left(), probeDeadline.left(), ProbeSubprocess.MAX_OUTPUT_BYTES));
-        if (response.status() != HttpURLConnection.HTTP_OK) {
-            throw new IOException(
-                    "HTTP status " + response.status() + ": the service is not quorate-api, or is an older release");
-        }
-        return FactsJson.MAPPER.readTree(response.body()).path("data");
-    }
-
-    private static JsonNode bySsh(String address, ProbeDeadline probeDeadline) throws IOException {
-        return FactsJson.MAPPER.readTree(ProbeSubprocess.output(
-                probeDeadline,
-                "ssh",
+    private static NodeQueryResult ssh(
+            CorosyncSettings.ConfiguredNode node,
+            String address,
+            boolean isStrict,
+            ProbeDeadline deadline,
+            String... options)
+            throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(options));
+        arguments.addAll(List.of(
+                "-oStrictHostKeyChecking=" + (isStrict ? "yes" : "no"),
                 "-oBatchMode=yes",
                 "-oConnectTimeout=1",
-                "-oStrictHostKeyChecking=no",
-                "-oUserKnownHostsFile=/dev/null",
                 "-oForwardAgent=no",
                 "-oLogLevel=ERROR",
                 "-l",
@@ -124,10 +133,8 @@ final class FactsClient {
                 "--",
                 address,
                 "quorate doctor --facts"));
-    }
-
-    /** Loads the TLS classes by creating the first message of a handshake. */
-    static void warmUp() throws IOException {
-        ProbeDeadline.of(Duration.ofMinutes(5)).await(CLIENT).warmUp();
+        long sentMs = System.currentTimeMillis();
+        String output = ProbeSubprocess.output(deadline, "ssh", arguments.toArray(String[]::new));
+        return result(node, address, output.getBytes(UTF_8), "", sentMs, isStrict);
     }
 }

@@ -4,13 +4,14 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,28 @@ import org.quorate.diagnosis.fact.NodeFacts;
 public final class FactsJson {
     public static final ObjectMapper MAPPER = mapper();
 
+    /** The size of the largest response of another node. That of a node with 2000 events has about a quarter of it. */
+    static final int MAX_RESPONSE_BYTES = 2 << 20;
+
+    /** A tree of JSON needs up to 100 bytes of heap for a token, whereas the text needs only two. */
+    private static final ObjectMapper BOUNDED = new ObjectMapper(JsonFactory.builder()
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxTokenCount(200_000).build())
+            .build());
+
     private FactsJson() {}
+
+    /** Parses the response of another node, and refuses one that would need much memory. */
+    static JsonNode parseResponse(byte[] bytes) throws IOException {
+        if (bytes.length > MAX_RESPONSE_BYTES) {
+            throw new IOException("the response is larger than " + MAX_RESPONSE_BYTES + " bytes");
+        }
+        try {
+            return BOUNDED.readTree(bytes);
+        } catch (JsonProcessingException e) {
+            throw new IOException("the response is malformed: " + e.getOriginalMessage(), e);
+        }
+    }
 
     private static ObjectMapper mapper() {
         ObjectMapper mapper = new ObjectMapper()
@@ -54,7 +76,7 @@ public final class FactsJson {
     }
 
     /**
-     * Parses the facts of a node.
+     * Parses the facts of a node, after removing the events of unknown kinds from the JSON.
      *
      * @throws IOException if the JSON does not contain valid facts
      */
@@ -62,14 +84,13 @@ public final class FactsJson {
         if (!json.isObject()) {
             throw new IOException("the response contains no facts");
         }
-        ObjectNode known = json.deepCopy();
         List<String> kinds =
                 Stream.of(LoggedEvent.Kind.values()).map(Enum::name).toList();
-        if (known.get("events") instanceof ArrayNode events) {
+        if (json.get("events") instanceof ArrayNode events) {
             events.removeIf(event -> !kinds.contains(event.path("kind").asText()));
         }
         try {
-            return MAPPER.treeToValue(known, NodeFacts.class);
+            return MAPPER.treeToValue(json, NodeFacts.class);
         } catch (JsonProcessingException e) {
             throw new IOException("the response is malformed: " + e.getOriginalMessage(), e);
         }

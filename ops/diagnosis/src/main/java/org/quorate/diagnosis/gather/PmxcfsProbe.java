@@ -3,10 +3,13 @@ package org.quorate.diagnosis.gather;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.host.StandardPaths;
@@ -25,7 +28,7 @@ final class PmxcfsProbe {
             timeout 1.2 cat "$0/.members" >/dev/null || { [ $? = 124 ] && echo silent; exit; }
             cd "$0" && stat -c %A local && printf '\\0' && cat .members || exit
             printf '\\0'; cat corosync.conf
-            printf '\\0'; ls nodes
+            printf '\\0'; find nodes -mindepth 1 -maxdepth 1 ! -name '.*' -printf '%f/'
             printf '\\0'; cat .vmlist
             printf '\\0'; cat priv/joining
             true
@@ -47,22 +50,41 @@ final class PmxcfsProbe {
             return Optional.of(closed(nodePaths, PmxcfsFacts.State.SILENT));
         }
         try {
-            String told = ProbeSubprocess.output(
-                    probeDeadline.less(100),
-                    "sh",
-                    "-c",
-                    SCRIPT,
-                    nodePaths.mount().toString());
-            return Optional.of(
-                    told.equals("silent\n")
-                            ? closed(nodePaths, PmxcfsFacts.State.SILENT)
-                            : open(nodePaths, told.split(SEPARATOR, -1)));
+            return Optional.of(inspect(nodePaths, probeDeadline));
         } catch (IOException failed) {
             if (String.valueOf(failed.getMessage()).contains("not connected")) {
                 return Optional.of(closed(nodePaths, PmxcfsFacts.State.STALE));
             }
             throw failed;
         }
+    }
+
+    static PmxcfsFacts inspect(NodePaths nodePaths, ProbeDeadline probeDeadline) throws IOException {
+        String told = ProbeSubprocess.output(
+                probeDeadline.less(100), "sh", "-c", SCRIPT, nodePaths.mount().toString());
+        return told.equals("silent\n")
+                ? closed(nodePaths, PmxcfsFacts.State.SILENT)
+                : open(nodePaths, told.split(SEPARATOR, -1));
+    }
+
+    /**
+     * Returns the first of these files of the mount that exists. A child process reads it, because the mount may hang.
+     *
+     * @param names paths relative to the mount
+     */
+    static String firstOf(NodePaths nodePaths, ProbeDeadline probeDeadline, String... names) throws IOException {
+        String mount = nodePaths.mount().toString();
+        if (ProbeSubprocess.isStuckOn(mount)) {
+            throw new IOException(mount + " does not answer");
+        }
+        // A process that hangs is remembered by its last argument, which is therefore the mount.
+        List<String> arguments = new ArrayList<>(List.of(
+                "-c",
+                "for mount; do :; done; cd \"$mount\" && for file; do [ -f \"$file\" ] && exec cat -- \"$file\"; done",
+                "-"));
+        arguments.addAll(List.of(names));
+        arguments.add(mount);
+        return ProbeSubprocess.output(probeDeadline, "sh", arguments.toArray(String[]::new));
     }
 
     private static PmxcfsFacts open(NodePaths nodePaths, String[] parts) throws IOException {
@@ -76,7 +98,8 @@ final class PmxcfsProbe {
                 .forEachEntry(
                         (name, node) -> online.put(name, node.path("online").asInt() != 0));
         Map<String, Integer> guests = new TreeMap<>();
-        parts[3].lines().forEach(name -> guests.put(name, 0));
+        // The names are separated by slashes, because they may contain newlines.
+        Stream.of(parts[3].split("/")).filter(name -> !name.isEmpty()).forEach(name -> guests.put(name, 0));
         FactsJson.MAPPER
                 .readTree(parts[4])
                 .path("ids")

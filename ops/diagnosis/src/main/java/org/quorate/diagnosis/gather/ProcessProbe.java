@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.gather;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -7,12 +9,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.diagnosis.fact.CpuAndMemoryFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
+import org.quorate.posix.process.UnixAccounts;
 
 /** Reads the state of a node's processes, and of the machine that they run on. */
 final class ProcessProbe {
     private static final Path PROC = Path.of("/proc");
     /** USER_HZ is 100 on every architecture that Quorate runs on. */
     private static final int TICK_MS = 10;
+
+    private static final int SETUID = 04000;
 
     // These are field numbers in /proc/PID/stat, counted from the state field.
     private static final int USER_TICKS = 11;
@@ -44,11 +49,34 @@ final class ProcessProbe {
         for (String pid : ProcAndSysFiles.names(PROC)) {
             String name = Character.isDigit(pid.charAt(0)) ? ProcAndSysFiles.text(PROC.resolve(pid, "comm")) : "";
             if (names.contains(name)
+                    && isTrusted(PROC.resolve(pid), UnixAccounts.effectiveUser())
                     && List.of("", network).contains(ProcAndSysFiles.target(PROC.resolve(pid, "ns/net")))) {
                 pids.put(name, Long.valueOf(pid));
             }
         }
         return pids;
+    }
+
+    /**
+     * Returns whether root, the given user or the unit of a cluster service has started a process. Any user can choose the name of a
+     * process, even that of a setuid program that then becomes root's.
+     */
+    static boolean isTrusted(Path process, long ownUser) {
+        String status = ProcAndSysFiles.text(process.resolve("status"));
+        long realUser = ProcAndSysFiles.number(status, "Uid");
+        boolean isService = ProcAndSysFiles.text(process.resolve("cgroup"))
+                .lines()
+                .anyMatch(line -> line.matches("[^/]*/system\\.slice/(corosync|pve-cluster)\\.service"));
+        return isService
+                || (!status.isEmpty() && (realUser == 0 || realUser == ownUser) && !isSetuid(process.resolve("exe")));
+    }
+
+    private static boolean isSetuid(Path program) {
+        try {
+            return ((int) Files.getAttribute(program, "unix:mode") & SETUID) != 0;
+        } catch (IOException hiddenFromThisUser) {
+            return false;
+        }
     }
 
     static Optional<ProcessFacts> program(String name, long pid) {

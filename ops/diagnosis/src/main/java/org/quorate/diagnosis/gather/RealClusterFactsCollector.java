@@ -22,11 +22,23 @@ import org.quorate.host.HostName;
 /** Collects the facts of the cluster that this machine belongs to. It is thread-safe. */
 public final class RealClusterFactsCollector implements ClusterFactsCollector {
     private final NodeFactsCollector nodeFactsCollector;
-    private final boolean asksOthers;
+    private final Reach reach;
 
-    public RealClusterFactsCollector(NodeFactsCollector collector, boolean asksOthers) {
+    /** How the other nodes are queried. */
+    public enum Reach {
+        THIS_NODE,
+        HTTPS,
+        HTTPS_AND_SSH;
+
+        /** Only root's own request may cause ssh logins. */
+        public static Reach of(boolean asksOthers, boolean isForRoot) {
+            return !asksOthers ? THIS_NODE : isForRoot ? HTTPS_AND_SSH : HTTPS;
+        }
+    }
+
+    public RealClusterFactsCollector(NodeFactsCollector collector, Reach reach) {
         this.nodeFactsCollector = collector;
-        this.asksOthers = asksOthers;
+        this.reach = reach;
     }
 
     @Override
@@ -38,7 +50,7 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector {
         // Query the nodes in corosync.conf while the local facts are being collected. Nodes that only the running
         // corosync or /etc/pve knows are queried afterwards.
         CorosyncSettings written = conf.settings();
-        ask(written.nodes(), asked, probeDeadline);
+        ask(written.nodes(), written, asked, probeDeadline);
         NodeFacts facts;
         try {
             facts = probeDeadline.less(-500).await(gathering);
@@ -47,7 +59,7 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector {
                     nodeFactsCollector.site().nodeName(), System.currentTimeMillis(), String.valueOf(e.getMessage()));
         }
         List<CorosyncSettings.ConfiguredNode> listed = listed(facts, written);
-        ask(listed, asked, probeDeadline);
+        ask(listed, written, asked, probeDeadline);
         RespondingNode own = own(facts, listed);
         List<NodeQueryResult> answers =
                 new ArrayList<>(List.of(new NodeQueryResult(own.id(), own.name(), facts, "", "", 0)));
@@ -72,7 +84,7 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector {
             ClusterFacts _ = FactsJson.MAPPER
                     .readerFor(ClusterFacts.class)
                     .readValue(FactsJson.MAPPER.writeValueAsBytes(cluster));
-            FactsClient.warmUp();
+            HttpsFactsQuery.warmUp();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -86,9 +98,11 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector {
 
     private void ask(
             List<CorosyncSettings.ConfiguredNode> nodes,
+            CorosyncSettings written,
             Map<Long, Future<NodeQueryResult>> asked,
             ProbeDeadline probeDeadline) {
-        for (CorosyncSettings.ConfiguredNode node : asksOthers ? nodes : List.<CorosyncSettings.ConfiguredNode>of()) {
+        for (CorosyncSettings.ConfiguredNode node :
+                reach != Reach.THIS_NODE ? nodes : List.<CorosyncSettings.ConfiguredNode>of()) {
             if (!asked.containsKey(node.id())
                     && !isThisMachine(node)
                     && !node.addresses().isEmpty()) {
@@ -97,9 +111,10 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector {
                         ProbeDeadline.begin(
                                 "asking",
                                 () -> FactsClient.ask(
-                                        node.id(),
-                                        node.name(),
-                                        List.copyOf(node.addresses().values()),
+                                        nodeFactsCollector.site(),
+                                        written,
+                                        node,
+                                        reach == Reach.HTTPS_AND_SSH,
                                         probeDeadline.less(50))));
             }
         }
@@ -153,7 +168,9 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector {
                         nodeQueryResult.name(),
                         null,
                         nodeQueryResult.address(),
-                        "it belongs to the cluster '" + name + '\'',
+                        nodeQueryResult.unproven()
+                                ? "it claims to belong to another cluster"
+                                : "it belongs to the cluster '" + name + '\'',
                         0)
                 : nodeQueryResult;
     }

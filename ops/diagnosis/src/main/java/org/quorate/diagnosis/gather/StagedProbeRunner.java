@@ -21,6 +21,7 @@ import org.quorate.diagnosis.gather.ProbeExecutor.PendingProbe;
 import org.quorate.diagnosis.history.CodedLogLine;
 import org.quorate.diagnosis.history.LogEventExtractor;
 import org.quorate.host.ProductVersion;
+import org.quorate.host.ProxmoxVersion;
 
 /**
  * Runs all probes of a node once. It has three stages, each of which starts the probes that need the results of the
@@ -43,7 +44,8 @@ final class StagedProbeRunner {
             PendingProbe<Optional<PmxcfsFacts>> tree,
             PendingProbe<List<SystemdUnitFacts>> units,
             PendingProbe<List<InterfaceFacts>> adapters,
-            PendingProbe<List<ProcessFacts>> programs) {}
+            PendingProbe<List<ProcessFacts>> programs,
+            PendingProbe<String> pveCluster) {}
 
     /** What corosync.conf and the process list say, and the probes that need it. */
     private record SecondStage(
@@ -122,7 +124,8 @@ final class StagedProbeRunner {
                 probeExecutor.ask(NodeFacts.TREE, () -> PmxcfsProbe.read(nodePaths, whole)),
                 probeExecutor.askIf(isMachine, NodeFacts.UNITS, () -> SystemdUnitProbe.read(whole), List.of()),
                 probeExecutor.askIf(isMachine, "the interfaces", InterfaceProbe::read, List.of()),
-                probeExecutor.ask(NodeFacts.PROGRAMS, () -> ProcessProbe.read(nodePaths)));
+                probeExecutor.ask(NodeFacts.PROGRAMS, () -> ProcessProbe.read(nodePaths)),
+                probeExecutor.askIf(isMachine, "the version of pve-cluster", ProxmoxVersion::ofPveCluster, ""));
     }
 
     private SecondStage startSecondStage(FirstStage first) {
@@ -202,6 +205,7 @@ final class StagedProbeRunner {
                 third.device().or(Optional.empty(), whole).orElse(null),
                 lastOf(LogEventExtractor.ofCoded(log), MAX_EVENTS),
                 lastOf(log, LOG_LINES).stream().map(CodedLogLine::line).toList(),
+                first.pveCluster().or("", whole),
                 probeExecutor.takeUnknown());
     }
 

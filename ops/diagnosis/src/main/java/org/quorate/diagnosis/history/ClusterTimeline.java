@@ -60,15 +60,15 @@ public final class ClusterTimeline {
         seen.sort(Comparator.comparingLong(Seen::atMs));
     }
 
-    /** Returns the timeline, oldest entry first. */
+    /** Returns the timeline, oldest entry first. It leaves out what may come from an impostor. */
     public static List<Entry> of(ClusterFacts cluster) {
-        return new ClusterTimeline(cluster).buildEntries();
+        return new ClusterTimeline(cluster.proven()).buildEntries();
     }
 
     /** Returns the nodes whose events could not be read, with the reason. */
     public static Map<Long, String> missing(ClusterFacts cluster) {
         Map<Long, String> missing = new TreeMap<>();
-        for (NodeQueryResult nodeQueryResult : cluster.answers()) {
+        for (NodeQueryResult nodeQueryResult : cluster.proven().answers()) {
             String why = nodeQueryResult.facts() == null
                     ? nodeQueryResult.failure()
                     : nodeQueryResult.facts().unknown().get(NodeFacts.HISTORY);

@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -54,6 +56,7 @@ public final class FakeClusterFacts {
     private final List<Long> ids;
     private final Map<Long, JsonNode> nodes = new TreeMap<>();
     private final Map<Long, List<CollectedLogLine>> logs = new HashMap<>();
+    private final Set<Long> unproven = new HashSet<>();
     private final Map<Long, Long> skews = new HashMap<>();
 
     public FakeClusterFacts(int count) {
@@ -189,6 +192,7 @@ public final class FakeClusterFacts {
                 null,
                 List.of(),
                 List.of(),
+                "",
                 Map.of());
     }
 
@@ -275,6 +279,12 @@ public final class FakeClusterFacts {
         return this;
     }
 
+    /** Makes the node's answer unauthenticated. */
+    public FakeClusterFacts unproven(long id) {
+        unproven.add(id);
+        return this;
+    }
+
     public FakeClusterFacts skew(long id, long millis) {
         skews.put(id, millis);
         return this;
@@ -297,7 +307,8 @@ public final class FakeClusterFacts {
                         facts,
                         address(id, 0),
                         facts == null ? "no route" : "",
-                        skews.getOrDefault(id, 0L)));
+                        skews.getOrDefault(id, 0L),
+                        unproven.contains(id)));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -70,4 +70,23 @@ class ConfigFileProbeTest {
                 directory.resolve("config.db"),
                 new NodePaths.LocalClusterNode("node7", directory, directory, Map::of));
     }
+
+    @Test
+    void theCommandLinesOfHeuristicsAreHidden() {
+        CorosyncSettings settings = ConfigFileProbe.settings(CONF + """
+                quorum {
+                  device {
+                    heuristics {
+                      mode: on
+                      exec_db: /usr/bin/mysql -psecret
+                      exce_misspelled: /usr/bin/mysql -psecret
+                    }
+                  }
+                }
+                """);
+        assertThat(settings.values())
+                .containsEntry("quorum.device.heuristics.mode", "on")
+                .containsEntry("quorum.device.heuristics.exec_db", "(hidden)");
+        assertThat(settings.toString()).doesNotContain("secret");
+    }
 }

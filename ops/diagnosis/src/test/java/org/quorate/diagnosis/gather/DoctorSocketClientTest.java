@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.posix.process.UnixAccounts;
 
 class DoctorSocketClientTest {
     private final ClusterFacts served = new FakeClusterFacts(3).facts();
@@ -22,8 +23,14 @@ class DoctorSocketClientTest {
     @Test
     void whatTheServiceFindsArrivesWhole(@TempDir Path directory) throws IOException {
         Path socket = directory.resolve("s");
-        try (var _ = new DoctorSocketServer(asksOthers -> _ -> asksOthers ? served : own, Assertions::fail)
-                .listen(socket, false)) {
+        try (var _ = new DoctorSocketServer(
+                        reach -> _ ->
+                                reach == RealClusterFactsCollector.Reach.of(true, UnixAccounts.effectiveUser() == 0)
+                                        ? served
+                                        : own,
+                        () -> true,
+                        Assertions::fail)
+                .listen(socket)) {
             DoctorSocketClient survey = new DoctorSocketClient(socket, true, _ -> own);
             // The client correctly falls back if the server is slow to greet, so try several times.
             assertThat(Stream.generate(() -> survey.take(Duration.ofMinutes(1)))

@@ -1,6 +1,8 @@
 package org.quorate.diagnosis.gather;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -26,5 +28,12 @@ class FactsJsonTest {
         ObjectNode json = FactsJson.MAPPER.valueToTree(machines);
         assertThat(FactsJson.MAPPER.treeToValue(json.without("practice"), ClusterFacts.class))
                 .isEqualTo(machines);
+    }
+
+    @Test
+    void aResponseThatWouldFillTheHeapIsRefused() {
+        assertThatThrownBy(() -> FactsJson.parseResponse(("[" + "{},".repeat(500_000) + "1]").getBytes(UTF_8)))
+                .hasMessageContaining("Token count");
+        assertThatThrownBy(() -> FactsJson.parseResponse(new byte[16 << 20])).hasMessageContaining("larger than");
     }
 }

@@ -2,7 +2,6 @@ package org.quorate.diagnosis.check.conf;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.diagnosis.fact.ConfigFileFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
@@ -26,9 +25,8 @@ public final class NameResolutionMismatchCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        Set<String> names = new TreeSet<>();
-        exam.nodes().forEach(node -> names.addAll(resolved(node).keySet()));
-        for (String name : names) {
+        // The command edits /etc/hosts, so only the local file may say which names there are.
+        for (String name : new TreeSet<>(resolved(exam.cluster().own()).keySet())) {
             for (NodeMismatch nodeMismatch : NodeMismatch.among(
                     exam.nodes(), node -> meaning(node, name), address -> !address.matches("nothing|127\\..*|::1"))) {
                 RespondingNode node = nodeMismatch.node();

@@ -49,7 +49,7 @@ public final class NodeAddressChangedCheck extends HealthCheck {
                                     + exam.cluster().title(link.node()) + " at the old address")
                             .suggestFix(
                                     "Make the name resolve to the old address on all nodes."
-                                            + " To change a node's address, use 'pvecm address change'.",
+                                            + " To change a node's address, use 'quorate pvecm address change'.",
                                     exam.nodes().stream()
                                             .map(each -> exam.commands()
                                                     .on(

@@ -34,7 +34,7 @@ public final class NodeListMismatchCheck extends HealthCheck {
                         .because("the node was removed, or the other nodes have not learned of its join")
                         .explains(AffectedComponent.conf(whole.node().id()))
                         .suggestFix(
-                                "If the node was removed, run 'pvecm leave' on it to make it a standalone machine.");
+                                "If the node was removed, run 'quorate pvecm leave' on it to make it a standalone machine.");
                 continue;
             }
             Set<String> own = entries(whole.node().facts().written());

@@ -33,7 +33,7 @@ public final class UnfinishedKeyRotationCheck extends HealthCheck {
         if (!names.isEmpty() && !isRunning) {
             exam.report(Severity.WARNING, 0, "a rotation of the authkey is not finished, so the old key still works")
                     .because("corosync.conf sets totem.secondary_keyfile on " + TextFormatting.all(names))
-                    .suggestFix("Repeat the rotation when all nodes are online.", "pvecm rotate authkey");
+                    .suggestFix("Repeat the rotation when all nodes are online.", "quorate pvecm rotate authkey");
         }
     }
 }

@@ -39,10 +39,16 @@ public final class QdeviceCertificateExpiryCheck extends HealthCheck {
                         .because("its expiry date is " + Instant.ofEpochMilli(device.certificateEndsMs()))
                         .suggestFix(
                                 "Set up the QDevice again while all nodes are online.",
-                                "pvecm qdevice remove",
-                                "pvecm qdevice setup "
-                                        + TextFormatting.quoted(device.host().replaceFirst("^-", "_")));
+                                commands(exam.cluster().qnetdHost()));
             }
         }
+    }
+
+    private static String[] commands(String host) {
+        return host.isEmpty()
+                ? new String[0]
+                : new String[] {
+                    "pvecm qdevice remove", "pvecm qdevice setup " + TextFormatting.quoted(host.replaceFirst("^-", "_"))
+                };
     }
 }

@@ -41,9 +41,15 @@ public final class QnetdUnreachableCheck extends HealthCheck {
                                     "from " + node.name() + " to TCP port " + device.port() + ": " + obstacle(node))
                             .toList());
             cut.forEach(node -> findingBuilder.explains(AffectedComponent.device(node.id())));
-            findingBuilder.suggestFix(
-                    "Start corosync-qnetd. If it is already running, open that port in the firewalls in between.",
-                    "ssh " + TextFormatting.quoted("root@" + device.host()) + " systemctl start corosync-qnetd");
+            String advice =
+                    "Start corosync-qnetd. If it is already running, open that port in the firewalls in between.";
+            String host = exam.cluster().qnetdHost();
+            if (host.isEmpty()) {
+                findingBuilder.suggestFix(advice);
+            } else {
+                findingBuilder.suggestFix(
+                        advice, "ssh " + TextFormatting.quoted("root@" + host) + " systemctl start corosync-qnetd");
+            }
         }
     }
 

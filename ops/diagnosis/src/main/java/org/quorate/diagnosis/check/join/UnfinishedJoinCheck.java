@@ -45,9 +45,16 @@ public final class UnfinishedJoinCheck extends HealthCheck {
                 pmxcfsFacts.settings().nodes().stream()
                         .filter(each -> each.name().equals(pmxcfsFacts.joining()))
                         .forEach(each -> findingBuilder.explains(AffectedComponent.node(each.id())));
-                findingBuilder.suggestFix(
-                        "Remove the node from the node list, then join it again.",
-                        "pvecm delnode " + FixCommandBuilder.name(pmxcfsFacts.joining()));
+                // Only the local /etc/pve may name the node to be removed.
+                PmxcfsFacts own = exam.cluster().own().facts().tree();
+                if (own != null && own.joining().equals(pmxcfsFacts.joining())) {
+                    findingBuilder.suggestFix(
+                            "Remove the node from the node list, then join it again.",
+                            "pvecm delnode " + FixCommandBuilder.name(own.joining()));
+                } else {
+                    findingBuilder.suggestFix(
+                            "Run the doctor on " + node.name() + ", whose /etc/pve records the join.");
+                }
             }
         }
     }

@@ -39,8 +39,8 @@ public final class SharedInterfaceCheck extends HealthCheck {
                                 .distinct()
                                 .toList())
                         .suggestFix(
-                                "Add a link on dedicated interfaces with 'pvecm address add'. This command shows its usage.",
-                                "pvecm help address add");
+                                "Add a link on dedicated interfaces with 'quorate pvecm address add'. This command shows its usage.",
+                                "quorate pvecm help address add");
             }
         }
     }

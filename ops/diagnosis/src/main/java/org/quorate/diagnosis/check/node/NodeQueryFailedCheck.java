@@ -15,8 +15,9 @@ public final class NodeQueryFailedCheck extends HealthCheck {
 
     public NodeQueryFailedCheck() {
         super("QR-NODE-010", DoctorCheckStage.RISK, "A node could not be queried", """
-                With --cluster, every node must report its state, either through the quorate-api service on port
-                8006 or over ssh as root. Problems that are visible only on that node remain unknown.
+                With --cluster, every node must report its state, either through the quorate-api service or over
+                ssh as root. The service has TCP port 8006, or 5999 on Proxmox VE. Problems that are visible only on
+                that node remain unknown.
                 """);
     }
 
@@ -34,10 +35,10 @@ public final class NodeQueryFailedCheck extends HealthCheck {
                     // A service that has just started, on that node or on this one, can miss the deadline.
                     finding.suggestFix(
                             "Run the doctor again, because a busy or restarted node answers late."
-                                    + " If this persists, check that quorate-api runs on that node, and that its TCP port 8006 is open.");
+                                    + " If this persists, check that quorate-api runs on that node, and that its TCP port is open (8006, or 5999 on Proxmox VE).");
                 } else {
                     finding.suggestFix(
-                            "Start quorate-api on that node, and open its TCP port 8006.",
+                            "Start quorate-api on that node, and open its TCP port (8006, or 5999 on Proxmox VE).",
                             exam.commands().on(nodeQueryResult.id(), "systemctl restart quorate-api"));
                 }
             }

@@ -14,7 +14,7 @@ class UnfinishedKeyRotationCheckTest {
     @Test
     void anInterruptedRotationIsAWarning() {
         Finding finding = facts.first(new UnfinishedKeyRotationCheck(), Severity.WARNING);
-        assertThat(finding.command()).isEqualTo("pvecm rotate authkey");
+        assertThat(finding.command()).isEqualTo("quorate pvecm rotate authkey");
     }
 
     @Test

@@ -14,9 +14,10 @@ class QdeviceCertificateExpiryCheckTest {
     @Test
     void tenDaysLeft() {
         Finding finding = fakeClusterFacts
+                .confAll("quorum.device.net.host", "local-name")
                 .set(1, "/device", new QdeviceFacts("witness", 5403, "", FakeClusterFacts.NOW + 10 * 86_400_000L))
                 .first(new QdeviceCertificateExpiryCheck(), Severity.WARNING);
         assertThat(finding.headline()).contains("expires in 10 days");
-        assertThat(finding.command()).isEqualTo("pvecm qdevice remove && pvecm qdevice setup witness");
+        assertThat(finding.command()).isEqualTo("pvecm qdevice remove && pvecm qdevice setup local-name");
     }
 }

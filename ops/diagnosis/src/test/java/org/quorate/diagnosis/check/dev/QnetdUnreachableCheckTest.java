@@ -14,9 +14,10 @@ class QnetdUnreachableCheckTest {
     @Test
     void noConnection() {
         Finding finding = fakeClusterFacts
+                .confAll("quorum.device.net.host", "local-name")
                 .all("/device", new QdeviceFacts("witness", 5403, "Connection refused", 0))
                 .first(new QnetdUnreachableCheck(), Severity.WARNING);
         assertThat(finding.headline()).contains("server (qnetd) witness is unreachable");
-        assertThat(finding.command()).isEqualTo("ssh root@witness systemctl start corosync-qnetd");
+        assertThat(finding.command()).isEqualTo("ssh root@local-name systemctl start corosync-qnetd");
     }
 }

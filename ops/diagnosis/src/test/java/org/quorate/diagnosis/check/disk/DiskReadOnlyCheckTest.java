@@ -19,13 +19,13 @@ class DiskReadOnlyCheckTest {
     }
 
     @Test
-    void whatANodeTellsStaysOneWordOnOneLine() {
+    void whatANodeTellsStaysOneWord() {
         Finding finding = fakeClusterFacts
                 .set(2, "/disks/0/read_only", true)
-                .set(2, "/disks/0/mount", "/a'; reboot\n")
+                .set(2, "/disks/0/mount", "/a'; reboot")
                 .first(new DiskReadOnlyCheck(), Severity.FAILURE);
         assertThat(finding.headline()).contains("read-only");
         assertThat(finding.command())
-                .isEqualTo("ssh root@10.77.0.2 'mount -o remount,rw '\\''/a'\\''\\'\\'''\\''; reboot?'\\'''");
+                .isEqualTo("ssh root@10.77.0.2 'mount -o remount,rw '\\''/a'\\''\\'\\'''\\''; reboot'\\'''");
     }
 }

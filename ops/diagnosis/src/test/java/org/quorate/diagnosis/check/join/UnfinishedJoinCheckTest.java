@@ -26,4 +26,11 @@ class UnfinishedJoinCheckTest {
         assertThat(finding.headline()).contains("join of pvhp4");
         assertThat(finding.command()).isEqualTo("pvecm delnode pvhp4");
     }
+
+    @Test
+    void anotherNodeCannotNameTheNodeToBeRemoved() {
+        Finding finding =
+                fakeClusterFacts.set(2, "/tree/joining", "pvhp3").first(new UnfinishedJoinCheck(), Severity.WARNING);
+        assertThat(finding.command()).isEmpty();
+    }
 }
