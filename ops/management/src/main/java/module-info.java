@@ -18,6 +18,7 @@ module org.quorate.management {
     requires static org.bouncycastle.provider;
 
     exports org.quorate.management;
+    exports org.quorate.management.access;
     exports org.quorate.management.api;
     exports org.quorate.management.change;
     exports org.quorate.management.conf;

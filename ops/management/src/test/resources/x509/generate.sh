@@ -47,3 +47,9 @@ for key in rsa pkcs1 sec1 ec ed25519 ed448 pss; do
 done
 openssl pkey -in rsa.key -aes128 -passout pass:secret >encrypted.key
 openssl pkey -in rsa.key -traditional -aes128 -passout pass:secret >encrypted-pkcs1.key
+
+claim=PVE:root@pam:6B49D200
+for signer in '-sha1 -sign rsa.key' '-sha256 -sign rsa.key' '-sha1 -sign pkcs1.key'; do
+    # shellcheck disable=SC2086 # several words
+    echo "$claim::$(printf %s $claim | openssl dgst $signer | base64 -w 0)"
+done >tickets.txt

@@ -25,7 +25,7 @@ final class ApiTaskRunner {
         void run(OperatorConsole operator) throws IOException;
     }
 
-    private record Task(List<String> lines, CompletableFuture<String> end) {}
+    private record Task(List<String> lines, CompletableFuture<String> end, ObjectNode description) {}
 
     private final ManagedHost managedHost;
     private final OperatorConsole log;
@@ -51,7 +51,16 @@ final class ApiTaskRunner {
                         type,
                         id,
                         LoginTickets.ROOT);
-        Task task = new Task(new CopyOnWriteArrayList<>(), new CompletableFuture<>());
+        Task task = new Task(
+                new CopyOnWriteArrayList<>(),
+                new CompletableFuture<>(),
+                ApiJson.object()
+                        .put("upid", upid)
+                        .put("node", managedHost.name())
+                        .put("type", type)
+                        .put("id", id)
+                        .put("user", LoginTickets.ROOT)
+                        .put("starttime", managedHost.time().instant().getEpochSecond()));
         tasks.put(upid, task);
         if (tasks.size() > KEPT) {
             tasks.pollFirstEntry();
@@ -71,6 +80,15 @@ final class ApiTaskRunner {
             }
         });
         return upid;
+    }
+
+    /** Lists the tasks, newest first. Those that have finished have a status. */
+    synchronized List<ObjectNode> list() {
+        return tasks.sequencedValues().reversed().stream()
+                .map(task -> task.end.isDone()
+                        ? task.description.deepCopy().put("status", task.end.join())
+                        : task.description.deepCopy())
+                .toList();
     }
 
     JsonNode status(String upid) throws OperationException {

@@ -2,20 +2,20 @@ package org.quorate.management.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.quorate.host.ProductVersion;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
-import org.quorate.management.ValidatedParameters;
+import org.quorate.management.access.ApiTokens;
+import org.quorate.management.access.UserConfig;
+import org.quorate.management.api.RequestTable.AccessLevel;
+import org.quorate.management.api.RequestTable.Route;
 import org.quorate.management.change.ClusterCreation;
 import org.quorate.management.change.ConfigRolloutVerifier;
 import org.quorate.management.change.NodeRemoval;
@@ -40,81 +40,68 @@ public final class ClusterApi {
     /** The user name of a request that carries no ticket. */
     public static final String NOBODY = "";
 
-    /** Who may make a request. Root may make every request. */
-    private enum AccessLevel {
-        ROOT,
-        INVITED,
-        /** No login is needed, because the request authenticates itself. */
-        ANYBODY
-    }
-
-    @FunctionalInterface
-    private interface Handler {
-        @Nullable
-        Object to(ValidatedParameters validatedParameters, String user) throws IOException;
-    }
-
-    private record Route(
-            String method, PathTemplate path, AccessLevel audience, ParameterSchema signature, Handler reply) {}
-
     private final ManagedHost managedHost;
     private final EtcPve etcPve;
-    private final Map<String, Route> routes = new TreeMap<>();
-    private final Map<String, ParameterSchema> requests = new TreeMap<>();
+    private final RequestTable table = new RequestTable();
     private final ClusterQueries views;
 
     public ClusterApi(ManagedHost managedHost, OperatorConsole log) {
         this.managedHost = managedHost;
         this.views = new ClusterQueries(managedHost);
         this.etcPve = managedHost.etcPve();
+        ApiTaskRunner tasks = new ApiTaskRunner(managedHost, log);
         addViews();
-        addChanges(log);
+        addTokens(log);
+        new DatacenterRequests(managedHost, views, tasks).addTo(table);
+        new NodeRequests(managedHost, views, tasks).addTo(table);
+        addChanges(tasks, log);
         addOwn(new JoinServer(managedHost, log));
     }
 
     private void addViews() {
-        String version = ProductVersion.current();
-        view(
-                "/version",
-                (_, _) -> Map.of(
-                        "version",
-                        version,
-                        "release",
-                        version.replaceFirst("^(\\d+\\.\\d+).*", "$1"),
-                        "repoid",
-                        "quorate"));
-        view("/cluster/status", (_, _) -> views.status());
-        route(
-                "GET /cluster/resources",
-                AccessLevel.ROOT,
+        table.view("/version", (_, _) -> ClusterQueries.version());
+        table.view("/cluster/status", (_, _) -> views.status());
+        table.view(
+                "/cluster/resources",
                 ParameterSchema.NONE.optional("type", ParameterFormat.oneOf(ClusterResources.TYPES)),
                 (validatedParameters, _) -> views.resources().list(validatedParameters.text("type")));
-        route(
-                "GET /cluster/log",
-                AccessLevel.ROOT,
+        table.view(
+                "/cluster/log",
                 ParameterSchema.NONE.optional("max", ParameterFormat.atLeast(1)),
-                (validatedParameters, _) -> views.log(validatedParameters.number("max", Integer.MAX_VALUE)));
-        view("/nodes", (_, _) -> views.resources().list("node"));
-        view(
+                (validatedParameters, user) -> views.log(user, validatedParameters.number("max", Integer.MAX_VALUE)));
+        table.view("/nodes", (_, _) -> views.resources().list("node"));
+        table.view(
                 "/cluster/config",
                 (_, _) -> Stream.of("nodes", "totem", "join", "qdevice", "apiversion")
                         .map(name -> Map.of("name", name))
                         .toList());
-        view("/cluster/config/nodes", (_, _) -> ClusterQueries.nodes(etcPve.conf()));
-        view("/cluster/config/totem", (_, _) -> ClusterQueries.totem(etcPve.conf()));
-        view("/cluster/config/qdevice", (_, _) -> views.quorumDevice());
-        route("GET /cluster/config/apiversion", AccessLevel.INVITED, ParameterSchema.NONE, (_, _) -> 1);
-        route(
-                "GET /cluster/config/join",
-                AccessLevel.ROOT,
+        table.view("/cluster/config/nodes", (_, _) -> ClusterQueries.nodes(etcPve.conf()));
+        table.view("/cluster/config/totem", (_, user) -> ClusterQueries.totem(etcPve.conf(), user));
+        table.view("/cluster/config/qdevice", (_, _) -> views.quorumDevice());
+        table.add("GET /cluster/config/apiversion", AccessLevel.LOGGED_IN, ParameterSchema.NONE, (_, _) -> 1);
+        table.view(
+                "/cluster/config/join",
                 ParameterSchema.NONE.optional("node", ParameterFormat.NODE),
-                (validatedParameters, _) -> views.joinInformation(
-                        validatedParameters.has("node") ? validatedParameters.text("node") : managedHost.name()));
+                (validatedParameters, user) -> views.joinInformation(
+                        user, validatedParameters.has("node") ? validatedParameters.text("node") : managedHost.name()));
     }
 
-    private void addChanges(OperatorConsole log) {
-        ApiTaskRunner tasks = new ApiTaskRunner(managedHost, log);
-        route("POST /cluster/config", AccessLevel.ROOT, ClusterCreation.PARAMETERS, (validatedParameters, _) -> {
+    private void addTokens(OperatorConsole log) {
+        ApiTokens tokens = new ApiTokens(managedHost);
+        String all = "/access/users/{userid}/token";
+        String one = all + "/{tokenid}";
+        table.add("GET " + all, AccessLevel.ROOT, ApiTokens.OF_USER, (parameters, _) -> tokens.list(parameters));
+        table.add("GET " + one, AccessLevel.ROOT, ApiTokens.OF_TOKEN, (parameters, _) -> tokens.show(parameters));
+        table.add(
+                "POST " + one, AccessLevel.ROOT, ApiTokens.CREATION, (parameters, _) -> tokens.create(parameters, log));
+        table.add("DELETE " + one, AccessLevel.ROOT, ApiTokens.OF_TOKEN, (parameters, _) -> {
+            tokens.remove(parameters, log);
+            return null;
+        });
+    }
+
+    private void addChanges(ApiTaskRunner tasks, OperatorConsole log) {
+        table.add("POST /cluster/config", AccessLevel.ROOT, ClusterCreation.PARAMETERS, (validatedParameters, _) -> {
             new ClusterCreation(managedHost).requireNoCluster();
             return tasks.start(
                     "clustercreate",
@@ -126,7 +113,7 @@ public final class ClusterApi {
                 .required("hostname", ParameterFormat.ADDRESS)
                 .required("password", ParameterFormat.TEXT.upTo(128))
                 .required("fingerprint", ParameterFormat.FINGERPRINT);
-        route(
+        table.add(
                 "POST /cluster/config/join",
                 AccessLevel.ROOT,
                 join,
@@ -134,25 +121,25 @@ public final class ClusterApi {
                         "clusterjoin",
                         "",
                         operator -> new JoinClient(managedHost, validatedParameters, false, operator).run()));
-        route(
+        table.add(
                 "POST /cluster/config/nodes/{node}",
                 AccessLevel.ROOT,
                 NodeAdditionPlanner.PARAMETERS,
                 (validatedParameters, _) -> new JoinServer(managedHost, log).addNode(validatedParameters));
         ParameterSchema node = ParameterSchema.NONE.required("node", ParameterFormat.NODE);
-        route("DELETE /cluster/config/nodes/{node}", AccessLevel.ROOT, node, (validatedParameters, _) -> {
+        table.add("DELETE /cluster/config/nodes/{node}", AccessLevel.ROOT, node, (validatedParameters, _) -> {
             new NodeRemoval(managedHost).run(validatedParameters.text("node"), log);
             return null;
         });
         ParameterSchema task = node.required("upid", ParameterFormat.TEXT)
                 .optional("start", ParameterFormat.atLeast(0))
                 .optional("limit", ParameterFormat.atLeast(0));
-        route(
+        table.add(
                 "GET /nodes/{node}/tasks/{upid}/status",
                 AccessLevel.ROOT,
                 task,
                 (validatedParameters, _) -> tasks.status(validatedParameters.text("upid")));
-        route(
+        table.add(
                 "GET /nodes/{node}/tasks/{upid}/log",
                 AccessLevel.ROOT,
                 task,
@@ -163,8 +150,12 @@ public final class ClusterApi {
     }
 
     private void addOwn(JoinServer joinServer) {
-        view(ConfigRolloutVerifier.PATH, (_, _) -> new ConfigRolloutVerifier(managedHost).answer());
-        route(
+        table.add(
+                "GET " + ConfigRolloutVerifier.PATH,
+                AccessLevel.ROOT,
+                ParameterSchema.NONE,
+                (_, _) -> new ConfigRolloutVerifier(managedHost).answer());
+        table.add(
                 "POST " + StagedAuthkey.STAGE_PATH,
                 AccessLevel.ROOT,
                 StagedAuthkey.STAGE_PARAMETERS,
@@ -172,7 +163,7 @@ public final class ClusterApi {
                     new StagedAuthkey(managedHost).stage(validatedParameters);
                     return null;
                 });
-        route(
+        table.add(
                 "POST " + StagedAuthkey.INSTALL_PATH,
                 AccessLevel.ROOT,
                 StagedAuthkey.INSTALL_PARAMETERS,
@@ -180,17 +171,17 @@ public final class ClusterApi {
                     new StagedAuthkey(managedHost).install(validatedParameters);
                     return null;
                 });
-        route(
+        table.add(
                 "POST " + StartupConfigFetcher.PATH,
                 AccessLevel.ANYBODY,
                 StartupConfigFetcher.PARAMETERS,
                 (validatedParameters, _) -> new StartupConfigFetcher(managedHost).answer(validatedParameters));
-        route(
+        table.add(
                 "POST /quorate/join/check",
                 AccessLevel.INVITED,
                 JoinServer.PARAMETERS,
                 (validatedParameters, _) -> joinServer.check(validatedParameters));
-        route(
+        table.add(
                 "POST /quorate/join/probe",
                 AccessLevel.INVITED,
                 InboundLinkProbe.PARAMETERS,
@@ -203,13 +194,13 @@ public final class ClusterApi {
                                         "POST",
                                         "/quorate/send",
                                         validatedParameters.matching(".*")));
-        route(
+        table.add(
                 "POST /quorate/send",
                 AccessLevel.ROOT,
                 InboundLinkProbe.PARAMETERS,
                 (validatedParameters, _) -> new InboundLinkProbe(managedHost).send(validatedParameters));
-        route("POST /quorate/join", AccessLevel.INVITED, JoinServer.PARAMETERS, joinServer::admit);
-        route(
+        table.add("POST /quorate/join", AccessLevel.INVITED, JoinServer.PARAMETERS, joinServer::admit);
+        table.add(
                 "DELETE /quorate/join/{attempt}",
                 AccessLevel.INVITED,
                 ParameterSchema.NONE.required("attempt", ParameterFormat.NODE),
@@ -219,32 +210,22 @@ public final class ClusterApi {
                 });
     }
 
-    private void view(String path, Handler handler) {
-        route("GET " + path, AccessLevel.ROOT, ParameterSchema.NONE, handler);
-    }
-
-    private void route(String request, AccessLevel accessLevel, ParameterSchema parameterSchema, Handler handler) {
-        requests.put(request, parameterSchema);
-        String[] parts = request.split(" ");
-        routes.put(
-                request,
-                new Route(parts[0], PathTemplate.withOptionalSlash(parts[1]), accessLevel, parameterSchema, handler));
-    }
-
     /** Returns all requests, such as {@code GET /nodes/{node}/tasks/{upid}/log}, each with its parameters. */
     public Map<String, ParameterSchema> requests() {
-        return Collections.unmodifiableMap(requests);
+        Map<String, ParameterSchema> requests = new TreeMap<>();
+        table.routes().forEach((request, route) -> requests.put(request, route.schema()));
+        return requests;
     }
 
     /**
-     * Returns the data of the answer to a request that came by ssh. The agent's router matches the same paths itself.
+     * Returns the data of the answer to a request that came by ssh or from {@code pvesh}. The agent's router matches the same paths itself.
      *
      * @param user the user that the caller has authenticated
      */
     public JsonNode answer(String user, String method, String path, Map<String, String> parameters) throws IOException {
-        for (Route route : routes.values()) {
-            Optional<Map<String, String>> segments = route.path.match(path);
-            if (route.method.equals(method) && segments.isPresent()) {
+        for (Route route : table.routes().values()) {
+            Optional<Map<String, String>> segments = route.path().match(path);
+            if (route.method().equals(method) && segments.isPresent()) {
                 Map<String, String> all = new HashMap<>(parameters);
                 all.putAll(segments.get());
                 return invoke(user, route, all);
@@ -259,12 +240,12 @@ public final class ClusterApi {
      * @param parameters the request parameters, including the named segments of the path
      */
     public JsonNode invoke(String user, String request, Map<String, String> parameters) throws IOException {
-        return invoke(user, Objects.requireNonNull(routes.get(request), request), parameters);
+        return invoke(user, Objects.requireNonNull(table.routes().get(request), request), parameters);
     }
 
     private JsonNode invoke(String user, Route route, Map<String, String> parameters) throws IOException {
-        admit(user, route.audience);
-        return ApiJson.MAPPER.valueToTree(route.reply.to(route.signature.check(parameters), user));
+        admit(user, route.level());
+        return ApiJson.MAPPER.valueToTree(route.handler().answer(route.schema().check(parameters), user));
     }
 
     /**
@@ -273,7 +254,7 @@ public final class ClusterApi {
      * @throws OperationException if the user has no valid login
      */
     public OperationException unknown(String user, String method, String path) throws IOException {
-        admit(user, AccessLevel.INVITED);
+        admit(user, AccessLevel.LOGGED_IN);
         return new OperationException(
                 OperationException.Kind.UNKNOWN_REQUEST, "Method '" + method + ' ' + path + "' not implemented");
     }
@@ -282,12 +263,23 @@ public final class ClusterApi {
         if (accessLevel == AccessLevel.ANYBODY || user.equals(LoginTickets.ROOT)) {
             return;
         }
-        if (!JoinToken.isOpen(managedHost, user)) {
+        boolean isInvited = JoinToken.isOpen(managedHost, user);
+        UserConfig users = new UserConfig(
+                user.equals(NOBODY) || isInvited ? "" : managedHost.files().text(UserConfig.FILE));
+        if (!isInvited && !users.isActive(user, managedHost.time().instant())) {
             throw new OperationException(OperationException.Kind.NOT_LOGGED_IN, "No ticket");
         }
-        if (accessLevel == AccessLevel.ROOT) {
+        boolean isAllowed = switch (accessLevel) {
+            case ROOT -> false;
+            case AUDITOR -> users.mayAudit(user);
+            case INVITED -> isInvited;
+            case LOGGED_IN, ANYBODY -> true;
+        };
+        if (!isAllowed) {
             throw new OperationException(
-                    OperationException.Kind.FORBIDDEN, "Permission check failed (user != root@pam)");
+                    OperationException.Kind.FORBIDDEN,
+                    "Permission check failed ("
+                            + (accessLevel == AccessLevel.AUDITOR ? "/, PVEAuditor" : "user != root@pam") + ')');
         }
     }
 }

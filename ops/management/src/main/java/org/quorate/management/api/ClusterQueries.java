@@ -7,14 +7,17 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
 import org.quorate.config.file.ConfDocument;
+import org.quorate.host.ProductVersion;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.ClusterCertificates;
+import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.FileAccess;
@@ -41,13 +44,20 @@ final class ClusterQueries {
         return nodes;
     }
 
-    static ObjectNode totem(EditableCorosyncConf conf) {
+    static Map<String, String> version() {
+        String version = ProductVersion.current();
+        return Map.of(
+                "version", version, "release", version.replaceFirst("^(\\d+\\.\\d+).*", "$1"), "repoid", "quorate");
+    }
+
+    /** Returns the totem section. Only root sees an authkey that is written there. */
+    static ObjectNode totem(EditableCorosyncConf conf, String user) {
         ConfDocument.Section section = conf.root().section("totem");
         ObjectNode totem = section == null ? ApiJson.object() : entries(section);
         conf.sections("totem", "interface")
                 .forEach(link -> totem.withObjectProperty("interface")
                         .set(Integer.toString(EditableCorosyncConf.linkNumber(link)), entries(link)));
-        return totem;
+        return user.equals(LoginTickets.ROOT) ? totem : totem.without("key");
     }
 
     private static ObjectNode entries(ConfDocument.Section section) {
@@ -60,7 +70,7 @@ final class ClusterQueries {
         return json;
     }
 
-    JsonNode joinInformation(String preferred) throws IOException {
+    JsonNode joinInformation(String user, String preferred) throws IOException {
         if (!etcPve.isInCluster()) {
             throw new OperationException(
                     OperationException.Kind.NO_CLUSTER, "node is not in a cluster, no join info available!");
@@ -69,7 +79,7 @@ final class ClusterQueries {
         ObjectNode json = ApiJson.object()
                 .put("preferred_node", conf.requiredNode(preferred).name())
                 .put("config_digest", Secrets.digest("SHA-1", conf.toBytes()))
-                .set("totem", totem(conf));
+                .set("totem", totem(conf, user));
         JsonNode members = members().path("nodelist");
         for (ConfDocument.Section section : conf.sections("nodelist", "node")) {
             String name = EditableCorosyncConf.read(section).name();
@@ -125,8 +135,16 @@ final class ClusterQueries {
         return new ClusterResources(generated(".members"), generated(".vmlist"), generated(".rrd"));
     }
 
-    JsonNode log(int max) throws IOException {
-        return ClusterLogEntries.of(generated(".clusterlog"), max);
+    /** As on Proxmox VE, an auditor gets only its own entries. */
+    JsonNode log(String user, int max) throws IOException {
+        return ApiJson.MAPPER
+                .createArrayNode()
+                .addAll(ClusterLogEntries.of(generated(".clusterlog"), Integer.MAX_VALUE)
+                        .valueStream()
+                        .filter(entry -> user.equals(LoginTickets.ROOT)
+                                || entry.path("user").asText().equals(user))
+                        .limit(max)
+                        .toList());
     }
 
     private String generated(String name) throws IOException {
@@ -134,7 +152,7 @@ final class ClusterQueries {
         return new String(files.read(EtcPve.ROOT.resolve(name)), UTF_8);
     }
 
-    private JsonNode members() throws IOException {
+    JsonNode members() throws IOException {
         return ApiJson.MAPPER.readTree(files.read(EtcPve.ROOT.resolve(".members")));
     }
 

@@ -18,7 +18,8 @@ import org.quorate.management.host.ManagedHost;
 import org.quorate.management.join.JoinRecoveryLog;
 import org.quorate.management.join.PendingJoin;
 import org.quorate.management.keys.ClusterCertificates;
-import org.quorate.management.keys.SshKeys;
+import org.quorate.management.keys.JoinToken;
+import org.quorate.management.keys.RootPasswordChanges;
 import org.quorate.management.spi.FileAccess;
 
 /**
@@ -37,6 +38,8 @@ public final class NodeReconciler {
      */
     private static final Duration TEMPORARY_LIFE = Duration.ofHours(1);
 
+    private static final Duration CERTIFICATE_CHECK = Duration.ofMinutes(1);
+
     /** A piece of background work that is retried on every run. */
     @FunctionalInterface
     private interface BackgroundJob {
@@ -50,12 +53,14 @@ public final class NodeReconciler {
     private @Nullable PendingJoin watched;
     private long watchedSinceNanos;
     private long sweptAtNanos;
+    private long certificateCheckedAtNanos;
 
     public NodeReconciler(ManagedHost managedHost, OperatorConsole log) {
         this.managedHost = managedHost;
         this.etcPve = managedHost.etcPve();
         this.log = log;
         sweptAtNanos = managedHost.time().nanoTime();
+        certificateCheckedAtNanos = sweptAtNanos;
     }
 
     public void run() {
@@ -70,15 +75,14 @@ public final class NodeReconciler {
     }
 
     private void runOnMount() {
-        // Until a join is finished, only the copy holds the ssh keys that root had before.
-        attempt(
-                "copying ssh keys",
-                () -> ifFree(
-                        !JoinRecoveryLog.isPending(managedHost) && new SshKeys(managedHost).wantedCopy() != null,
-                        new SshKeys(managedHost)::keepCopy));
         attempt(
                 "generating certificates",
                 () -> ifFree(lacksCertificate(), () -> new ClusterCertificates(managedHost).update(false, log)));
+        if (managedHost.time().nanoTime() - certificateCheckedAtNanos >= CERTIFICATE_CHECK.toNanos()) {
+            certificateCheckedAtNanos = managedHost.time().nanoTime();
+            attempt("renewing this node's certificate", this::renewCertificate);
+        }
+        attempt("publishing the change of root's password", new RootPasswordChanges(managedHost)::publish);
         attempt(
                 "releasing leftover cluster locks",
                 () -> ifFree(
@@ -92,6 +96,21 @@ public final class NodeReconciler {
         attempt("restoring the expected votes", () -> new ExpectedVotesOverride(managedHost).withdrawIfPossible(log));
         attempt("removing a node whose join has stalled", this::watchPendingJoin);
         attempt("deleting temporary files", this::deleteTemporaryFiles);
+    }
+
+    /** A renewal waits while a node may be joining, because that node expects the current fingerprint. */
+    private void renewCertificate() throws IOException {
+        ClusterCertificates certificates = new ClusterCertificates(managedHost);
+        ifFree(
+                etcPve.isQuorate()
+                        && certificates.needsRenewal()
+                        && PendingJoin.current(managedHost).isEmpty()
+                        && !JoinRecoveryLog.isPending(managedHost)
+                        && !JoinToken.isAnyOpen(managedHost),
+                () -> {
+                    certificates.update(false, log);
+                    log.print("renewed this node's certificate");
+                });
     }
 
     /** Deletes abandoned temporary files. This reads all of {@code /etc/pve}, so it runs rarely. */

@@ -48,7 +48,7 @@ public final class CertificateUpdate {
                 new NodeFileGenerator(managedHost).update(parameters.isOn("force"), "", operator);
                 if (parameters.isOn("unmerge-known-hosts")) {
                     operator.print("unmerge SSH known hosts");
-                    new SshKeys(managedHost).unshareKnownHosts();
+                    new SshKeys(managedHost).unmergeKnownHosts();
                 }
                 new NodeFileGenerator(managedHost).makeObservedDirectories(operator);
             }

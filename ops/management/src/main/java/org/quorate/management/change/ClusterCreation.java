@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.quorate.config.ClusterConfiguration;
+import org.quorate.host.ApiSettings;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -70,11 +71,16 @@ public final class ClusterCreation {
                     conf(parameters, managedHost.name(), managedHost.address().toString());
             operator.advise("A two-node cluster becomes read-only when either node is down. Plan for three votes:"
                     + " a small machine can provide the third as a QDevice.");
+            // The node's certificate depends on these settings, so an error in them must come before the first change.
+            ApiSettings _ = managedHost.apiSettings();
             SshKeys ssh = new SshKeys(managedHost);
-            ssh.permitRootLogin(operator);
+            ssh.checkRootLogin(operator);
             ssh.share("", operator);
-            new ClusterCertificates(managedHost).update(false, operator);
+            new ClusterCertificates(managedHost).update(false, conf, operator);
             ssh.shareKnownHosts();
+            if (!operator.wantsClassic()) {
+                ssh.publishHostKey();
+            }
             if (!files.exists(StandardPaths.AUTHKEY)) {
                 makeKey(StandardPaths.AUTHKEY, operator);
             }

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.quorate.base.IpAddress;
 import org.quorate.config.LinkParameters;
+import org.quorate.config.file.ConfDocument;
 import org.quorate.management.OperationException;
 import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
@@ -194,5 +195,21 @@ public final class NodeAdditionPlanner {
                 ? Optional.empty()
                 : Optional.of("with " + conf.nodes().size()
                         + " nodes, the failure of one node can make /etc/pve read-only on the rest");
+    }
+
+    /**
+     * Returns whether one node may admit the replacement of the other without quorum. That is so for two nodes that have quorum only
+     * together: the old machine cannot be quorate by itself, even if it is only cut off, and a replacement changes no votes.
+     */
+    public static boolean canReplaceWithoutQuorum(EditableCorosyncConf conf) {
+        ConfDocument.Section quorum = conf.root().section("quorum");
+        return conf.nodes().size() == 2
+                && conf.nodes().getFirst().votes() == conf.nodes().getLast().votes()
+                && quorum != null
+                && quorum.items().stream()
+                        .noneMatch(item -> item instanceof ConfDocument.Section
+                                || (item instanceof ConfDocument.Entry entry
+                                        && !entry.key().equals("provider")
+                                        && !entry.value().equals("0")));
     }
 }

@@ -8,8 +8,6 @@ import java.util.Locale;
  * @param protocol {@code udp} or {@code tcp}
  */
 public record FirewallPort(String protocol, int number) implements Comparable<FirewallPort> {
-    /** The port of the API, which serves joins and the dashboard. */
-    public static final FirewallPort API = tcp(8006);
 
     public static FirewallPort udp(int number) {
         return new FirewallPort("udp", number);

@@ -1,5 +1,7 @@
 package org.quorate.management.host;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -24,6 +26,8 @@ public final class EtcPve {
     private static final String TEMPORARY = ".pvecm.tmp.";
 
     private static final Path LOCAL = ROOT.resolve("local");
+
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ManagedHost managedHost;
     private final FileAccess files;
@@ -51,6 +55,11 @@ public final class EtcPve {
         return files.status(LOCAL, false)
                 .filter(local -> local.type() == FileAccess.Type.LINK && local.isWritableByOwner())
                 .isPresent();
+    }
+
+    /** Returns the content of {@code .members}, or Jackson's missing node if nothing is mounted. */
+    public JsonNode members() throws IOException {
+        return JSON.readTree(files.bytes(ROOT.resolve(".members")));
     }
 
     public void requireQuorum() throws IOException {

@@ -14,6 +14,8 @@ import org.quorate.base.IpAddress;
 import org.quorate.base.RandomSource;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.reading.ConfigurationResult;
+import org.quorate.host.ApiSettings;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.conf.EditableCorosyncConf;
@@ -133,7 +135,7 @@ public record ManagedHost(
     }
 
     /** Returns whether the address is ::1 or in 127.0.0.0/8, also in its IPv4-mapped form. */
-    private static boolean isLoopback(IpAddress address) {
+    public static boolean isLoopback(IpAddress address) {
         return hex(address).matches("(0{20}ffff)?7f.{6}|0{31}1");
     }
 
@@ -183,8 +185,16 @@ public record ManagedHost(
         }
     }
 
+    /** Returns the settings of this machine's quorate-api service. */
+    public ApiSettings apiSettings() throws IOException {
+        return ApiSettings.parse(
+                ApiSettings.FILE,
+                files.text(ApiSettings.FILE),
+                hasPveproxy() ? ApiSettings.PORT_BESIDE_PVEPROXY : ApiSettings.STANDARD_PORT);
+    }
+
     /** Returns whether pveproxy, Proxmox's own service on port 8006, is installed. */
     public boolean hasPveproxy() throws IOException {
-        return files.exists(Path.of("/usr/bin/pveproxy"));
+        return files.exists(StandardPaths.PVEPROXY);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.base.IpAddress;
+import org.quorate.host.ApiSettings;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -42,6 +43,8 @@ final class JoinChecks {
 
     /** Runs the local preconditions of a join (spec 70 §1.4.1). */
     void requireJoinable(ValidatedParameters parameters, OperatorConsole operator) throws IOException {
+        // The node's certificate depends on these settings, and is issued when the join can no longer be rolled back.
+        ApiSettings _ = managedHost.apiSettings();
         List<String> errors = new ArrayList<>();
         if (files.isFile(StandardPaths.AUTHKEY)) {
             errors.add("authentication key '" + StandardPaths.AUTHKEY + "' already exists");

@@ -18,6 +18,7 @@ import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.JoinBackup;
+import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.host.VoteChange;
 import org.quorate.management.keys.JoinToken;
@@ -193,11 +194,14 @@ public final class JoinRecoveryLog {
             ssh.forget(self, operator);
             managedHost.files().deleteIfExists(EtcPve.NODES.resolve(name).resolve("pve-ssl.key"));
         }
-        ssh.permitRootLogin(operator);
+        ssh.checkRootLogin(operator);
         new NodeFileGenerator(managedHost)
                 .update(true, SurrogateEscape.decode(ApiJson.asBytes(json.path("keys"))), operator);
         importGuests();
-        operator.print("generated new node certificate, restart pveproxy and pvedaemon services");
+        operator.print("generated new node certificate"
+                + (operator.wantsClassic() || managedHost.hasPveproxy()
+                        ? ", restart pveproxy and pvedaemon services"
+                        : ""));
         if (managedHost.hasPveproxy()
                 && !managedHost.programs().succeeds("systemctl", "reload-or-restart", "pvedaemon", "pveproxy")) {
             operator.warn("pvedaemon and pveproxy did not restart; see 'systemctl status pvedaemon pveproxy'");
@@ -234,8 +238,8 @@ public final class JoinRecoveryLog {
                 operator.print("imported " + file);
             } else if (!Arrays.equals(content, managedHost.files().bytes(file))) {
                 managedHost.etcPve().write(Path.of(file + ".id-taken"), content);
-                operator.warn("the cluster already has a different guest " + JoinServer.guestId(file)
-                        + "; this node's guest is kept as " + file + ".id-taken");
+                operator.warn("the cluster already has another configuration of guest " + JoinServer.guestId(file)
+                        + "; this node's is kept as " + file + ".id-taken");
             }
         }
     }

@@ -83,12 +83,16 @@ public final class JoinServer {
             return answer;
         }
         boolean isQuorate = etcPve.isQuorate();
+        boolean mayProceed = isQuorate || needsNoQuorum(parameters);
         table.check(
-                isQuorate,
+                mayProceed,
                 "quorum",
-                here + (isQuorate ? " is quorate" : " has no quorum"),
+                here
+                        + (isQuorate
+                                ? " is quorate"
+                                : mayProceed ? " gets quorum with the replacement" : " has no quorum"),
                 "start the missing nodes; 'pvecm status' on that node lists the members");
-        if (!isQuorate) {
+        if (!mayProceed) {
             return answer;
         }
         requireNoOtherJoin(parameters.text("node"));
@@ -97,7 +101,9 @@ public final class JoinServer {
         } catch (OperationException exception) {
             table.fail("node list", exception.text(), remedy(exception.code()));
         }
+        // The cluster keeps the directory of a removed node that has guests, and those are the same guests.
         List<String> taken = etcPve.guests(EtcPve.NODES).stream()
+                .filter(file -> !file.startsWith(EtcPve.NODES.resolve(parameters.text("node"))))
                 .map(JoinServer::guestId)
                 .filter(Set.copyOf(List.of(parameters.text("guests").split(",")))::contains)
                 .toList();
@@ -108,6 +114,10 @@ public final class JoinServer {
                     "give the guests of the new node other ids");
         }
         return answer;
+    }
+
+    private boolean needsNoQuorum(ValidatedParameters parameters) throws IOException {
+        return parameters.isOn("replace") && NodeAdditionPlanner.canReplaceWithoutQuorum(etcPve.conf());
     }
 
     static String guestId(Path file) {
@@ -176,6 +186,10 @@ public final class JoinServer {
         if (abandoned(name).filter(earlier -> earlier.isWithoutVotes(conf)).isPresent()) {
             conf.remove(name);
         }
+        // This does not depend on 'force', with which an invitation could take the votes and the addresses of a member.
+        if (conf.node(name).isPresent()) {
+            throw new OperationException(OperationException.Code.NODE_EXISTS, "can't add existing node '" + name + "'");
+        }
         return NodeAdditionPlanner.plan(conf, parameters);
     }
 
@@ -187,6 +201,12 @@ public final class JoinServer {
 
     /** Lists the node without a vote, and returns the authkey and corosync.conf. */
     public JsonNode admit(ValidatedParameters parameters, String user) throws IOException {
+        if (!etcPve.isQuorate() && needsNoQuorum(parameters) && !JoinToken.isUser(user)) {
+            // Nothing is written, and without quorum no other node can write.
+            requireNoOtherJoin(parameters.text("node"));
+            operator.print("replacing node " + entry(parameters).name());
+            return joinResponse(etcPve.conf());
+        }
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator);
                 CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, operator)) {
             requireNoOtherJoin(parameters.text("node"));
@@ -208,6 +228,11 @@ public final class JoinServer {
 
     /** Rolls back what {@link #admit} has done in this attempt, if anything. */
     public void withdraw(String attempt) throws IOException {
+        if (!etcPve.isQuorate()
+                && NodeAdditionPlanner.canReplaceWithoutQuorum(etcPve.conf())
+                && PendingJoin.current(managedHost).isEmpty()) {
+            return;
+        }
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator);
                 CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, operator)) {
             Optional<PendingJoin> probation =

@@ -7,15 +7,19 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.IpAddress;
 import org.quorate.host.ApiClient;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
+import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.host.ClusterWideLock;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
@@ -34,6 +38,7 @@ import org.quorate.management.x509.PrivateKeys;
 public final class ClusterCertificates {
     public static final Path TICKET_KEY = EtcPve.PRIVATE.resolve("authkey.key");
     private static final Path TICKET_PUBLIC_KEY = EtcPve.ROOT.resolve("authkey.pub");
+    static final Path PREVIOUS_TICKET_KEY = EtcPve.ROOT.resolve("authkey.pub.old");
     static final Path WWW_KEY = EtcPve.ROOT.resolve("pve-www.key");
     static final Path CA_KEY = EtcPve.PRIVATE.resolve("pve-root-ca.key");
     static final Path CA = EtcPve.ROOT.resolve("pve-root-ca.pem");
@@ -42,7 +47,7 @@ public final class ClusterCertificates {
 
     /** The files that a node does not keep when it leaves the cluster. */
     public static final List<Path> OF_THE_CLUSTER =
-            List.of(TICKET_KEY, TICKET_PUBLIC_KEY, WWW_KEY, CA_KEY, CA, SERIAL, DAMAGED);
+            List.of(TICKET_KEY, TICKET_PUBLIC_KEY, PREVIOUS_TICKET_KEY, WWW_KEY, CA_KEY, CA, SERIAL, DAMAGED);
 
     /** The cluster-wide lock that protects all keys and certificates. */
     static final String LOCK = "authkey";
@@ -89,11 +94,17 @@ public final class ClusterCertificates {
 
     /**
      * Generates the keys and certificates that are missing or damaged, and renews this node's certificate if it expires
-     * soon.
+     * soon or lacks an address.
      *
      * @param force whether to reissue this node's certificate in any case
      */
     public void update(boolean force, OperatorConsole operator) throws IOException {
+        update(force, managedHost.etcPve().conf(), operator);
+    }
+
+    /** Does the same for a corosync.conf that need not be written yet. */
+    public void update(boolean force, EditableCorosyncConf conf, OperatorConsole operator) throws IOException {
+        List<IpAddress> listened = listenedAddresses(conf);
         String node = managedHost.name();
         managedHost.etcPve().makeNodeDirectories(node);
         try (ClusterWideLock _ = ClusterWideLock.take(managedHost, LOCK, operator)) {
@@ -104,17 +115,69 @@ public final class ClusterCertificates {
             Path file = nodeCertificate(node);
             KeyPair key = ensureKey(keyOf(file), KeyPairSource.Type.RSA_2048, operator);
             X509Certificate present = fitting(file, key);
-            if (force || present == null || isStale(present, authority)) {
-                managedHost.etcPve().write(file, Pem.of(issue(node, key, authority, caKey)));
+            if (force || present == null || isStale(present, authority, listened)) {
+                managedHost.etcPve().write(file, Pem.of(issue(node, listened, key, authority, caKey)));
             }
         } catch (GeneralSecurityException e) {
             throw new OperationException("cannot sign a certificate with " + CA_KEY + ": " + e.getMessage());
         }
     }
 
+    /**
+     * Returns whether this node's certificate is from the cluster's CA, and expires soon or lacks an address. It is false on Proxmox VE,
+     * which renews certificates itself, and must restart pveproxy for that.
+     *
+     * @throws OperationException if the CA itself expires soon
+     */
+    public boolean needsRenewal() throws IOException {
+        List<X509Certificate> own = Pem.certificates(files.bytes(nodeCertificate(managedHost.name())));
+        List<X509Certificate> authority = Pem.certificates(files.bytes(CA));
+        if (managedHost.hasPveproxy() || own.isEmpty() || authority.isEmpty() || !isIssuedByCluster(own.getFirst())) {
+            return false;
+        }
+        if (daysLeft(authority.getFirst()) < 2 * LEAST_DAYS_LEFT) {
+            throw new OperationException("the cluster's CA expires at "
+                    + authority.getFirst().getNotAfter().toInstant() + "; run 'pvecm rotate ca'");
+        }
+        return daysLeft(own.getFirst()) < LEAST_DAYS_LEFT
+                || lacksAddress(
+                        own.getFirst(), listenedAddresses(managedHost.etcPve().conf()));
+    }
+
+    /** Returns the addresses that quorate-api listens on, other than the loopback addresses. Proxmox VE names only one of them. */
+    private List<IpAddress> listenedAddresses(EditableCorosyncConf conf) throws IOException {
+        if (managedHost.hasPveproxy()) {
+            return List.of();
+        }
+        List<IpAddress> addresses = new ArrayList<>(
+                managedHost.addressOf(managedHost.name()).stream().toList());
+        conf.node(managedHost.name())
+                .ifPresent(own -> own.addresses()
+                        .values()
+                        .forEach(host -> managedHost.resolve(host).ifPresent(addresses::add)));
+        addresses.addAll(managedHost.apiSettings().listen());
+        return addresses.stream()
+                .filter(address -> !ManagedHost.isLoopback(address))
+                .map(address -> IpAddress.ofBytes(address.toBytes()))
+                .toList();
+    }
+
+    private boolean lacksAddress(X509Certificate certificate, List<IpAddress> addresses) throws IOException {
+        try {
+            return !CertificateIssuer.NodeNames.of(managedHost.name(), certificate)
+                    .map(CertificateIssuer.NodeNames::addresses)
+                    .orElse(List.of())
+                    .containsAll(addresses);
+        } catch (GeneralSecurityException unreadableNames) {
+            return true;
+        }
+    }
+
     /** Replaces the ticket key. This invalidates all logins, and prevents a removed node from issuing new tickets. */
     public void replaceTicketKey(OperatorConsole operator) throws IOException {
         try (ClusterWideLock _ = ClusterWideLock.take(managedHost, LOCK, operator)) {
+            // The previous key counts for two hours after the ticket key was written.
+            files.deleteIfExists(PREVIOUS_TICKET_KEY);
             managedHost
                     .etcPve()
                     .write(
@@ -189,13 +252,15 @@ public final class ClusterCertificates {
     }
 
     /**
-     * Returns whether a node certificate was issued by an earlier cluster CA or expires soon. A certificate that the
+     * Returns whether a node certificate was issued by an earlier cluster CA, expires soon or lacks an address. A certificate that the
      * operator obtained from another CA is never stale.
      */
-    private boolean isStale(X509Certificate present, X509Certificate authority) {
+    private boolean isStale(X509Certificate present, X509Certificate authority, List<IpAddress> addresses)
+            throws IOException {
         return isIssuedByCluster(present)
                 && (!present.getIssuerX500Principal().equals(authority.getSubjectX500Principal())
-                        || daysLeft(present) < LEAST_DAYS_LEFT);
+                        || daysLeft(present) < LEAST_DAYS_LEFT
+                        || lacksAddress(present, addresses));
     }
 
     private long daysLeft(X509Certificate certificate) {
@@ -204,7 +269,8 @@ public final class ClusterCertificates {
                 .toDays();
     }
 
-    private X509Certificate issue(String node, KeyPair key, X509Certificate authority, KeyPair caKey)
+    private X509Certificate issue(
+            String node, List<IpAddress> listened, KeyPair key, X509Certificate authority, KeyPair caKey)
             throws IOException, GeneralSecurityException {
         if (daysLeft(authority) < LEAST_DAYS_LEFT) {
             throw new OperationException("CA expires in less than 2 weeks, unable to generate certificate.");
@@ -215,7 +281,12 @@ public final class ClusterCertificates {
         BigInteger serial = CaSerialFile.next(files.text(SERIAL));
         managedHost.etcPve().write(SERIAL, CaSerialFile.text(serial));
         return issuer().node(
-                        new CertificateIssuer.NodeNames(node, full, managedHost.address()),
+                        new CertificateIssuer.NodeNames(
+                                node,
+                                full,
+                                Stream.concat(Stream.of(managedHost.address()), listened.stream())
+                                        .distinct()
+                                        .toList()),
                         key.getPublic(),
                         serial,
                         Duration.ofDays(Math.min(daysLeft(authority) - 2, NODE_DAYS)),

@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
 import org.quorate.management.OperationException;
+import org.quorate.management.conf.NodeAdditionPlanner;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
 
@@ -32,12 +33,15 @@ public record JoinToken(String host, String fingerprint, String secret) {
     /** Issues an invitation to join through this node. */
     public static JoinToken issue(ManagedHost managedHost, Duration life) throws IOException {
         StagedAuthkey.requireNoRotation(managedHost.etcPve().requireCluster());
-        managedHost.etcPve().requireQuorum();
-        if (managedHost.hasPveproxy()) {
+        if (!managedHost.etcPve().isQuorate()
+                && NodeAdditionPlanner.canReplaceWithoutQuorum(
+                        managedHost.etcPve().conf())) {
             throw new OperationException(
-                    "pveproxy serves port 8006 on this node and does not support invitations; use 'pvecm add "
-                            + managedHost.address() + "'");
+                    "cluster not ready - no quorum?\nTo replace the other node, run 'pvecm replace "
+                            + managedHost.address()
+                            + "' on the new machine. That needs root's password, but no invitation.");
         }
+        managedHost.etcPve().requireQuorum();
         for (Path old : managedHost.files().filesBelow(DIRECTORY)) {
             if (!isOpen(managedHost, old.getFileName() + REALM)) {
                 managedHost.files().deleteIfExists(old);
@@ -94,6 +98,15 @@ public record JoinToken(String host, String fingerprint, String secret) {
     public static boolean isOpen(ManagedHost managedHost, String user) throws IOException {
         String end = isUser(user) ? managedHost.files().text(file(user)).split(" ")[0] : "";
         return end.matches("[0-9]{1,18}") && managedHost.time().instant().getEpochSecond() < Long.parseLong(end);
+    }
+
+    public static boolean isAnyOpen(ManagedHost managedHost) throws IOException {
+        for (Path file : managedHost.files().filesBelow(DIRECTORY)) {
+            if (isOpen(managedHost, file.getFileName() + REALM)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

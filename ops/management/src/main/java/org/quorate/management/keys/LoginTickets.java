@@ -1,17 +1,34 @@
 package org.quorate.management.keys;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.host.Hmac;
 import org.quorate.management.OperationException;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.spi.FileAccess;
+import org.quorate.management.x509.PrivateKeys;
 
 /**
- * Issues and verifies login tickets, which every node of the cluster accepts for two hours, and the CSRF tokens that
- * write requests need (spec 70 §5).
+ * Issues and verifies login tickets, which every node of the cluster accepts for two hours, and the CSRF tokens that write requests need
+ * (spec 70 §5). There are two kinds. A portable ticket has an RSA signature, and is the kind that pveproxy issues and accepts. An internal
+ * ticket has an HMAC; it is the only kind that earlier releases accept, so nodes use it among themselves.
  */
 public final class LoginTickets {
     public static final String ROOT = "root@pam";
@@ -20,41 +37,192 @@ public final class LoginTickets {
     /** How far another node's clock may be ahead. */
     private static final Duration SKEW = Duration.ofMinutes(5);
 
-    private static final Pattern FORM = Pattern.compile("(PVE:([^:]+):([0-9A-F]{8,12}))::([0-9a-f]{64})");
+    private static final Pattern FORM = Pattern.compile(
+            "(?<claim>PVE:(?<user>[^:]+):(?<time>[0-9A-F]{8,12}))::(?<signature>[A-Za-z0-9+/=]{64,1400})");
+    private static final Pattern HMAC = Pattern.compile("[0-9a-f]{64}");
+    private static final Pattern PORTABLE_CSRF = Pattern.compile("([0-9A-F]{8,12}):.+");
 
-    private final byte[] key;
+    /** The first is the default of the Perl library that pveproxy signs with. The second is accepted in case that default changes. */
+    private static final List<String> SIGNATURES = List.of("SHA1withRSA", "SHA256withRSA");
+
+    /** What a genuine ticket says. */
+    public record Login(String user, Instant issued) {}
+
+    /**
+     * The files of {@code /etc/pve} that tickets depend on. Each is empty if it is missing.
+     *
+     * @param signing the ticket key
+     * @param previous the public key that Proxmox VE has replaced in its daily rotation
+     * @param rotated the time of that rotation
+     * @param csrf the secret of Proxmox's CSRF tokens
+     */
+    public record Keys(String signing, String previous, Instant rotated, String csrf) {
+        /** Returns keys that serve only for internal tickets, unless the secret is an RSA key. */
+        public static Keys of(String signing) {
+            return new Keys(signing, "", Instant.EPOCH, "");
+        }
+
+        public static Keys ofCluster(FileAccess files) throws IOException {
+            String previous = files.text(ClusterCertificates.PREVIOUS_TICKET_KEY);
+            return new Keys(
+                    SurrogateEscape.decode(files.read(ClusterCertificates.TICKET_KEY)),
+                    previous,
+                    previous.isEmpty()
+                            ? Instant.EPOCH
+                            : files.status(ClusterCertificates.TICKET_KEY)
+                                    .mtime()
+                                    .toInstant(),
+                    files.text(ClusterCertificates.WWW_KEY));
+        }
+    }
+
+    private final Keys keys;
+    private final byte[] secret;
     private final InstantSource clock;
+    private boolean isParsed;
+    private Optional<KeyPair> pair = Optional.empty();
 
-    public LoginTickets(byte[] key, InstantSource clock) {
-        this.key = key.clone();
+    public LoginTickets(Keys keys, InstantSource clock) {
+        this.keys = keys;
+        this.secret = keys.signing.getBytes(SurrogateEscape.CHARSET);
         this.clock = clock;
     }
 
-    /** Returns an instance that uses the cluster's current ticket key. */
+    /** Returns an instance that uses the cluster's current keys. */
     public static LoginTickets ofCluster(ManagedHost managedHost) throws IOException {
-        return new LoginTickets(managedHost.files().read(ClusterCertificates.TICKET_KEY), managedHost.time());
+        return new LoginTickets(Keys.ofCluster(managedHost.files()), managedHost.time());
     }
 
+    public Keys keys() {
+        return keys;
+    }
+
+    /** Issues an internal ticket. */
     public String issue(String user) throws OperationException {
-        String claim = "PVE:%s:%08X".formatted(user, clock.instant().getEpochSecond());
-        return claim + "::" + Secrets.proof(key, "ticket", claim);
+        return internal(claim(user, clock.instant()));
+    }
+
+    /**
+     * Issues a portable ticket, or an internal one if this node has no RSA key.
+     *
+     * @param time now, or less than five minutes ahead
+     */
+    public String issuePortable(String user, Instant time) throws OperationException {
+        String claim = claim(user, time);
+        KeyPair key = rsa().orElse(null);
+        if (key == null) {
+            return internal(claim);
+        }
+        try {
+            Signature signature = Signature.getInstance(SIGNATURES.getFirst());
+            signature.initSign(key.getPrivate());
+            signature.update(claim.getBytes(UTF_8));
+            return claim + "::" + Base64.getEncoder().encodeToString(signature.sign());
+        } catch (GeneralSecurityException e) {
+            throw new OperationException(
+                    "cannot sign a ticket with " + ClusterCertificates.TICKET_KEY + ": " + e.getMessage());
+        }
+    }
+
+    private static String claim(String user, Instant time) {
+        return "PVE:%s:%08X".formatted(user, time.getEpochSecond());
+    }
+
+    private String internal(String claim) throws OperationException {
+        return claim + "::" + Secrets.proof(secret, "ticket", claim);
+    }
+
+    /** The key is parsed on demand, because internal tickets do not need that. */
+    private synchronized Optional<KeyPair> rsa() {
+        if (!isParsed) {
+            pair = PrivateKeys.readPair(secret)
+                    .filter(key -> key.getPublic().getAlgorithm().equals("RSA"));
+            isParsed = true;
+        }
+        return pair;
     }
 
     /** Returns the user of a ticket, if the ticket is genuine and has not expired. */
     public Optional<String> user(String ticket) throws OperationException {
+        return verify(ticket).map(Login::user);
+    }
+
+    /** Returns what a ticket says, if it is genuine and has not expired. */
+    public Optional<Login> verify(String ticket) throws OperationException {
         Matcher parts = FORM.matcher(ticket);
-        if (!parts.matches() || !Secrets.areEqual(parts.group(4), Secrets.proof(key, "ticket", parts.group(1)))) {
+        if (!parts.matches()) {
             return Optional.empty();
         }
-        long age = clock.instant().getEpochSecond() - Long.parseLong(parts.group(3), 16);
-        return age >= -SKEW.toSeconds() && age < LIFE.toSeconds() ? Optional.of(parts.group(2)) : Optional.empty();
+        Instant issued = Instant.ofEpochSecond(Long.parseLong(parts.group("time"), 16));
+        boolean isGenuine = HMAC.matcher(parts.group("signature")).matches()
+                ? Secrets.areEqual(ticket, internal(parts.group("claim")))
+                : publicKeys(issued).stream()
+                        .anyMatch(key -> isSigned(parts.group("claim"), parts.group("signature"), key));
+        return isGenuine && isCurrent(issued) ? Optional.of(new Login(parts.group("user"), issued)) : Optional.empty();
+    }
+
+    private boolean isCurrent(Instant issued) {
+        Instant now = clock.instant();
+        return !issued.isAfter(now.plus(SKEW)) && issued.plus(LIFE).isAfter(now);
+    }
+
+    /** The previous key counts only for tickets from before its replacement, so that it is useless two hours later. */
+    private List<PublicKey> publicKeys(Instant issued) {
+        Optional<PublicKey> previous =
+                issued.isAfter(keys.rotated.plus(SKEW)) ? Optional.empty() : publicKey(keys.previous);
+        return Stream.concat(rsa().map(KeyPair::getPublic).stream(), previous.stream())
+                .toList();
+    }
+
+    private static Optional<PublicKey> publicKey(String pem) {
+        try {
+            byte[] der = Base64.getMimeDecoder().decode(pem.replaceAll("-----[A-Z ]+-----", ""));
+            return Optional.of(KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(der)));
+        } catch (GeneralSecurityException | IllegalArgumentException missingOrDamaged) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isSigned(String claim, String base64, PublicKey key) {
+        try {
+            byte[] bytes = Base64.getDecoder().decode(base64);
+            for (String algorithm : SIGNATURES) {
+                Signature signature = Signature.getInstance(algorithm);
+                signature.initVerify(key);
+                signature.update(claim.getBytes(UTF_8));
+                if (signature.verify(bytes)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (GeneralSecurityException | IllegalArgumentException malformed) {
+            return false;
+        }
     }
 
     /**
-     * Returns the CSRF token of a ticket. A page from another site cannot know it, although the browser would send the
-     * ticket with that page's requests.
+     * Returns a CSRF token for a genuine ticket. A page from another site cannot know it, although the browser would send the ticket with
+     * that page's requests.
      */
     public String csrfToken(String ticket) throws OperationException {
-        return Secrets.proof(key, "csrf", ticket);
+        Matcher parts = FORM.matcher(ticket);
+        return parts.matches() && !HMAC.matcher(parts.group("signature")).matches() && !keys.csrf.isEmpty()
+                ? portableCsrfToken(parts.group("time"), parts.group("user"))
+                : Secrets.proof(secret, "csrf", ticket);
+    }
+
+    /** Returns whether a CSRF token belongs to a genuine ticket, or is a current one of the same user. */
+    public boolean isCsrfToken(String token, String ticket, String user) throws OperationException {
+        Matcher portable = PORTABLE_CSRF.matcher(token);
+        return (portable.matches() && !keys.csrf.isEmpty())
+                ? Secrets.areEqual(token, portableCsrfToken(portable.group(1), user))
+                        && isCurrent(Instant.ofEpochSecond(Long.parseLong(portable.group(1), 16)))
+                : Secrets.areEqual(token, Secrets.proof(secret, "csrf", ticket));
+    }
+
+    private String portableCsrfToken(String time, String user) {
+        Base64.Encoder base64 = Base64.getEncoder().withoutPadding();
+        byte[] key = base64.encode(Hmac.of(keys.csrf.getBytes(SurrogateEscape.CHARSET), new byte[0]));
+        return time + ':' + base64.encodeToString(Hmac.of(key, (time + ':' + user).getBytes(UTF_8)));
     }
 }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import org.quorate.clusterfs.tree.ObservedFiles;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.spi.FileAccess;
 
@@ -39,6 +40,7 @@ public final class NodeFileGenerator {
         operator.print("merge authorized SSH keys");
         new SshKeys(managedHost).share(keys, operator);
         new SshKeys(managedHost).publishHostKey();
+        new SshKeys(managedHost).shareAllHostKeys(operator);
         if (!files.exists(SCHEDULE)) {
             managedHost
                     .etcPve()

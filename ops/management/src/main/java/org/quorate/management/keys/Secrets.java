@@ -2,13 +2,11 @@ package org.quorate.management.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.quorate.base.RandomSource;
+import org.quorate.host.Hmac;
 import org.quorate.management.OperationException;
 
 /** Generates random secrets, and computes hashes and HMAC proofs. */
@@ -40,25 +38,12 @@ public final class Secrets {
         return digest("SHA-256", bytes);
     }
 
-    /**
-     * Returns an HMAC-SHA256 in hexadecimal. Its key is derived for the given purpose, so the result is useless for any
-     * other, such as forging corosync's packets.
-     */
+    /** Returns an {@link Hmac#proof}, and refuses an empty key. */
     public static String proof(byte[] key, String purpose, String text) throws OperationException {
         if (key.length == 0) {
             throw new OperationException("the key for '" + purpose + "' is empty; run 'pvecm updatecerts'");
         }
-        return HexFormat.of().formatHex(hmac(hmac(key, "quorate " + purpose), text));
-    }
-
-    private static byte[] hmac(byte[] key, String text) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(text.getBytes(UTF_8));
-        } catch (GeneralSecurityException everyJavaHasIt) {
-            throw new IllegalStateException(everyJavaHasIt);
-        }
+        return Hmac.proof(key, purpose, text);
     }
 
     /** Compares two strings in constant time. */

@@ -1,19 +1,31 @@
 package org.quorate.management.keys;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.host.AuthorizedKeysCopy;
+import org.quorate.host.Subprocess;
 import org.quorate.management.OperatorConsole;
+import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.host.ClusterWideLock;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.spi.FileAccess;
 
@@ -25,20 +37,20 @@ public final class SshKeys {
     private static final Path HOME = Path.of("/root/.ssh");
     public static final Path IDENTITY = HOME.resolve("id_rsa");
     private static final Path OWN_KEY = HOME.resolve("id_rsa.pub");
-    private static final Path AUTHORIZED = HOME.resolve("authorized_keys");
-    /** The fallback list of authorized keys, which sshd also reads by default. */
-    private static final Path FALLBACK = HOME.resolve("authorized_keys2");
+    private static final Path AUTHORIZED = AuthorizedKeysCopy.LINK;
+    private static final Path FALLBACK = AuthorizedKeysCopy.FILE;
 
-    public static final Path SHARED = EtcPve.PRIVATE.resolve("authorized_keys");
+    public static final Path SHARED = EtcPve.ROOT.resolve(AuthorizedKeysCopy.SHARED);
     private static final Path SHARED_HOSTS = EtcPve.PRIVATE.resolve("known_hosts");
     private static final Path HOSTS = Path.of("/etc/ssh/ssh_known_hosts");
-    private static final Path SSHD = Path.of("/etc/ssh/sshd_config");
 
-    private static final String COPY_BEGIN =
-            "# BEGIN copy of /etc/pve/priv/authorized_keys, for while that is not mounted\n";
-    private static final String COPY_END = "# END copy\n";
-    private static final Pattern COPY =
-            Pattern.compile("(?s)" + Pattern.quote(COPY_BEGIN) + "(.*)" + Pattern.quote(COPY_END));
+    /** ssh reads this file too by default, so the operator's list stays as it is, and readable for all users. */
+    private static final Path SECOND_HOSTS = Path.of("/etc/ssh/ssh_known_hosts2");
+
+    private static final Path SSHD = Path.of("/usr/sbin/sshd");
+
+    /** Marks the lines of known hosts that are generated, so that those of the operator are left alone. */
+    private static final String HOST_KEY_COMMENT = "pvecm";
 
     private final ManagedHost managedHost;
     private final FileAccess files;
@@ -64,31 +76,42 @@ public final class SshKeys {
         }
     }
 
-    public void permitRootLogin(OperatorConsole operator) throws IOException {
-        String settings = files.text(SSHD);
-        if (settings.isEmpty()
-                || Pattern.compile("(?m)^PermitRootLogin\\s+yes\\s*$")
-                        .matcher(settings)
-                        .find()) {
+    /** Warns if sshd would refuse the root keys of the other nodes. Its configuration is the operator's, and is never changed. */
+    public void checkRootLogin(OperatorConsole operator) throws IOException {
+        if (!files.exists(SSHD)) {
             return;
         }
-        Matcher line = Pattern.compile("(?m)^#?PermitRootLogin.*$").matcher(settings);
-        // A new line goes to the top, because at the end it could fall into a Match block.
-        files.replace(
-                SSHD,
-                line.find() ? line.replaceFirst("PermitRootLogin yes") : "PermitRootLogin yes\n" + settings,
-                "rw-r--r--");
-        operator.advise("set 'PermitRootLogin yes' in " + SSHD + ", as Proxmox VE does");
-        if (!managedHost.programs().succeeds("systemctl", "try-reload-or-restart", "sshd")) {
-            operator.warn("sshd was not reloaded; see 'systemctl status sshd'");
+        // sshd itself is asked, because includes and Match blocks decide too.
+        Subprocess.ProcessResult result = managedHost
+                .programs()
+                .run(
+                        new byte[0],
+                        List.of(
+                                SSHD.toString(),
+                                "-T",
+                                "-C",
+                                "user=root,host=" + managedHost.name() + ",addr=" + managedHost.address()));
+        if (result.status() != 0) {
+            operator.advise("note: cannot tell whether root's ssh logins will work, because 'sshd -T' fails: "
+                    + result.errors());
+            return;
         }
+        new String(result.output(), UTF_8)
+                .lines()
+                .filter(line -> line.matches("permitrootlogin (no|forced-commands-only)|pubkeyauthentication no"))
+                .forEach(
+                        line -> operator.warn(
+                                "sshd has '" + line + "', so root cannot log in here from the other nodes."
+                                        + " The cluster works without that, but 'pvecm qdevice setup' and the doctor's commands for this node do not."
+                                        + " To allow keys alone, set 'PermitRootLogin prohibit-password' and 'PubkeyAuthentication yes'."));
     }
 
     /** Returns the keys that may currently log in as root on this machine. */
     public String authorized() throws IOException {
-        Matcher copy = COPY.matcher(files.text(FALLBACK));
         // If /etc/pve was lost, the fallback file is the last copy and must be preserved.
-        return !files.exists(AUTHORIZED) && copy.find() ? copy.group(1) : files.text(AUTHORIZED);
+        return files.exists(AUTHORIZED)
+                ? files.text(AUTHORIZED)
+                : AuthorizedKeysCopy.keysIn(files.text(FALLBACK)).orElse("");
     }
 
     /**
@@ -111,8 +134,7 @@ public final class SshKeys {
     }
 
     /**
-     * Updates the fallback copy, so that root is not locked out while pmxcfs is stopped. It needs only the
-     * {@link LocalOperationLock}.
+     * Updates the fallback copy, so that root is not locked out while pmxcfs is stopped. pmxcfs does the same, but up to a second later.
      */
     public void keepCopy() throws IOException {
         String wanted = wantedCopy();
@@ -122,17 +144,18 @@ public final class SshKeys {
     }
 
     /** Returns what {@link #keepCopy} would write, or {@code null} if there is nothing to write. */
-    public @Nullable String wantedCopy() throws IOException {
+    private @Nullable String wantedCopy() throws IOException {
         boolean isShared =
                 files.isLink(AUTHORIZED) && files.readLink(AUTHORIZED).equals(SHARED);
-        if (isShared && !files.exists(SHARED)) {
+        // On Proxmox VE, pmxcfs may be Proxmox's again tomorrow, and nothing would then remove a revoked key from the
+        // copy.
+        if (managedHost.hasPveproxy() || (isShared && !files.exists(SHARED))) {
             return null;
         }
         String present = files.text(FALLBACK);
-        String wanted = COPY.matcher(present).replaceFirst("");
-        if (isShared) {
-            wanted = COPY_BEGIN + SurrogateEscape.decode(files.read(SHARED)).strip() + '\n' + COPY_END + wanted;
-        }
+        String wanted = isShared
+                ? AuthorizedKeysCopy.with(SurrogateEscape.decode(files.read(SHARED)), present)
+                : AuthorizedKeysCopy.without(present);
         return wanted.equals(present) ? null : wanted;
     }
 
@@ -148,12 +171,56 @@ public final class SshKeys {
         }
     }
 
+    /** Returns the RSA key, which is the one that Proxmox VE expects, or else another. */
     private String hostKey() throws IOException {
-        Matcher key =
-                Pattern.compile("(?m)^ssh-rsa \\S+").matcher(files.text(Path.of("/etc/ssh/ssh_host_rsa_key.pub")));
-        return key.find() ? key.group() : "";
+        for (String type : List.of("rsa", "ed25519", "ecdsa")) {
+            Matcher key = Pattern.compile("(?m)^(ssh|ecdsa)-\\S+ \\S+")
+                    .matcher(files.text(Path.of("/etc/ssh/ssh_host_" + type + "_key.pub")));
+            if (key.find()) {
+                return key.group();
+            }
+        }
+        return "";
     }
 
+    /**
+     * Lists the host keys of all nodes under their names and addresses, and makes ssh on this machine read that list, so that it
+     * asks no question. Proxmox VE passes the keys to ssh in its own way.
+     */
+    public void shareAllHostKeys(OperatorConsole operator) throws IOException {
+        EditableCorosyncConf conf = managedHost.etcPve().conf();
+        if (conf.nodes().isEmpty() || hostKey().isEmpty() || managedHost.hasPveproxy()) {
+            return;
+        }
+        JsonNode members = managedHost.etcPve().members().path("nodelist");
+        try (ClusterWideLock _ = lock(operator)) {
+            List<String> lines =
+                    new ArrayList<>(files.text(SHARED_HOSTS).lines().toList());
+            for (NodelistEntry node : conf.nodes()) {
+                String[] published = files.text(EtcPve.NODES.resolve(node.name(), "ssh_known_hosts"))
+                        .strip()
+                        .split("\\s+");
+                if (published.length >= 3) {
+                    String name = node.name().toLowerCase(Locale.ROOT);
+                    Set<String> hosts = new LinkedHashSet<>(List.of(name));
+                    hosts.addAll(node.addresses().values());
+                    Optional.ofNullable(members.path(node.name()).path("ip").textValue())
+                            .ifPresent(hosts::add);
+                    lines.removeIf(line -> line.startsWith(name + ',') && line.endsWith(' ' + HOST_KEY_COMMENT));
+                    lines.add(String.join(" ", String.join(",", hosts), published[1], published[2], HOST_KEY_COMMENT));
+                }
+            }
+            keep(SHARED_HOSTS, lines.stream().distinct().toList());
+        }
+        if (files.isLink(SECOND_HOSTS) || !files.exists(SECOND_HOSTS)) {
+            link(SECOND_HOSTS, SHARED_HOSTS);
+        } else {
+            operator.advise("note: " + SECOND_HOSTS + " exists, so ssh does not learn the nodes' host keys from "
+                    + SHARED_HOSTS);
+        }
+    }
+
+    /** Lists this machine's host key as {@code pvecm create} of Proxmox VE does. */
     public void shareKnownHosts() throws IOException {
         String key = hostKey();
         if (!key.isEmpty()) {
@@ -168,7 +235,16 @@ public final class SshKeys {
         }
     }
 
+    /** Makes ssh on this machine independent of the cluster's list. */
     public void unshareKnownHosts() throws IOException {
+        if (files.isLink(SECOND_HOSTS) && files.readLink(SECOND_HOSTS).equals(SHARED_HOSTS)) {
+            files.delete(SECOND_HOSTS);
+        }
+        unmergeKnownHosts();
+    }
+
+    /** Turns the link that {@link #shareKnownHosts} has made into an ordinary file. */
+    public void unmergeKnownHosts() throws IOException {
         if (files.isLink(HOSTS)) {
             // The copy is renamed over the link, so that the file is never missing and does not get the mode of the
             // link's target.
@@ -203,16 +279,33 @@ public final class SshKeys {
             }
             keep(
                     SHARED_HOSTS,
-                    files.text(SHARED_HOSTS)
-                            .lines()
-                            .filter(line -> {
-                                String host = line.split(" ", 2)[0];
-                                return !host.equalsIgnoreCase(node.name())
-                                        && !node.addresses().containsValue(host);
-                            })
-                            .toList());
+                    withoutHost(node, files.text(SHARED_HOSTS).lines().toList()));
         }
         keepCopy();
+    }
+
+    /**
+     * Returns the known hosts without a node. Its key is also removed where it stands under another address, except in the generated line of
+     * another node, because cloned machines share a key.
+     */
+    static List<String> withoutHost(NodelistEntry node, List<String> lines) {
+        Predicate<String> namesNode = line -> {
+            String host = line.split("[ ,]", 2)[0];
+            return host.equalsIgnoreCase(node.name()) || node.addresses().containsValue(host);
+        };
+        List<String> keys = keysIn(lines.stream().filter(namesNode));
+        return lines.stream()
+                .filter(namesNode.negate())
+                .filter(line -> line.endsWith(' ' + HOST_KEY_COMMENT)
+                        || line.startsWith("@")
+                        || keys.stream().noneMatch(line::contains))
+                .toList();
+    }
+
+    private static List<String> keysIn(Stream<String> lines) {
+        return lines.flatMap(line -> Stream.of(line.split(" ")))
+                .filter(word -> word.startsWith("AAAA"))
+                .toList();
     }
 
     /**
@@ -221,11 +314,7 @@ public final class SshKeys {
      */
     static List<String> withoutRootOf(String node, List<String> lines) {
         String own = ".* root@" + Pattern.quote(node) + "(\\.\\S+)?\\s*";
-        List<String> keys = lines.stream()
-                .filter(line -> line.matches(own))
-                .flatMap(line -> Stream.of(line.split(" ")))
-                .filter(word -> word.startsWith("AAAA"))
-                .toList();
+        List<String> keys = keysIn(lines.stream().filter(line -> line.matches(own)));
         return lines.stream()
                 .filter(line -> !line.matches(own)
                         && (line.contains(" root@") || keys.stream().noneMatch(line::contains)))

@@ -10,6 +10,7 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Map;
 import org.quorate.host.ApiClient;
+import org.quorate.host.ApiSettings;
 import org.quorate.management.OperationException;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.PeerApi;
@@ -21,7 +22,7 @@ import org.quorate.management.spi.PeerApi;
 final class HttpsPeerApi implements PeerApi {
     private static final Duration CONNECT = Duration.ofSeconds(3);
     private static final Duration HANDSHAKE = Duration.ofSeconds(10);
-    private static final int MAX_ANSWER_BYTES = 8 << 20;
+    private static final int MAX_ANSWER_BYTES = 2 << 20;
 
     private final String host;
     private final String fingerprint;
@@ -80,7 +81,7 @@ final class HttpsPeerApi implements PeerApi {
         } catch (IOException e) {
             throw unreachable(host, e);
         }
-        return ApiJson.data(response.status(), response.reason(), ApiJson.parse(response.body()));
+        return ApiJson.data(response.status(), response.reason(), ApiJson.parseAnswer(response.body()));
     }
 
     private static IOException unreachable(String host, IOException cause) {
@@ -90,7 +91,7 @@ final class HttpsPeerApi implements PeerApi {
         return new IOException(
                 cause instanceof UnknownHostException
                         ? "the name '" + host + "' does not resolve to an address"
-                        : "no answer from " + host + " port " + ApiClient.PORT + " (" + cause.getMessage()
+                        : "no answer from " + host + " port " + ApiSettings.localPort() + " (" + cause.getMessage()
                                 + "); check 'systemctl status quorate-api' on that node, and the firewalls",
                 cause);
     }

@@ -1,5 +1,7 @@
 package org.quorate.management.peer;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,7 +16,19 @@ import org.quorate.management.OperationException;
 public final class ApiJson {
     public static final ObjectMapper MAPPER = new ObjectMapper();
 
+    /** A tree needs up to 100 bytes of heap for a token, whereas the text needs only two. */
+    private static final ObjectMapper FOR_ANSWERS = limitedTo(200_000);
+
+    private static final ObjectMapper FOR_REQUESTS = limitedTo(1000);
+
     private ApiJson() {}
+
+    private static ObjectMapper limitedTo(int tokens) {
+        return new ObjectMapper(JsonFactory.builder()
+                .streamReadConstraints(
+                        StreamReadConstraints.builder().maxTokenCount(tokens).build())
+                .build());
+    }
 
     public static ObjectNode object() {
         return MAPPER.createObjectNode();
@@ -34,8 +48,22 @@ public final class ApiJson {
 
     /** Parses JSON. Returns Jackson's missing node if the input is not valid JSON. */
     public static JsonNode parse(byte[] bytes) {
+        return parse(MAPPER, bytes);
+    }
+
+    /** Parses the answer of another node. One with more than 200,000 tokens counts as invalid. */
+    public static JsonNode parseAnswer(byte[] bytes) {
+        return parse(FOR_ANSWERS, bytes);
+    }
+
+    /** Parses the body of a request. One with more than 1000 tokens counts as invalid. */
+    public static JsonNode parseRequest(byte[] bytes) {
+        return parse(FOR_REQUESTS, bytes);
+    }
+
+    private static JsonNode parse(ObjectMapper mapper, byte[] bytes) {
         try {
-            return MAPPER.readTree(bytes);
+            return mapper.readTree(bytes);
         } catch (IOException other) {
             return MAPPER.missingNode();
         }

@@ -2,12 +2,16 @@ package org.quorate.management.peer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.keys.LoginTickets;
+import org.quorate.management.spi.PeerApi;
 
 /**
  * Calls the API of another member. {@code /etc/pve} provides both the key to sign a ticket and the certificate to
@@ -28,18 +32,50 @@ public final class PeerApiClient {
             throws IOException {
         LoginTickets tickets = LoginTickets.ofCluster(managedHost);
         String ticket = tickets.issue(LoginTickets.ROOT);
+        return send(
+                node, ticket, tickets.csrfToken(ticket), patienceSeconds, peer -> peer.call(method, path, parameters));
+    }
+
+    /** Sends a GET with a ticket that pveproxy accepts too. */
+    public JsonNode read(NodelistEntry node, String path, Map<String, String> parameters) throws IOException {
+        String ticket = LoginTickets.ofCluster(managedHost)
+                .issuePortable(LoginTickets.ROOT, managedHost.time().instant());
+        return send(node, ticket, "", QUESTION_SECONDS, peer -> peer.call("GET", path, parameters));
+    }
+
+    @FunctionalInterface
+    private interface Request {
+        JsonNode sendTo(PeerApi peer) throws IOException;
+    }
+
+    /** On Proxmox VE the address of the node's name comes first, because pve-firewall admits only that network to the API. */
+    private Set<String> addresses(NodelistEntry node) throws IOException {
+        Set<String> addresses = new LinkedHashSet<>();
+        if (managedHost.hasPveproxy()) {
+            JsonNode members = managedHost.etcPve().members();
+            Optional.ofNullable(members.path("nodelist")
+                            .path(node.name())
+                            .path("ip")
+                            .textValue())
+                    .ifPresent(addresses::add);
+        }
+        addresses.addAll(node.addresses().values());
+        return addresses;
+    }
+
+    private JsonNode send(NodelistEntry node, String ticket, String csrfToken, int patienceSeconds, Request request)
+            throws IOException {
         IOException silence = new IOException(node.name() + " has no address");
-        for (String address : node.addresses().values()) {
+        for (String address : addresses(node)) {
             try {
-                return managedHost
+                return request.sendTo(managedHost
                         .https()
                         .withTicket(
                                 address,
                                 new ClusterCertificates(managedHost).fingerprint(node.name()),
                                 ticket,
-                                tickets.csrfToken(ticket),
-                                patienceSeconds)
-                        .call(method, path, parameters);
+                                csrfToken,
+                                patienceSeconds));
             } catch (OperationException answered) {
                 throw answered;
             } catch (IOException e) {

@@ -37,7 +37,9 @@ public final class SshPeerApi implements PeerApi {
                         .programs()
                         .runAtTerminal(List.of("ssh-copy-id", "-i", SshKeys.IDENTITY.toString(), "root@" + host))
                 != 0) {
-            throw new OperationException("unable to copy ssh ID");
+            throw new OperationException(
+                    "unable to copy ssh ID\nIf sshd on " + host + " accepts no password for root, as on Debian, add "
+                            + SshKeys.IDENTITY + ".pub of this machine to /root/.ssh/authorized_keys there.");
         }
         return new SshPeerApi(managedHost, host);
     }

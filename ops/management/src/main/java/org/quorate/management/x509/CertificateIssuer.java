@@ -72,22 +72,25 @@ public final class CertificateIssuer {
      * What the certificate of a node identifies.
      *
      * @param fullName the name with its domain, or the name again if the machine has no domain
+     * @param addresses the address of the name, and then the others that the API listens on
      */
-    public record NodeNames(String name, String fullName, IpAddress address) {
+    public record NodeNames(String name, String fullName, List<IpAddress> addresses) {
         /** Returns the names in a node's certificate, or nothing if it has no address other than the loopback addresses. */
         public static Optional<NodeNames> of(String node, X509Certificate certificate) throws GeneralSecurityException {
             String fullName = node;
-            IpAddress address = null;
+            List<IpAddress> addresses = new ArrayList<>();
             for (List<?> entry :
                     Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.<List<?>>of())) {
                 String value = String.valueOf(entry.get(1));
                 if (entry.getFirst().equals(GeneralName.dNSName) && value.startsWith(node + '.')) {
                     fullName = value;
                 } else if (entry.getFirst().equals(GeneralName.iPAddress) && !LOOPBACK.contains(value)) {
-                    address = IpAddress.parse(value);
+                    addresses.add(IpAddress.of(value));
                 }
             }
-            return address == null ? Optional.empty() : Optional.of(new NodeNames(node, fullName, address));
+            return addresses.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new NodeNames(node, fullName, List.copyOf(addresses)));
         }
     }
 
@@ -127,12 +130,10 @@ public final class CertificateIssuer {
                 part(BCStyle.OU, "PVE Cluster Node"),
                 part(BCStyle.O, PRODUCT),
                 part(BCStyle.CN, node.fullName.length() > MAX_COMMON_NAME ? node.name : node.fullName));
-        List<GeneralName> names = new ArrayList<>(List.of(
-                ip(IpAddress.of("127.0.0.1")),
-                ip(IpAddress.of("::1")),
-                dns("localhost"),
-                ip(node.address),
-                dns(node.name)));
+        List<GeneralName> names =
+                new ArrayList<>(List.of(ip(IpAddress.of("127.0.0.1")), ip(IpAddress.of("::1")), dns("localhost")));
+        node.addresses.forEach(address -> names.add(ip(address)));
+        names.add(dns(node.name));
         if (!node.fullName.equals(node.name)) {
             names.add(dns(node.fullName));
         }

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.management.OperationException;
 
 class NodeAdditionPlannerTest {
@@ -76,5 +78,24 @@ class NodeAdditionPlannerTest {
                 .last()
                 .asString()
                 .contains("unable to resolve ring2_addr 'cellar'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', 1, true",
+        "two_node: 0, 1, true",
+        "two_node: 1, 1, false",
+        "auto_tie_breaker: 1, 1, false",
+        "expected_votes: 1, 1, false",
+        "'device {~}', 1, false",
+        "'', 2, false"
+    })
+    void onlyTwoNodesThatNeedEachOtherAreReplacedWithoutQuorum(String option, int votes, boolean isAllowed)
+            throws OperationException {
+        String text =
+                "quorum {~provider: corosync_votequorum~%s~}~nodelist {~node {~name: a~nodeid: 1~}~node {~name: b~nodeid: 2~quorum_votes: %d~}~}~";
+        byte[] conf = text.formatted(option, votes).replace('~', '\n').getBytes(UTF_8);
+        assertThat(NodeAdditionPlanner.canReplaceWithoutQuorum(EditableCorosyncConf.parse("conf", conf)))
+                .isEqualTo(isAllowed);
     }
 }

@@ -24,7 +24,7 @@ final class FirewallRulesTest {
 
     private static final FirewallAllowList RULES = new FirewallAllowList()
             .guard(FirewallPort.udp(5405), sources("10.0.0.2", "10.0.0.1", "fd00::1", "10.1.2.3/16"))
-            .guard(FirewallPort.API, sources("fd00:1::/64"));
+            .guard(FirewallPort.tcp(8006), sources("fd00:1::/64"));
 
     private static List<Subnet> sources(String... texts) {
         return Stream.of(texts)

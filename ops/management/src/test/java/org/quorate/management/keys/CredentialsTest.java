@@ -1,6 +1,5 @@
 package org.quorate.management.keys;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,16 +8,20 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.RandomSource;
 import org.quorate.management.OperationException;
+import org.quorate.management.conf.NodelistEntry;
 
 class CredentialsTest {
     private static LoginTickets tickets(String key, long minutes) {
         return new LoginTickets(
-                key.getBytes(UTF_8), Clock.fixed(Instant.ofEpochSecond(1_800_000_000 + 60 * minutes), ZoneOffset.UTC));
+                LoginTickets.Keys.of(key),
+                Clock.fixed(Instant.ofEpochSecond(1_800_000_000 + 60 * minutes), ZoneOffset.UTC));
     }
 
     @Test
@@ -60,5 +63,15 @@ class CredentialsTest {
                 new ArrayList<>(List.of("ssh-rsa AAAAa root@pve1.example.org", "ssh-rsa AAAAa another comment"));
         all.addAll(others);
         assertThat(SshKeys.withoutRootOf("pve1", all)).isEqualTo(others);
+    }
+
+    @Test
+    void theHostKeyOfARemovedNodeGoesUnderEveryAddress() {
+        NodelistEntry node = new NodelistEntry("pve1", 1, 1, new TreeMap<>(Map.of(0, "10.0.1.1")));
+        List<String> others = List.of(
+                "clone,10.0.1.2 ssh-rsa AAAAone pvecm", "@revoked * ssh-rsa AAAAone", "backup ssh-rsa AAAAother");
+        List<String> all = new ArrayList<>(others);
+        all.addAll(List.of("pve1 ssh-rsa AAAAone", "10.0.0.1 ssh-rsa AAAAone", "pve1,10.0.1.1 ssh-rsa AAAAone pvecm"));
+        assertThat(SshKeys.withoutHost(node, all)).isEqualTo(others);
     }
 }

@@ -22,6 +22,8 @@ import org.quorate.management.OperatorConsole;
 import org.quorate.management.api.NodeReconciler;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.join.JoinRecoveryLog;
+import org.quorate.management.keys.SshKeys;
 import org.quorate.management.x509.Pem;
 
 /** A simulated machine with the package installed. */
@@ -159,10 +161,22 @@ final class FakeNode {
         isInUpkeep = true;
         try {
             Objects.requireNonNull(nodeReconciler).run();
+            copySshKeys();
         } catch (FakeProcess.Killed killed) {
             console(false).print("[the service is killed]");
         } finally {
             isInUpkeep = false;
+        }
+    }
+
+    /** Stands in for pmxcfs, which keeps the copy of the cluster's keys up to date. */
+    private void copySshKeys() {
+        try {
+            if (isOn && inspector().etcPve().isMounted() && !JoinRecoveryLog.isPending(inspector())) {
+                new SshKeys(inspector()).keepCopy();
+            }
+        } catch (IOException e) {
+            console(false).print("[the ssh keys are not copied] " + e);
         }
     }
 

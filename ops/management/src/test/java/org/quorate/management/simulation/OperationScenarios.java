@@ -57,7 +57,7 @@ final class OperationScenarios {
                 write("c", "nodes/c/config"));
         return Stream.of(
                         List.of(OperationScenario.of("create", alone, "", create)),
-                        joins(beforeB, beforeC, three),
+                        joins(beforeB, two, beforeC, three),
                         removals(two, three),
                         changes(three),
                         devices(two))
@@ -103,7 +103,8 @@ final class OperationScenarios {
                         .run(given("clustername", "lab", "link0", FIRST, "link1", "10.0.1.1,priority=20"), operator));
     }
 
-    private static List<OperationScenario> joins(FakeCluster beforeB, FakeCluster beforeC, FakeCluster three) {
+    private static List<OperationScenario> joins(
+            FakeCluster beforeB, FakeCluster two, FakeCluster beforeC, FakeCluster three) {
         List<JoinToken> issued = new ArrayList<>();
         FakeCluster invited = after(
                 beforeC, on("a", (managedHost, _) -> issued.add(JoinToken.issue(managedHost, Duration.ofDays(7)))));
@@ -140,7 +141,14 @@ final class OperationScenarios {
                                 cluster -> addNode.run(cluster) && delnode("c").run(cluster)),
                 OperationScenario.of("replace", reinstalled, "a", join("new-b", true, Map.of()))
                         .endingByItself()
-                        .assertingOff("b"));
+                        .assertingOff("b"),
+                OperationScenario.of(
+                                "replace one of two without quorum",
+                                withMachine(switchedOff(two, "b"), "new-b", "b", 2),
+                                "a",
+                                join("new-b", true, Map.of()))
+                        .recoveredBy(cluster -> isJoined(cluster.node("new-b"))
+                                || join("new-b", true, Map.of()).run(cluster)));
     }
 
     private static List<OperationScenario> removals(FakeCluster two, FakeCluster three) {

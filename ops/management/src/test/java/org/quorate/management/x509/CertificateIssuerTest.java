@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,8 @@ import org.quorate.management.x509.CertificateIssuer.NodeNames;
 class CertificateIssuerTest {
     private static final Instant NOW = Instant.parse("2026-01-02T12:00:00.5Z");
     private static final RandomGenerator ALL_ONES = () -> -1L;
-    private static final NodeNames ALPHA = new NodeNames("alpha", "alpha.example.org", IpAddress.of("2001:db8::1"));
+    private static final NodeNames ALPHA =
+            new NodeNames("alpha", "alpha.example.org", List.of(IpAddress.of("2001:db8::1")));
 
     private final CertificateIssuer issuer = new CertificateIssuer(InstantSource.fixed(NOW), ALL_ONES);
     private final Path directory;
@@ -148,8 +150,8 @@ class CertificateIssuerTest {
     void aNodeWithoutADomainIsNamedOnceAndTheScopeOfItsAddressIsLeftOut() throws Exception {
         write(
                 "node.pem",
-                Pem.of(node(
-                        new NodeNames("beta", "beta", IpAddress.of("fe80::2").withScope(3)))));
+                Pem.of(node(new NodeNames(
+                        "beta", "beta", List.of(IpAddress.of("fe80::2").withScope(3))))));
         assertThat(openssl("x509 -noout -ext subjectAltName -in node.pem"))
                 .endsWith(" DNS:localhost, IP Address:FE80:0:0:0:0:0:0:2, DNS:beta\n");
     }
@@ -157,11 +159,11 @@ class CertificateIssuerTest {
     @Test
     void aFullNameOfMoreThan64CharactersIsOnlyAnAlternativeName() throws GeneralSecurityException {
         String longest = "alpha." + "x".repeat(58);
-        assertThat(node(new NodeNames("alpha", longest, ALPHA.address()))
+        assertThat(node(new NodeNames("alpha", longest, ALPHA.addresses()))
                         .getSubjectX500Principal()
                         .getName())
                 .startsWith("CN=" + longest + ',');
-        X509Certificate longer = node(new NodeNames("alpha", longest + 'x', ALPHA.address()));
+        X509Certificate longer = node(new NodeNames("alpha", longest + 'x', ALPHA.addresses()));
         assertThat(longer.getSubjectX500Principal().getName()).startsWith("CN=alpha,");
         assertThat(longer.getSubjectAlternativeNames()).anyMatch(name -> name.contains(longest + 'x'));
     }
