@@ -23,5 +23,6 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-diagnosis</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-management</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
   </dependencies>
 </project>

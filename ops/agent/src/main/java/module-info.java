@@ -7,7 +7,7 @@ module org.quorate.agent {
     requires org.quorate.management;
     requires com.fasterxml.jackson.databind;
     requires static transitive org.jspecify;
-    requires jdk.httpserver;
+    requires org.eclipse.jetty.server;
 
     exports org.quorate.agent;
 

@@ -1,7 +1,6 @@
 package org.quorate.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -10,8 +9,11 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.quorate.agent.acts.DashboardActionHandler;
+import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.gather.FactsProof;
 import org.quorate.diagnosis.gather.FactsResponse;
 import org.quorate.host.ApiClient;
 import org.quorate.management.OperationException;
@@ -19,41 +21,50 @@ import org.quorate.management.OperatorConsole;
 import org.quorate.management.api.ClusterApi;
 import org.quorate.management.api.PathTemplate;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.peer.ApiJson;
 
 /** The routes below {@code /api2/json}, with the checks that precede each and the JSON envelope of their responses (spec 70 §5). */
 final class ApiRoutes {
-    /** Returns the data of a response, or throws what the envelope reports as an error. */
+    private static final String JSON = "application/json;charset=UTF-8";
+
+    /** Returns the parts of a response body, or throws what the envelope reports as an error. */
     @FunctionalInterface
     private interface Endpoint {
-        JsonNode answer(HttpExchange exchange, Map<String, String> parameters) throws IOException;
+        byte[][] answer(Exchange exchange, Map<String, String> segments) throws IOException;
+    }
+
+    /** Returns the data of the response to an authenticated request. */
+    @FunctionalInterface
+    private interface Operation {
+        JsonNode answer(Exchange exchange, String user, Map<String, String> parameters) throws IOException;
     }
 
     private final ManagedHost managedHost;
     private final OperatorConsole log;
-    private final TicketSigningKey key;
-    private final RequestAuthenticator requestAuthenticator;
-    private final Supplier<JsonNode> facts;
+    private final ClusterCredentials credentials;
+    private final RequestAuthenticator authenticator;
+    private final LoginHandler logins;
+    private final FactsResponse facts;
     private final DashboardActionHandler acts;
     private final ClusterApi api;
-    private final LoginHandler logins;
 
     ApiRoutes(
             ManagedHost managedHost,
             OperatorConsole log,
-            TicketSigningKey key,
+            ClusterCredentials credentials,
             RequestAuthenticator authenticator,
-            Supplier<JsonNode> facts,
-            DashboardActionHandler acts) {
+            LoginHandler logins,
+            Supplier<NodeFacts> own) {
         this.managedHost = managedHost;
         this.log = log;
-        this.key = key;
-        this.requestAuthenticator = authenticator;
-        this.facts = facts;
-        this.acts = acts;
+        this.credentials = credentials;
+        this.authenticator = authenticator;
+        this.logins = logins;
+        this.facts = new FactsResponse(own);
+        this.acts = new DashboardActionHandler(own, log);
         this.api = new ClusterApi(managedHost, log);
-        this.logins = new LoginHandler(log, key);
     }
 
     /** The last route matches every request below the prefix. */
@@ -63,28 +74,32 @@ final class ApiRoutes {
         routes.add(route(
                 "POST /access/ticket",
                 PathTemplate::exactly,
-                (exchange, parameters) -> logins.login(from(exchange), parameters)));
+                (exchange, _) -> envelope(logins.login(
+                        exchange,
+                        HttpRequestParameters.of(exchange, HttpRequestParameters.MAX_ANONYMOUS_BODY_BYTES)))));
         for (String name : acts.names()) {
             routes.add(route(
                     "POST " + DashboardActionHandler.PATH + name,
                     PathTemplate::exactly,
-                    (exchange, parameters) -> acts.answer(
-                            actor(exchange, !name.equals(DashboardActionHandler.MAINTENANCE)), name, parameters)));
+                    authenticated((exchange, user, parameters) -> acts.answer(
+                            actor(exchange, user, !name.equals(DashboardActionHandler.MAINTENANCE)),
+                            name,
+                            parameters))));
         }
         for (String request : api.requests().keySet()) {
             routes.add(route(
                     request,
                     PathTemplate::withOptionalSlash,
-                    (exchange, parameters) -> api.invoke(clusterUser(exchange), request, parameters)));
+                    authenticated((_, user, parameters) -> api.invoke(clusterUser(user), request, parameters))));
         }
         // An unknown request passes the same checks first, so that a caller without a login does not learn what exists.
-        routes.add(fallback(List.of("POST"), DashboardActionHandler.PATH + '*', (exchange, _) -> {
-            String _ = actor(exchange, true);
+        routes.add(fallback(List.of("POST"), DashboardActionHandler.PATH + '*', (exchange, user, _) -> {
+            String _ = actor(exchange, user, true);
             throw acts.unknown();
         }));
-        routes.add(fallback(Route.ANY_METHOD, "/*", (exchange, _) -> {
-            String path = exchange.getRequestURI().getPath().substring(ApiClient.PREFIX.length());
-            throw api.unknown(clusterUser(exchange), exchange.getRequestMethod(), path);
+        routes.add(fallback(Route.ANY_METHOD, "/*", (exchange, user, _) -> {
+            throw api.unknown(
+                    clusterUser(user), exchange.method(), exchange.path().substring(ApiClient.PREFIX.length()));
         }));
         return routes;
     }
@@ -99,43 +114,67 @@ final class ApiRoutes {
                 (exchange, segments) -> respond(exchange, segments, endpoint));
     }
 
-    private Route fallback(List<String> methods, String path, Endpoint endpoint) {
-        return Route.fallback(methods, ApiClient.PREFIX + path, exchange -> respond(exchange, Map.of(), endpoint));
+    private Route fallback(List<String> methods, String path, Operation operation) {
+        return Route.fallback(
+                methods, ApiClient.PREFIX + path, exchange -> respond(exchange, Map.of(), authenticated(operation)));
     }
 
-    private void respond(HttpExchange exchange, Map<String, String> segments, Endpoint endpoint) throws IOException {
-        int status = HttpURLConnection.HTTP_OK;
-        JsonNode answer;
-        try {
-            Map<String, String> parameters = HttpRequestParameters.of(exchange);
+    /** The sender is authenticated before the body is read, because the limit of its size depends on who sends it. */
+    private Endpoint authenticated(Operation operation) {
+        return (exchange, segments) -> {
+            String user = authenticator.user(exchange);
+            Map<String, String> parameters = HttpRequestParameters.of(
+                    exchange,
+                    user.equals(LoginTickets.ROOT) || JoinToken.isUser(user)
+                            ? HttpRequestParameters.MAX_BODY_BYTES
+                            : HttpRequestParameters.MAX_ANONYMOUS_BODY_BYTES);
             parameters.putAll(segments);
-            answer = ApiJson.success(endpoint.answer(exchange, parameters));
+            return envelope(operation.answer(exchange, user, parameters));
+        };
+    }
+
+    private static byte[][] envelope(JsonNode data) throws IOException {
+        return new byte[][] {ApiJson.MAPPER.writeValueAsBytes(ApiJson.success(data))};
+    }
+
+    private void respond(Exchange exchange, Map<String, String> segments, Endpoint endpoint) throws IOException {
+        int status = HttpURLConnection.HTTP_OK;
+        byte[][] body;
+        try {
+            body = endpoint.answer(exchange, segments);
         } catch (IOException | RuntimeException e) {
             OperationException exception = OperationException.of(e);
             if (e instanceof RuntimeException) {
                 log.warn(exception.text());
             }
             status = exception.kind().httpStatus();
-            answer = ApiJson.failure(exception);
+            // Proxmox's clients show the status line, and not the message in the body.
+            exchange.setReason(exception.getMessage());
+            body = new byte[][] {ApiJson.MAPPER.writeValueAsBytes(ApiJson.failure(exception))};
         }
         HttpResponses.forbidCachingAndSniffing(exchange);
-        HttpResponses.send(
-                exchange, status, "application/json;charset=UTF-8", ApiJson.MAPPER.writeValueAsBytes(answer));
+        HttpResponses.send(exchange, status, JSON, body);
     }
 
-    private JsonNode facts(HttpExchange exchange) throws OperationException {
-        if (!requestAuthenticator.mayHaveFacts(exchange)) {
+    private byte[][] facts(Exchange exchange) throws IOException {
+        if (!authenticator.mayHaveFacts(exchange)) {
             throw new OperationException(
                     OperationException.Kind.NOT_LOGGED_IN,
-                    "No ticket, and " + from(exchange) + " is not the address of a cluster node");
+                    "No ticket, and " + RequestAuthenticator.source(exchange)
+                            + " is not the address of a cluster node");
         }
-        return facts.get();
+        byte[][] body = facts.enveloped();
+        String challenge = exchange.header(FactsProof.CHALLENGE_HEADER);
+        if (!challenge.isEmpty()) {
+            facts.proof(challenge, exchange.localAddress(), body)
+                    .ifPresent(proof -> exchange.setHeader(FactsProof.PROOF_HEADER, proof));
+        }
+        return body;
     }
 
     /** Returns the user of a request to the {@link ClusterApi}, which checks that user's permission itself. */
-    private String clusterUser(HttpExchange exchange) throws IOException {
-        String user = requestAuthenticator.user(exchange);
-        key.requireAnsweringTree();
+    private String clusterUser(String user) throws IOException {
+        credentials.requireAnsweringTree();
         if (!user.equals(ClusterApi.NOBODY)) {
             // A login outlives the mount, and the bare mount point would look like an empty /etc/pve.
             managedHost.etcPve().requireMount();
@@ -144,20 +183,15 @@ final class ApiRoutes {
     }
 
     /** Admits only root to an action, and returns the user and the address for the log. */
-    private String actor(HttpExchange exchange, boolean needsEtcPve) throws IOException {
-        String user = requestAuthenticator.user(exchange);
+    private String actor(Exchange exchange, String user, boolean needsEtcPve) throws IOException {
         if (!user.equals(LoginTickets.ROOT)) {
             throw new OperationException(
                     OperationException.Kind.NOT_LOGGED_IN, "this action requires a login as " + LoginTickets.ROOT);
         }
         if (needsEtcPve) {
-            key.requireAnsweringTree();
+            credentials.requireAnsweringTree();
             managedHost.etcPve().requireMount();
         }
-        return user + " from " + from(exchange);
-    }
-
-    private static String from(HttpExchange exchange) {
-        return exchange.getRemoteAddress().getAddress().getHostAddress();
+        return user + " from " + RequestAuthenticator.source(exchange);
     }
 }

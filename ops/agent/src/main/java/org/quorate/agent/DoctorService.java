@@ -3,6 +3,7 @@ package org.quorate.agent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.quorate.diagnosis.gather.DoctorSocketServer;
 import org.quorate.diagnosis.gather.NodeFactsCollector;
 import org.quorate.diagnosis.gather.NodePaths;
@@ -21,11 +22,11 @@ final class DoctorService {
 
     private DoctorService() {}
 
-    static void start(NodeFactsCollector collector, boolean isForAllUsers, OperatorConsole log) {
+    static void start(NodeFactsCollector collector, BooleanSupplier isForAllUsers, OperatorConsole log) {
         try {
             var _ = new DoctorSocketServer(
-                            asksOthers -> new RealClusterFactsCollector(collector, asksOthers), log::warn)
-                    .listen(DoctorSocketServer.SOCKET, isForAllUsers);
+                            reach -> new RealClusterFactsCollector(collector, reach), isForAllUsers, log::warn)
+                    .listen(DoctorSocketServer.SOCKET);
         } catch (IOException e) {
             log.warn("'quorate doctor' will be slower and see less without root, because " + DoctorSocketServer.SOCKET
                     + " cannot be created: " + e.getMessage());

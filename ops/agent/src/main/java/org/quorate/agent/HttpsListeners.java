@@ -1,62 +1,71 @@
 package org.quorate.agent;
 
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import org.quorate.agent.http.Client;
+import org.quorate.agent.http.HttpServer;
 import org.quorate.agent.http.Router;
 import org.quorate.base.IpAddress;
-import org.quorate.host.ApiClient;
+import org.quorate.host.ApiSettings;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.management.linux.LinuxNetwork;
+import org.quorate.posix.net.InterfaceAddress;
 
 /**
- * Listens on port 8006 of the loopback address, the address of the node's name, and the addresses of its links, and
- * nowhere else. Nothing in this class waits for /etc/pve.
+ * Listens where the settings say. By default that is the loopback address, the address of the node's name and the addresses of its links.
+ * Nothing in this class waits long for /etc/pve.
  */
 final class HttpsListeners {
     private static final Path SELF_SIGNED = Path.of("/var/lib/quorate/self-signed.pem");
 
     private final OperatorConsole log;
     private final NodeAddresses nodes;
-    private final Router router;
     private final NodeCertificateSelector identity;
-    private final SSLContext tls = SSLContext.getInstance("TLS");
-    private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final Map<IpAddress, HttpsServer> servers = new HashMap<>();
-    private final Set<IpAddress> refused = new HashSet<>();
+    private final HttpServer server;
+    private final Set<InetSocketAddress> refused = new HashSet<>();
     private String complaint = "";
 
-    HttpsListeners(OperatorConsole log, NodeAddresses nodes, Router router) throws GeneralSecurityException {
-        HttpServerLimits.apply();
+    HttpsListeners(OperatorConsole log, NodeAddresses nodes, Router router)
+            throws GeneralSecurityException, IOException {
         this.log = log;
         this.nodes = nodes;
-        this.router = router;
         this.identity = new NodeCertificateSelector(
                 () -> new ClusterCertificates(LinuxManagedHost.INSTANCE).served(LinuxManagedHost.INSTANCE.name()), log);
+        SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(new KeyManager[] {identity}, new TrustManager[0], null);
+        // The JDK would keep 20480 sessions for a day, and anybody can create them.
+        tls.getServerSessionContext().setSessionCacheSize(1000);
+        server = new HttpServer(
+                router,
+                tls,
+                from -> Client.of(from, nodes::contains),
+                HttpServer.Timeouts.USUAL,
+                bug -> log.warn(OperationException.of(bug).text()));
     }
 
-    /** Opens and closes listeners as addresses appear and disappear. A repeated failure is logged only once. */
-    void update() {
+    /** Runs a task unless the server hangs. */
+    void whenResponsive(Runnable task) {
+        server.whenResponsive(task);
+    }
+
+    /** Opens and closes listeners as the settings change and addresses appear and disappear. A repeated failure is logged only once. */
+    void update(ApiSettings settings) {
         try {
-            follow();
+            follow(settings);
             complaint = "";
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             String text = e instanceof GeneralSecurityException
@@ -69,57 +78,79 @@ final class HttpsListeners {
         }
     }
 
-    private void follow() throws IOException, GeneralSecurityException {
-        Set<IpAddress> wanted = new HashSet<>();
-        if (!LinuxManagedHost.INSTANCE.hasPveproxy()) {
-            String name = LinuxManagedHost.INSTANCE.name();
-            identity.prepare(SELF_SIGNED, name);
-            // Listen on each address as soon as it is known, because resolving the next one may take long.
-            want(IpAddress.of("127.0.0.1"), wanted);
-            nodes.update();
-            List<IpAddress> own = LinuxManagedHost.INSTANCE.interfaces().stream()
-                    .map(each -> each.address())
-                    .toList();
-            for (IpAddress address : nodes.all()) {
-                if (servers.containsKey(address) || own.stream().anyMatch(address::isSameAddress)) {
-                    want(address, wanted);
-                }
-            }
-            IpAddress named = LinuxManagedHost.INSTANCE.addressOf(name).orElse(null);
-            if (named != null) {
-                want(named, wanted);
-            }
-        }
-        for (IpAddress address : List.copyOf(servers.keySet())) {
-            if (!wanted.contains(address)) {
-                Objects.requireNonNull(servers.remove(address)).stop(1);
-            }
-        }
-    }
-
-    private void want(IpAddress address, Set<IpAddress> wanted) throws IOException {
-        if (wanted.add(address) && !servers.containsKey(address)) {
-            listen(address);
-        }
-    }
-
-    private void listen(IpAddress address) throws IOException {
-        HttpsServer server = HttpsServer.create();
-        try {
-            server.bind(new InetSocketAddress(LinuxNetwork.inet(address), ApiClient.PORT), 0);
-        } catch (IOException e) {
-            server.stop(0);
-            if (refused.add(address)) {
-                log.warn("not listening on " + address + " port " + ApiClient.PORT + ", will retry: " + e.getMessage());
-            }
+    private void follow(ApiSettings settings) throws IOException, GeneralSecurityException {
+        if (!settings.enabled()) {
+            keepOnly(Set.of());
             return;
         }
-        server.setHttpsConfigurator(new HttpsConfigurator(tls));
-        server.setExecutor(threads);
-        server.createContext("/", router);
-        server.start();
-        servers.put(address, server);
-        refused.remove(address);
-        log.print("listening on " + address + " port " + ApiClient.PORT);
+        identity.prepare(SELF_SIGNED, LinuxManagedHost.INSTANCE.name());
+        int port = settings.port();
+        if (settings.listensEverywhere()) {
+            listenOnlyOn(Set.of(new InetSocketAddress(InetAddress.ofLiteral("0.0.0.0"), port)));
+        } else if (!settings.listen().isEmpty()) {
+            listenOnlyOn(sockets(settings.listen(), port));
+        } else {
+            // This comes first, because resolving the other addresses may take long.
+            listen(socket(IpAddress.of("127.0.0.1"), port));
+        }
+        nodes.update();
+        nodes.updateNames();
+        if (!settings.listensEverywhere() && settings.listen().isEmpty()) {
+            followOwnAddresses(port);
+        }
+    }
+
+    private void followOwnAddresses(int port) throws IOException {
+        List<IpAddress> wanted = new ArrayList<>(List.of(IpAddress.of("127.0.0.1")));
+        List<InterfaceAddress> own = LinuxManagedHost.INSTANCE.interfaces();
+        for (IpAddress address : nodes.all()) {
+            if (server.addresses().contains(socket(address, port))
+                    || own.stream().anyMatch(each -> address.isSameAddress(each.address()))) {
+                wanted.add(address);
+                listen(socket(address, port));
+            }
+        }
+        LinuxManagedHost.INSTANCE.addressOf(LinuxManagedHost.INSTANCE.name()).ifPresent(wanted::add);
+        listenOnlyOn(sockets(wanted, port));
+    }
+
+    private static InetSocketAddress socket(IpAddress address, int port) {
+        return new InetSocketAddress(LinuxNetwork.inet(address), port);
+    }
+
+    private static Set<InetSocketAddress> sockets(List<IpAddress> addresses, int port) {
+        return addresses.stream().map(address -> socket(address, port)).collect(Collectors.toSet());
+    }
+
+    private void listenOnlyOn(Set<InetSocketAddress> wanted) throws IOException {
+        keepOnly(wanted);
+        wanted.forEach(this::listen);
+    }
+
+    private void keepOnly(Set<InetSocketAddress> wanted) throws IOException {
+        for (InetSocketAddress address : server.addresses()) {
+            if (!wanted.contains(address)) {
+                server.stopListening(address);
+                log.print("no longer listening on " + text(address));
+            }
+        }
+    }
+
+    private void listen(InetSocketAddress address) {
+        if (server.addresses().contains(address)) {
+            return;
+        }
+        try {
+            log.print("listening on " + text(server.listen(address)));
+            refused.remove(address);
+        } catch (IOException e) {
+            if (refused.add(address)) {
+                log.warn("not listening on " + text(address) + ", will retry: " + e.getMessage());
+            }
+        }
+    }
+
+    private static String text(InetSocketAddress address) {
+        return IpAddress.ofBytes(address.getAddress().getAddress()) + " port " + address.getPort();
     }
 }

@@ -3,90 +3,115 @@ package org.quorate.agent;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashSet;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.quorate.agent.http.Exchange;
 import org.quorate.host.ApiClient;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
+import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.LoginTickets;
+import org.quorate.management.keys.RootPasswordChanges;
 import org.quorate.management.keys.Secrets;
-import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.posix.process.Pam;
 
-/**
- * Handles {@code /access/ticket}. Each address may make one attempt at a time, and a failed attempt takes 3 s, which
- * limits guessing to 20 passwords a minute.
- */
+/** Handles {@code /access/ticket}. */
 final class LoginHandler {
-    private static final Duration PENALTY = Duration.ofSeconds(3);
-    /**
-     * The maximum number of concurrent attempts from all addresses. It is below the number of threads, so that password
-     * guessing cannot lock out users who have a ticket.
-     */
-    private static final int MOST_AT_ONCE = 8;
+    /** How far a new ticket is dated ahead at most, so that it counts as issued after a change of the password. */
+    private static final Duration MOST_AHEAD = Duration.ofSeconds(10);
 
-    private final Set<String> trying = new HashSet<>();
+    private final ManagedHost managedHost;
     private final OperatorConsole log;
-    private final TicketSigningKey key;
+    private final ClusterCredentials credentials;
+    private final LoginGate gate;
+    private final RootAccount account;
 
-    LoginHandler(OperatorConsole log, TicketSigningKey key) {
+    LoginHandler(
+            ManagedHost managedHost,
+            OperatorConsole log,
+            ClusterCredentials credentials,
+            LoginGate gate,
+            RootAccount account) {
+        this.managedHost = managedHost;
         this.log = log;
-        this.key = key;
+        this.credentials = credentials;
+        this.gate = gate;
+        this.account = account;
     }
 
-    JsonNode login(String from, Map<String, String> parameters) throws IOException {
+    JsonNode login(Exchange exchange, Map<String, String> parameters) throws IOException {
         String name = parameters.getOrDefault("username", "");
         String user = name.contains("@") ? name : name + '@' + parameters.getOrDefault("realm", "");
-        LoginTickets tickets = key.tickets();
-        begin(from);
-        try {
-            long start = System.nanoTime();
-            String objection = objection(user, parameters.getOrDefault("password", ""), from, tickets);
-            if (objection != null) {
-                // fail2ban parses this line, so the user name must not be able to inject an address.
-                log.warn("authentication failure; rhost=" + from + " user="
-                        + user.substring(0, Math.min(user.length(), 80)).replaceAll("[^\\w@.-]", "?") + " msg="
-                        + objection);
-                LinuxManagedHost.INSTANCE.time().pause(PENALTY.minusNanos(System.nanoTime() - start));
-                throw new OperationException(OperationException.Kind.NOT_LOGGED_IN, "authentication failure");
+        String password = parameters.getOrDefault("password", "");
+        String from = RequestAuthenticator.source(exchange);
+        String ticket;
+        LoginTickets tickets;
+        if (user.equals(LoginTickets.ROOT)) {
+            gate.pass(exchange, user, () -> objectionToRoot(password, from));
+            ClusterCredentials.Snapshot cluster = credentials.current();
+            if (cluster.objectionToRoot().isPresent()) {
+                // /etc/pve has become readable while the password was checked, and its key must not sign this login.
+                gate.pass(exchange, user, cluster.objectionToRoot()::get);
             }
-        } finally {
-            end(from);
+            tickets = cluster.tickets();
+            ticket = tickets.issuePortable(user, issueTime(cluster));
+        } else {
+            credentials.requireAnsweringTree();
+            gate.pass(
+                    exchange,
+                    user,
+                    () -> Secrets.areEqual(user, JoinToken.userOf(password)) && JoinToken.isOpen(managedHost, user)
+                            ? null
+                            : "no such user or invitation");
+            tickets = credentials.current().tickets();
+            ticket = tickets.issue(user);
         }
         log.print("successful auth for user '" + user + "' from " + from);
-        String ticket = tickets.issue(user);
         return ApiJson.object()
                 .put("username", user)
                 .put("ticket", ticket)
                 .put(ApiClient.CSRF_HEADER, tickets.csrfToken(ticket));
     }
 
-    private @Nullable String objection(String user, String password, String from, LoginTickets tickets)
-            throws IOException {
-        if (user.equals(LoginTickets.ROOT)) {
-            // A valid ticket in place of the password renews the login.
-            return tickets.user(password).equals(Optional.of(user))
-                    ? null
-                    : Pam.objection("quorate", "root", password, from);
+    /** A valid ticket in place of the password renews the login. */
+    private @Nullable String objectionToRoot(String password, String from) throws IOException {
+        ClusterCredentials.Snapshot cluster = credentials.current();
+        if (cluster.objectionToRoot().isPresent()) {
+            return cluster.objectionToRoot().get();
         }
-        key.requireAnsweringTree();
-        return Secrets.areEqual(user, JoinToken.userOf(password)) && JoinToken.isOpen(LinuxManagedHost.INSTANCE, user)
-                ? null
-                : "no such user or invitation";
+        LoginTickets.Login login = cluster.tickets()
+                .verify(password)
+                .filter(old -> old.user().equals(LoginTickets.ROOT))
+                .orElse(null);
+        if (login == null) {
+            return account.objectionToPassword(password, from);
+        }
+        if (!cluster.isCurrent()) {
+            return "without quorum this node cannot know whether root's password has changed, so it renews no ticket";
+        }
+        return login.issued().isBefore(renewableFrom(cluster))
+                ? "root's password or account has changed since the ticket was issued"
+                : account.objectionToUse(from);
     }
 
-    private synchronized void begin(String from) throws OperationException {
-        if (trying.size() >= MOST_AT_ONCE || !trying.add(from)) {
-            throw new OperationException(OperationException.Kind.BUSY, "too many logins at once; try again");
-        }
+    private Instant issueTime(ClusterCredentials.Snapshot cluster) {
+        Instant now = managedHost.time().instant();
+        Instant renewable = renewableFrom(cluster);
+        return renewable.isAfter(now) && renewable.isBefore(now.plus(MOST_AHEAD)) ? renewable : now;
     }
 
-    private synchronized void end(String from) {
-        trying.remove(from);
+    /** Root must be able to log in on a full disk, so an error only prevents renewals. */
+    private Instant renewableFrom(ClusterCredentials.Snapshot cluster) {
+        try {
+            return Collections.max(
+                    List.of(new RootPasswordChanges(managedHost).renewableFromLocally(), cluster.renewableFrom()));
+        } catch (IOException e) {
+            log.warn("tickets cannot be renewed: " + OperationException.of(e).text());
+            return Instant.MAX;
+        }
     }
 }

@@ -2,20 +2,26 @@ package org.quorate.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.base.IpAddress;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.host.EtcPve;
 import org.quorate.management.linux.LinuxManagedHost;
+import org.quorate.management.peer.ApiJson;
 
 /**
  * Tracks the addresses of all nodes in corosync.conf. They are extracted line by line, and none is dropped while the
@@ -26,7 +32,11 @@ final class NodeAddresses {
     private static final Pattern ADDRESS = Pattern.compile("(?m)^\\s*ring[0-7]_addr\\s*:\\s*(\\S+)");
     private static final Duration RESOLVE_EVERY = Duration.ofMinutes(1);
 
+    private static final Duration GLANCE = Duration.ofMillis(400);
+
     private final Path file;
+    private final TimeLimitedPveRead reading = new TimeLimitedPveRead(this::readMembers);
+    private volatile Set<IpAddress> ofNames = Set.of();
     /** The addresses of each host in the file. A name keeps its earlier addresses, as it does in a running corosync. */
     private final Map<String, Set<IpAddress>> known = new HashMap<>();
 
@@ -38,7 +48,35 @@ final class NodeAddresses {
         this.file = file;
     }
 
-    /** Returns the addresses as of the last update. Any thread may call this. */
+    /** Returns whether this is the address of a link or of a node's name. Any thread may call this. */
+    boolean contains(InetAddress address) {
+        IpAddress wanted = IpAddress.ofBytes(address.getAddress());
+        return Stream.concat(all.stream(), ofNames.stream()).anyMatch(wanted::isSameAddress);
+    }
+
+    /** Reads the addresses of the nodes' names, from which they ask on Proxmox VE. They are kept while /etc/pve is not mounted. */
+    void updateNames() {
+        boolean _ = reading.await(GLANCE);
+    }
+
+    private void readMembers() {
+        ofNames = ofMembers().orElse(ofNames);
+    }
+
+    private static Optional<Set<IpAddress>> ofMembers() {
+        try {
+            JsonNode members = ApiJson.parse(LinuxManagedHost.INSTANCE.files().read(EtcPve.ROOT.resolve(".members")));
+            return Optional.of(members.path("nodelist")
+                    .valueStream()
+                    .flatMap(node ->
+                            Stream.ofNullable(IpAddress.parse(node.path("ip").asText())))
+                    .collect(Collectors.toUnmodifiableSet()));
+        } catch (IOException away) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the addresses of the links as of the last update. Any thread may call this. */
     Set<IpAddress> all() {
         return all;
     }

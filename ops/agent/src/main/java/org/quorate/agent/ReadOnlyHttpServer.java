@@ -1,19 +1,19 @@
 package org.quorate.agent;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.quorate.agent.dashboard.DashboardHandler;
+import org.quorate.agent.http.Client;
+import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
+import org.quorate.agent.http.HttpServer;
+import org.quorate.agent.http.Router;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.gather.ClusterFactsCollector;
+import org.quorate.management.OperationException;
 
 /** Serves the dashboard and the metrics over plain HTTP, without logins or actions. */
 public final class ReadOnlyHttpServer implements AutoCloseable {
@@ -24,50 +24,57 @@ public final class ReadOnlyHttpServer implements AutoCloseable {
             Pattern.compile("(?i)(localhost|127(\\.\\d{1,3}){3}|\\[[0:]+1])(:\\d{1,5})?");
 
     private final HttpServer server;
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final InetSocketAddress address;
 
     /** Creates the server and starts listening. */
     public ReadOnlyHttpServer(InetSocketAddress address, ClusterFactsCollector collector, Supplier<NodeFacts> own)
             throws IOException {
-        HttpServerLimits.apply();
-        server = HttpServer.create(address, 0);
         boolean isPrivate = address.getAddress().isLoopbackAddress();
-        HttpHandler pages = RouteTables.withoutApi(new DashboardHandler(collector, _ -> true, false), own);
-        server.createContext("/", exchange -> {
-            if (isPrivate
-                    && !THIS_MACHINE
-                            .matcher(HttpRequestParameters.header(exchange, "Host"))
-                            .matches()) {
-                refuseStranger(exchange);
-            } else {
-                pages.handle(exchange);
-            }
-        });
-        server.setExecutor(threads);
-        server.start();
+        Router pages = RouteTables.withoutApi(collector, own);
+        server = new HttpServer(
+                exchange -> {
+                    if (isPrivate
+                            && !THIS_MACHINE.matcher(exchange.header("Host")).matches()) {
+                        refuseStranger(exchange);
+                    } else {
+                        pages.handle(exchange);
+                    }
+                },
+                null,
+                from -> Client.of(from, _ -> false),
+                HttpServer.Timeouts.USUAL,
+                bug -> System.err.println(
+                        "quorate: " + OperationException.of(bug).text()));
+        try {
+            this.address = server.listen(address);
+        } catch (IOException e) {
+            server.close();
+            throw e;
+        }
     }
 
     /**
      * Refuses a request for another host name, to prevent DNS rebinding: any web site can point its own name at
      * 127.0.0.1, and could then read the cluster through a visitor's browser.
      */
-    private static void refuseStranger(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            HttpResponses.line(
-                    exchange,
-                    HttpURLConnection.HTTP_FORBIDDEN,
-                    "this server answers only to the names localhost and 127.0.0.1");
-        }
+    private static void refuseStranger(Exchange exchange) throws IOException {
+        HttpResponses.line(
+                exchange,
+                HttpURLConnection.HTTP_FORBIDDEN,
+                "this server answers only to the names localhost and 127.0.0.1");
     }
 
     /** Returns the listening address, with the port that was actually assigned. */
     public InetSocketAddress address() {
-        return server.getAddress();
+        return address;
     }
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        try {
+            server.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -78,11 +78,13 @@ class BrokenNodeTest {
     }
 
     @Test
-    void aLoginNeedsNoTree() throws IOException {
-        TicketSigningKey key = new TicketSigningKey(directory.resolve("none"));
-        String ticket = key.tickets().issue(LoginTickets.ROOT);
-        assertThat(key.tickets().user(ticket)).contains(LoginTickets.ROOT);
-        assertThat(new TicketSigningKey(directory.resolve("none")).tickets().user(ticket))
+    void aLoginNeedsNoTree() throws Exception {
+        FakeService service = new FakeService(directory);
+        Files.delete(service.below(ClusterCertificates.TICKET_KEY));
+        LoginTickets tickets = new ClusterCredentials(service.host).current().tickets();
+        String ticket = tickets.issuePortable(LoginTickets.ROOT, service.instant());
+        assertThat(tickets.user(ticket)).contains(LoginTickets.ROOT);
+        assertThat(new ClusterCredentials(service.host).current().tickets().user(ticket))
                 .isEmpty();
     }
 

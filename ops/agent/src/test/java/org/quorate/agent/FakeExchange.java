@@ -1,132 +1,128 @@
 package org.quorate.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpContext;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpPrincipal;
-import java.io.ByteArrayInputStream;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.quorate.agent.http.Exchange;
+import org.quorate.management.peer.ApiJson;
 
 /** A request and its response in memory. Unlike a socket, it can come from any address. */
-final class FakeExchange extends HttpExchange {
+public final class FakeExchange implements Exchange {
+    final Map<String, String> responseHeaders = new TreeMap<>();
+
     private final String method;
     private final URI uri;
-    private final InputStream request;
-    private final InetSocketAddress from;
-    private final Headers requestHeaders = new Headers();
-    private final Headers responseHeaders = new Headers();
+    private final byte[] request;
+    private final InetAddress from;
+    private final Map<String, String> requestHeaders = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final ByteArrayOutputStream response = new ByteArrayOutputStream();
     private int status = -1;
-    private long length;
-    private boolean isClosed;
+    private String reason = "";
 
     /** @param line the method and the target, such as {@code GET /metrics} */
-    FakeExchange(String line, String body, String from) {
-        this.method = line.split(" ")[0];
-        this.uri = URI.create(line.split(" ")[1]);
-        this.request = new ByteArrayInputStream(body.getBytes(UTF_8));
-        this.from = new InetSocketAddress(InetAddress.ofLiteral(from), 50_000);
+    public FakeExchange(String line, String body, String from) {
+        this.method = line.split(" ", -1)[0];
+        this.uri = URI.create(line.split(" ", -1)[1]);
+        this.request = body.getBytes(UTF_8);
+        this.from = InetAddress.ofLiteral(from);
     }
 
-    String responseText() {
+    public FakeExchange with(String header, String value) {
+        requestHeaders.put(header, value);
+        return this;
+    }
+
+    public int status() {
+        return status;
+    }
+
+    String reason() {
+        return reason;
+    }
+
+    public String responseHeader(String name) {
+        return responseHeaders.getOrDefault(name, "");
+    }
+
+    public String responseText() {
         return response.toString(UTF_8);
     }
 
-    /** Whether the exchange was closed after a body of the announced length, which is -1 for none. */
-    boolean isComplete() {
-        return isClosed && length == (response.size() == 0 ? -1 : response.size());
+    JsonNode data() {
+        assertThat(status).as(responseText()).isEqualTo(200);
+        return ApiJson.parse(response.toByteArray()).path("data");
     }
 
     @Override
-    public Headers getRequestHeaders() {
-        return requestHeaders;
-    }
-
-    @Override
-    public Headers getResponseHeaders() {
-        return responseHeaders;
-    }
-
-    @Override
-    public URI getRequestURI() {
-        return uri;
-    }
-
-    @Override
-    public String getRequestMethod() {
+    public String method() {
         return method;
     }
 
     @Override
-    public void close() {
-        isClosed = true;
+    public String path() {
+        return uri.getPath();
     }
 
     @Override
-    public InputStream getRequestBody() {
-        return request;
+    public String query() {
+        return Objects.requireNonNullElse(uri.getRawQuery(), "");
     }
 
     @Override
-    public OutputStream getResponseBody() {
-        return response;
+    public String header(String name) {
+        return requestHeaders.getOrDefault(name, "");
     }
 
     @Override
-    public void sendResponseHeaders(int code, long responseLength) {
-        status = code;
-        length = responseLength;
-    }
-
-    @Override
-    public InetSocketAddress getRemoteAddress() {
+    public InetAddress remoteAddress() {
         return from;
     }
 
     @Override
-    public int getResponseCode() {
-        return status;
+    public InetAddress localAddress() {
+        return InetAddress.ofLiteral("192.0.2.2");
     }
 
     @Override
-    public HttpContext getHttpContext() {
-        throw new UnsupportedOperationException();
+    public byte[] body(int maxBytes) {
+        return Arrays.copyOf(request, Math.min(maxBytes, request.length));
     }
 
     @Override
-    public InetSocketAddress getLocalAddress() {
-        throw new UnsupportedOperationException();
+    public boolean isAbandoned() {
+        return false;
     }
 
     @Override
-    public String getProtocol() {
-        throw new UnsupportedOperationException();
+    public void setHeader(String name, String value) {
+        responseHeaders.put(name, value);
     }
 
     @Override
-    public Object getAttribute(String name) {
-        throw new UnsupportedOperationException();
+    public void setReason(String phrase) {
+        reason = phrase;
     }
 
     @Override
-    public void setAttribute(String name, Object value) {
-        throw new UnsupportedOperationException();
+    public void send(int code, byte[]... body) {
+        assertThat(status).as("the status of an earlier response").isEqualTo(-1);
+        status = code;
+        if (!method.equals("HEAD")) {
+            Stream.of(body).forEach(response::writeBytes);
+        }
     }
 
     @Override
-    public void setStreams(InputStream in, OutputStream out) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public HttpPrincipal getPrincipal() {
-        throw new UnsupportedOperationException();
+    public void stream(byte[] part) {
+        throw new AssertionError("no request here opens a stream");
     }
 }

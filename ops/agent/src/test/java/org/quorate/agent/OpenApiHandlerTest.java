@@ -4,14 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,21 +36,9 @@ class OpenApiHandlerTest {
 
     private static JsonNode served() {
         try {
-            HttpServer server = HttpServer.create(
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                    0,
-                    OpenApiHandler.PATH,
-                    new Router(OpenApiHandler.routes()));
-            server.start();
-            try (InputStream body = URI.create(
-                            "http://localhost:" + server.getAddress().getPort() + OpenApiHandler.PATH)
-                    .toURL()
-                    .openConnection(Proxy.NO_PROXY)
-                    .getInputStream()) {
-                return new ObjectMapper().readTree(body);
-            } finally {
-                server.stop(0);
-            }
+            FakeExchange exchange = new FakeExchange("GET " + OpenApiHandler.PATH, "", "127.0.0.1");
+            new Router(OpenApiHandler.routes()).handle(exchange);
+            return new ObjectMapper().readTree(exchange.responseText());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,32 +3,20 @@ package org.quorate.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
-import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.agent.acts.DashboardActionHandler;
-import org.quorate.agent.dashboard.DashboardHandler;
 import org.quorate.agent.http.Router;
-import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.host.ApiClient;
-import org.quorate.management.host.ManagedHost;
+import org.quorate.host.ApiSettings;
 import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.LoginTickets;
-import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.management.peer.ApiJson;
-import org.quorate.management.spi.FileAccess;
-import org.quorate.management.spi.HostClock;
 
 /**
  * Pins who may make which request, and the statuses, headers and error texts of port 8006. After an intended change, run this test with
@@ -45,100 +33,48 @@ class RouteTablesTest {
         NO_CSRF,
         EXPIRED_INVITATION,
         INVITED,
-        ROOT
+        ROOT,
+        TOKEN,
+        USER_WITHOUT_ROLE
     }
 
     private final List<String> lines = new ArrayList<>();
-    private final List<String> log = new ArrayList<>();
-    private final Path root;
+    private final FakeService service;
     private final Path mountSign;
     private final Path loginDemand;
-    private final TicketSigningKey key;
     private final Router server;
 
     RouteTablesTest(@TempDir Path root) throws Exception {
-        this.root = root;
-        Path invitations = Files.createDirectories(below(JoinToken.DIRECTORY));
-        Files.writeString(invitations.resolve(INVITED.split("@")[0]), "99999999999");
-        mountSign = Files.createSymbolicLink(root.resolve("etc/pve/local"), Path.of("nodes/n1"));
-        loginDemand = root.resolve("needs-login");
-        key = new TicketSigningKey(Files.writeString(root.resolve("key"), "secret"));
-        NodeAddresses nodes = new NodeAddresses(
-                Files.writeString(root.resolve("conf"), "nodelist {\n node {\n  ring0_addr: 192.0.2.1\n }\n}\n"));
-        nodes.update();
-        RequestAuthenticator authenticator = new RequestAuthenticator(key, nodes, loginDemand);
-        NodeFacts facts = NodeFacts.unknown("n1", 0, "not asked");
-        DashboardHandler dashboard = new DashboardHandler(
-                _ -> {
-                    throw new AssertionError("no request here opens the stream");
-                },
-                authenticator::mayLook,
-                true);
-        ApiRoutes api = new ApiRoutes(
-                machine(),
-                log::add,
-                key,
-                authenticator,
-                () -> ApiJson.object().put("some", "facts"),
-                new DashboardActionHandler(() -> facts, log::add));
-        server = RouteTables.withApi(api, dashboard, () -> facts);
-    }
-
-    private Path below(Path absolute) {
-        return root.resolve(absolute.toString().substring(1));
-    }
-
-    /** The machine has a clock and the files below {@link #root}. Any other use of it fails the test. */
-    private ManagedHost machine() throws ReflectiveOperationException {
-        InvocationHandler files = (_, method, arguments) -> {
-            try {
-                return method.invoke(
-                        LinuxManagedHost.INSTANCE.files(),
-                        Arrays.stream(arguments)
-                                .map(argument -> argument instanceof Path path ? below(path) : argument)
-                                .toArray());
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
-        };
-        InvocationHandler absent = (_, method, _) -> {
-            throw new AssertionError("a request has called " + method);
-        };
-        Class<?>[] types = Stream.of(ManagedHost.class.getRecordComponents())
-                .map(RecordComponent::getType)
-                .toArray(Class<?>[]::new);
-        return ManagedHost.class
-                .getConstructor(types)
-                .newInstance(Stream.of(types)
-                        .map(type -> type == HostClock.class
-                                ? LinuxManagedHost.INSTANCE.time()
-                                : Proxy.newProxyInstance(
-                                        type.getClassLoader(),
-                                        new Class<?>[] {type},
-                                        type == FileAccess.class ? files : absent))
-                        .toArray());
+        service = new FakeService(root);
+        service.put(JoinToken.DIRECTORY + "/" + INVITED.split("@")[0], "99999999999");
+        service.put("/etc/pve/user.cfg", "user:ann@pve:1:0::::::\ntoken:root@pam!watch:0:0::\n");
+        service.put("/etc/pve/priv/token.cfg", "root@pam!watch 1234\n");
+        service.put(ApiSettings.FILE.toString(), "");
+        mountSign = root.resolve("etc/pve/local");
+        loginDemand = root.resolve("etc/quorate/dashboard-needs-login");
+        server = service.router;
     }
 
     private FakeExchange send(Caller caller, FakeExchange exchange) throws IOException {
-        LoginTickets tickets = key.tickets();
+        LoginTickets tickets = service.tickets();
         String ticket = switch (caller) {
-            case ANONYMOUS -> "";
+            case ANONYMOUS, TOKEN -> "";
             case FORGED -> tickets.issue(INVITED).replace(INVITED, LoginTickets.ROOT);
             case EXPIRED_INVITATION -> tickets.issue(JoinToken.userOf("gone"));
             case INVITED -> tickets.issue(INVITED);
+            case USER_WITHOUT_ROLE -> tickets.issue("ann@pve");
             case NO_CSRF, ROOT -> tickets.issue(LoginTickets.ROOT);
         };
-        if (caller != Caller.ANONYMOUS) {
-            exchange.getRequestHeaders().set("Cookie", ApiClient.COOKIE + '=' + ticket);
+        if (caller == Caller.TOKEN) {
+            exchange.with("Authorization", "PVEAPIToken=root@pam!watch=1234");
         }
-        if (caller != Caller.ANONYMOUS && caller != Caller.NO_CSRF) {
-            exchange.getRequestHeaders().set(ApiClient.CSRF_HEADER, tickets.csrfToken(ticket));
+        if (!ticket.isEmpty()) {
+            exchange.with("Cookie", ApiClient.COOKIE + '=' + ticket);
         }
-        server.handle(exchange);
-        assertThat(exchange.isComplete())
-                .as("%s is complete", exchange.getRequestURI())
-                .isTrue();
-        return exchange;
+        if (!ticket.isEmpty() && caller != Caller.NO_CSRF) {
+            exchange.with(ApiClient.CSRF_HEADER, tickets.csrfToken(ticket));
+        }
+        return service.send(exchange);
     }
 
     private FakeExchange send(Caller caller, String request) throws IOException {
@@ -147,10 +83,12 @@ class RouteTablesTest {
 
     /** Adds the status, the headers, and the body unless it is a file or a scrape. */
     private void record(String title, FakeExchange exchange) {
-        lines.add(title + " -> " + exchange.getResponseCode());
-        new TreeMap<>(exchange.getResponseHeaders()).forEach((name, values) -> lines.add("  " + name + ": " + values));
+        lines.add(title + " -> " + (exchange.status() + " " + exchange.reason()).strip());
+        exchange.responseHeaders.forEach((name, values) -> lines.add("  " + name + ": " + values));
         String body = exchange.responseText();
-        boolean isDocument = exchange.getResponseCode() == 200 && !body.isEmpty() && !body.startsWith("{\"data\"");
+        boolean isDocument = exchange.status() == 200
+                && !body.isEmpty()
+                && (!body.startsWith("{\"data\"") || body.contains("asked_ms"));
         lines.add("  = " + (isDocument ? "(a document)" : body.isEmpty() ? "(no body)" : body.strip()));
     }
 
@@ -185,7 +123,6 @@ class RouteTablesTest {
 
     /** Returns the requests of the API, with {@code x} for each named segment. */
     private List<String> apiRequests() {
-        // A failed login takes 3 s and needs PAM, so the tests on machines try that.
         return server.requests().stream()
                 .filter(request -> request.contains(API) && !request.endsWith("/access/ticket"))
                 .map(request -> request.replaceAll("\\{\\w+}", "x"))
@@ -223,8 +160,7 @@ class RouteTablesTest {
             for (String request : requests) {
                 StringBuilder line = new StringBuilder();
                 for (Caller caller : Caller.values()) {
-                    line.append(send(caller, request + "?undefined=1").getResponseCode())
-                            .append(' ');
+                    line.append(send(caller, request + "?undefined=1").status()).append(' ');
                 }
                 lines.add(line + request);
             }
@@ -252,13 +188,22 @@ class RouteTablesTest {
                 "POST " + API + "/quorate/acts/maintenance?verb=none",
                 "DELETE " + API + "/cluster/config/nodes/-?node=valid",
                 "DELETE " + API + "/cluster/config/nodes/valid?node=-&undefined=1");
-        for (String body : List.of("%zz", "x".repeat((256 << 10) + 1))) {
-            FakeExchange exchange = new FakeExchange("POST " + API + "/none", body, STRANGER);
-            record("a form of " + body.length() + " bytes", send(Caller.FORGED, exchange));
+        for (String body : List.of(
+                "%zz",
+                "x".repeat(8 << 10),
+                "x".repeat((8 << 10) + 1),
+                "x".repeat((256 << 10) + 1),
+                "a&".repeat(99) + 'a',
+                "a&".repeat(100) + 'a')) {
+            for (Caller caller : List.of(Caller.ANONYMOUS, Caller.ROOT)) {
+                record(
+                        caller + " with a form of " + body.length() + " bytes",
+                        send(caller, FakeService.request("POST /none", body)));
+            }
         }
         for (String body : List.of("[]", "{\"undefined\":1}")) {
             FakeExchange exchange = new FakeExchange("POST " + API + "/cluster/config", body, STRANGER);
-            exchange.getRequestHeaders().set("Content-Type", "application/json");
+            exchange.with("Content-Type", "application/json");
             record("the JSON " + body, send(Caller.ROOT, exchange));
         }
         Files.writeString(loginDemand, "");
@@ -291,17 +236,21 @@ class RouteTablesTest {
         record(Caller.ANONYMOUS, "GET /events", "HEAD /metrics", "HEAD /");
         record(Caller.INVITED, "HEAD /events");
         record(Caller.ROOT, "HEAD /events");
+        service.put(ApiSettings.FILE.toString(), "login: all");
+        for (Caller caller : List.of(Caller.ANONYMOUS, Caller.USER_WITHOUT_ROLE, Caller.TOKEN)) {
+            record(caller, "HEAD /metrics", "HEAD /openapi.json", "HEAD /events");
+        }
         assertTranscript("pages.txt");
     }
 
     @Test
-    void aLoginIsRenewedWithoutAMountAndDespiteAnInvalidCookie() throws IOException {
+    void aLoginWorksWithoutAMountAndDespiteAnInvalidCookie() throws IOException {
         Files.delete(mountSign);
-        String form = "username=root@pam&password=" + key.tickets().issue(LoginTickets.ROOT);
+        String form = "username=root@pam&password=" + FakeService.PASSWORD;
         FakeExchange login = send(Caller.FORGED, new FakeExchange("POST " + API + "/access/ticket", form, STRANGER));
         String ticket =
                 ApiJson.MAPPER.readTree(login.responseText()).at("/data/ticket").asText();
-        assertThat(key.tickets().user(ticket)).contains(LoginTickets.ROOT);
-        assertThat(log).containsExactly("successful auth for user 'root@pam' from " + STRANGER);
+        assertThat(service.tickets().user(ticket)).contains(LoginTickets.ROOT);
+        assertThat(service.log).containsExactly("successful auth for user 'root@pam' from " + STRANGER);
     }
 }

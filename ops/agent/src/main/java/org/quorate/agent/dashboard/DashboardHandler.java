@@ -2,11 +2,8 @@ package org.quorate.agent.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,17 +11,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.agent.http.Client;
+import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
 import org.quorate.diagnosis.gather.ClusterFactsCollector;
 
 /** Serves the page, its static files, and the event stream at {@code /events} that keeps it up to date. */
 public final class DashboardHandler {
-    /** The lifetime of a stream, after which the page opens a new one. The server's response timeout must be longer. */
-    public static final Duration STREAM = Duration.ofMinutes(2);
+    /** The lifetime of a stream, after which the page opens a new one. */
+    private static final Duration STREAM = Duration.ofMinutes(2);
 
-    /** The maximum number of viewers. Each needs a thread and a connection, and some must be left for joins. */
+    /** The maximum number of viewers of one client. Each needs a connection, and the client must have some left for other requests. */
     static final int MOST_VIEWERS = 32;
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -47,13 +46,13 @@ public final class DashboardHandler {
     /** Decides who may see the cluster. The page's static files are public. */
     @FunctionalInterface
     public interface ViewerPolicy {
-        boolean includes(HttpExchange exchange) throws IOException;
+        boolean includes(Exchange exchange) throws IOException;
     }
 
     private final DashboardUpdateFeed feed;
     private final ViewerPolicy viewerPolicy;
     private final boolean offersActs;
-    private final Semaphore seats = new Semaphore(MOST_VIEWERS);
+    private final Map<Client, Integer> viewers = new ConcurrentHashMap<>();
 
     /**
      * Creates the handler.
@@ -84,7 +83,7 @@ public final class DashboardHandler {
         return routes;
     }
 
-    private static HttpHandler file(String name) {
+    private static Exchange.Handler file(String name) {
         String type = Objects.requireNonNull(TYPES.get(name), name);
         return withPolicy(exchange -> {
             try (InputStream file = Objects.requireNonNull(DashboardHandler.class.getResourceAsStream(name), name)) {
@@ -93,53 +92,57 @@ public final class DashboardHandler {
         });
     }
 
-    private static HttpHandler withPolicy(HttpHandler handler) {
+    private static Exchange.Handler withPolicy(Exchange.Handler handler) {
         return exchange -> {
-            exchange.getResponseHeaders().set("Content-Security-Policy", POLICY);
-            exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
+            exchange.setHeader("Content-Security-Policy", POLICY);
+            exchange.setHeader("Referrer-Policy", "no-referrer");
             HttpResponses.forbidCachingAndSniffing(exchange);
             handler.handle(exchange);
         };
     }
 
-    private void admit(HttpExchange exchange) throws IOException {
-        exchange.getResponseHeaders().set("Quorate-Acts", offersActs ? "yes" : "no");
+    private void admit(Exchange exchange) throws IOException {
+        exchange.setHeader("Quorate-Acts", offersActs ? "yes" : "no");
         if (!viewerPolicy.includes(exchange)) {
             HttpResponses.line(
                     exchange, HttpURLConnection.HTTP_UNAUTHORIZED, "this node shows the cluster only after a login");
-        } else if (exchange.getRequestMethod().equals("HEAD")) {
+        } else if (exchange.method().equals("HEAD")) {
             HttpResponses.send(exchange, HttpURLConnection.HTTP_OK, "text/event-stream", new byte[0]);
-        } else if (!seats.tryAcquire()) {
-            HttpResponses.line(
-                    exchange,
-                    HttpURLConnection.HTTP_UNAVAILABLE,
-                    "this node has reached its limit of " + MOST_VIEWERS + " viewers");
         } else {
-            try {
+            seat(exchange);
+        }
+    }
+
+    private void seat(Exchange exchange) throws IOException {
+        Client client = Client.of(exchange.remoteAddress(), _ -> false);
+        try {
+            if (viewers.merge(client, 1, Integer::sum) > MOST_VIEWERS) {
+                HttpResponses.line(
+                        exchange,
+                        HttpURLConnection.HTTP_UNAVAILABLE,
+                        "your address has reached its limit of " + MOST_VIEWERS + " viewers");
+            } else {
                 stream(exchange);
-            } catch (InterruptedException serverStops) {
-                Thread.currentThread().interrupt();
-            } finally {
-                seats.release();
             }
+        } catch (InterruptedException serverStops) {
+            Thread.currentThread().interrupt();
+        } finally {
+            viewers.computeIfPresent(client, (_, count) -> count == 1 ? null : count - 1);
         }
     }
 
     /** Streams updates to one viewer. If the viewer disconnects, a write fails and ends the stream. */
-    private void stream(HttpExchange exchange) throws IOException, InterruptedException {
-        exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
-        exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
-        OutputStream out = exchange.getResponseBody();
-        out.flush();
+    private void stream(Exchange exchange) throws IOException, InterruptedException {
+        exchange.setHeader("Content-Type", "text/event-stream");
+        exchange.stream(new byte[0]);
         long start = System.nanoTime();
         long seen = 0;
         while (System.nanoTime() - start < STREAM.toNanos()) {
             DashboardUpdateFeed.Update update = feed.after(seen);
             seen = update.number();
-            out.write("data: ".getBytes(UTF_8));
-            out.write(update.json());
-            out.write("\n\n".getBytes(UTF_8));
-            out.flush();
+            exchange.stream("data: ".getBytes(UTF_8));
+            exchange.stream(update.json());
+            exchange.stream("\n\n".getBytes(UTF_8));
         }
     }
 }

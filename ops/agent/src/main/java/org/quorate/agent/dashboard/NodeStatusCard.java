@@ -113,7 +113,7 @@ record NodeStatusCard(
             return new Condition(
                     new Part(MACHINE, StatusLevel.UNKNOWN, "no data"),
                     "it is a member, but cannot be queried: " + node.failure(),
-                    "Check 'systemctl status quorate-api' on that node, and the firewall rules for TCP port 8006.");
+                    "Check 'systemctl status quorate-api' on that node, and the firewall rules for its TCP port (8006, or 5999 on Proxmox VE).");
         }
         return Condition.failed(
                 MACHINE,

@@ -1,7 +1,5 @@
 package org.quorate.agent.http;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +17,7 @@ public record Route(List<String> methods, PathTemplate path, boolean isFallback,
 
     public static final List<String> ANY_METHOD = List.of();
 
-    /** Sends the response. The router closes the exchange afterwards. */
+    /** Sends the response. */
     @FunctionalInterface
     public interface Handler {
         /**
@@ -27,16 +25,32 @@ public record Route(List<String> methods, PathTemplate path, boolean isFallback,
          *
          * @param segments the values of the named segments of the path
          */
-        void handle(HttpExchange exchange, Map<String, String> segments) throws IOException;
+        void handle(Exchange exchange, Map<String, String> segments) throws IOException;
     }
 
     /** Returns a route for GET and HEAD of one path. */
-    public static Route page(String path, HttpHandler handler) {
+    public static Route page(String path, Exchange.Handler handler) {
         return new Route(READ, PathTemplate.exactly(path), false, (exchange, _) -> handler.handle(exchange));
     }
 
-    public static Route fallback(List<String> methods, String path, HttpHandler handler) {
+    public static Route fallback(List<String> methods, String path, Exchange.Handler handler) {
         return new Route(methods, PathTemplate.exactly(path), true, (exchange, _) -> handler.handle(exchange));
+    }
+
+    /** Returns this route with another handler in front, which answers the requests that it does not pass on. */
+    public Route guardedBy(Guard guard) {
+        return new Route(methods, path, isFallback, (exchange, segments) -> {
+            if (guard.admits(exchange)) {
+                handler.handle(exchange, segments);
+            }
+        });
+    }
+
+    /** Decides whether a request is passed on. */
+    @FunctionalInterface
+    public interface Guard {
+        /** Returns true, or sends a refusal. */
+        boolean admits(Exchange exchange) throws IOException;
     }
 
     boolean allows(String method) {

@@ -1,7 +1,5 @@
 package org.quorate.agent.http;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -9,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Passes each request to the first route of its table that matches the method and the path. */
-public final class Router implements HttpHandler {
+public final class Router implements Exchange.Handler {
     private final List<Route> table;
 
     public Router(List<Route> table) {
@@ -25,18 +23,16 @@ public final class Router implements HttpHandler {
     }
 
     @Override
-    public void handle(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            String path = exchange.getRequestURI().getPath();
-            for (Route route : table) {
-                Optional<Map<String, String>> segments =
-                        route.allows(exchange.getRequestMethod()) ? route.path().match(path) : Optional.empty();
-                if (segments.isPresent()) {
-                    route.handler().handle(exchange, segments.get());
-                    return;
-                }
+    public void handle(Exchange exchange) throws IOException {
+        String path = exchange.path();
+        for (Route route : table) {
+            Optional<Map<String, String>> segments =
+                    route.allows(exchange.method()) ? route.path().match(path) : Optional.empty();
+            if (segments.isPresent()) {
+                route.handler().handle(exchange, segments.get());
+                return;
             }
-            exchange.sendResponseHeaders(HttpURLConnection.HTTP_NOT_FOUND, -1);
         }
+        exchange.send(HttpURLConnection.HTTP_NOT_FOUND);
     }
 }

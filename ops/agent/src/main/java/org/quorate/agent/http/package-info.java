@@ -1,4 +1,4 @@
-/** The router, which finds the handler of a request in one table of routes. */
+/** The HTTP server with its limits, and the router, which finds the handler of a request in one table of routes. */
 @NullMarked
 package org.quorate.agent.http;
 

@@ -2,12 +2,12 @@ package org.quorate.agent.metrics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
 import org.quorate.diagnosis.fact.NodeFacts;
@@ -40,13 +40,12 @@ public final class MetricsHandler {
         }));
     }
 
-    private void serve(HttpExchange exchange) throws IOException {
+    private void serve(Exchange exchange) throws IOException {
         HttpResponses.forbidCachingAndSniffing(exchange);
-        ScrapeFormat format = ScrapeFormat.accepted(
-                String.join(",", exchange.getRequestHeaders().getOrDefault("Accept", List.of())));
-        String text;
+        ScrapeFormat format = ScrapeFormat.accepted(exchange.header("Accept"));
+        byte[] text;
         try {
-            text = scrape().text(format);
+            text = render(format);
         } catch (RuntimeException e) {
             HttpResponses.line(
                     exchange,
@@ -54,7 +53,12 @@ public final class MetricsHandler {
                     OperationException.of(e).text());
             return;
         }
-        HttpResponses.send(exchange, HttpURLConnection.HTTP_OK, format.contentType(), text.getBytes(UTF_8));
+        HttpResponses.send(exchange, HttpURLConnection.HTTP_OK, format.contentType(), text);
+    }
+
+    /** One scrape is rendered at a time, so that many at once need no more memory than their results. */
+    private synchronized byte[] render(ScrapeFormat format) {
+        return scrape().text(format).getBytes(UTF_8);
     }
 
     ScrapeSamples scrape() {

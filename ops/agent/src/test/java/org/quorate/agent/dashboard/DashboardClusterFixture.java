@@ -137,6 +137,7 @@ final class DashboardClusterFixture {
                 null,
                 List.of(),
                 List.of(),
+                "",
                 Map.of());
     }
 

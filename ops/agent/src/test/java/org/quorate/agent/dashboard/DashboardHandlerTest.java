@@ -73,7 +73,7 @@ class DashboardHandlerTest {
     @Test
     void nothingElseIs() throws IOException {
         assertThat(answer("GET /Dashboard.class")).startsWith("HTTP/1.1 404");
-        assertThat(answer("GET /../openapi.json")).startsWith("HTTP/1.1 404");
+        assertThat(answer("GET /../openapi.json")).startsWith("HTTP/1.1 400");
         assertThat(answer("POST /api2/json/quorate/acts/expected")).startsWith("HTTP/1.1 405");
     }
 

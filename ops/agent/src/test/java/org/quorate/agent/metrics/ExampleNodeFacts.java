@@ -120,6 +120,7 @@ final class ExampleNodeFacts {
                 hasDevice ? new QdeviceFacts("qnetd", 5403, "", NOW_MS) : null,
                 events,
                 List.of(),
+                "",
                 unknown);
     }
 

@@ -1,17 +1,9 @@
 package org.quorate.agent.metrics;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.quorate.agent.FakeExchange;
 import org.quorate.agent.http.Router;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NodeFacts;
@@ -34,26 +27,10 @@ class MetricsHandlerTest {
     private record Reply(int status, String type, String text) {}
 
     private static Reply ask(Supplier<NodeFacts> facts, String method, String accept) throws IOException {
-        HttpServer server = HttpServer.create(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                0,
-                MetricsHandler.PATH,
-                new Router(new MetricsHandler(facts).routes()));
-        server.start();
-        try {
-            HttpURLConnection request = (HttpURLConnection)
-                    URI.create("http://localhost:" + server.getAddress().getPort() + MetricsHandler.PATH)
-                            .toURL()
-                            .openConnection(Proxy.NO_PROXY);
-            request.setRequestMethod(method);
-            request.setRequestProperty("Accept", accept);
-            int status = request.getResponseCode();
-            try (InputStream body = status == 200 ? request.getInputStream() : request.getErrorStream()) {
-                return new Reply(status, request.getContentType(), new String(body.readAllBytes(), UTF_8));
-            }
-        } finally {
-            server.stop(0);
-        }
+        FakeExchange exchange =
+                new FakeExchange(method + ' ' + MetricsHandler.PATH, "", "127.0.0.1").with("Accept", accept);
+        new Router(new MetricsHandler(facts).routes()).handle(exchange);
+        return new Reply(exchange.status(), exchange.responseHeader("Content-Type"), exchange.responseText());
     }
 
     @Test

@@ -1,0 +1,83 @@
+package org.quorate.agent.http;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.eclipse.jetty.io.EndPoint;
+
+/**
+ * Closes the connections that exceed a limit or miss a deadline. The deadlines are absolute, unlike Jetty's idle timeout, which a client
+ * resets with every byte. Closing never blocks.
+ */
+final class ConnectionGuard {
+    private final Function<InetAddress, Client> clients;
+    private final HttpServer.Timeouts timeouts;
+    private final ConnectionLimiter<EndPoint> limiter = new ConnectionLimiter<>();
+    private final Map<EndPoint, Long> deadlineNanos = new ConcurrentHashMap<>();
+
+    ConnectionGuard(Function<InetAddress, Client> clients, HttpServer.Timeouts timeouts) {
+        this.clients = clients;
+        this.timeouts = timeouts;
+    }
+
+    void opened(EndPoint socket) {
+        if (!(socket.getRemoteSocketAddress() instanceof InetSocketAddress remote)) {
+            socket.close();
+            return;
+        }
+        Client client = clients.apply(remote.getAddress());
+        expectRequest(socket);
+        Optional<EndPoint> victim;
+        synchronized (limiter) {
+            victim = limiter.admit(socket, client);
+        }
+        victim.ifPresent(EndPoint::close);
+    }
+
+    void closed(EndPoint socket) {
+        deadlineNanos.remove(socket);
+        synchronized (limiter) {
+            limiter.remove(socket);
+        }
+    }
+
+    void beginAnswer(EndPoint socket) {
+        expectNothing(socket);
+        synchronized (limiter) {
+            limiter.setBusy(socket, true);
+        }
+    }
+
+    void endAnswer(EndPoint socket) {
+        expectRequest(socket);
+        synchronized (limiter) {
+            limiter.setBusy(socket, false);
+        }
+    }
+
+    void expectRequest(EndPoint socket) {
+        deadlineNanos.put(socket, System.nanoTime() + timeouts.request().toNanos());
+    }
+
+    void expectRead(EndPoint socket) {
+        deadlineNanos.put(socket, System.nanoTime() + timeouts.response().toNanos());
+    }
+
+    /** Stops the clock while the client waits for the server. */
+    void expectNothing(EndPoint socket) {
+        deadlineNanos.remove(socket);
+    }
+
+    void closeOverdue() {
+        long now = System.nanoTime();
+        deadlineNanos.forEach((socket, deadline) -> {
+            if (now - deadline > 0 || !socket.isOpen()) {
+                socket.close();
+                closed(socket);
+            }
+        });
+    }
+}

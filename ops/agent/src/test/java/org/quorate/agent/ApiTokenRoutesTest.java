@@ -1,0 +1,141 @@
+package org.quorate.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.host.ApiSettings;
+
+class ApiTokenRoutesTest {
+    private static final String WATCH = "/access/users/root@pam/token/watch";
+    private static final String OTHERS =
+            "user:ann@pve:1:0::::::\ngroup:ops:ann@pve::\n\nacl:1:/vms/100:@ops:PVEVMUser:\n";
+
+    private final FakeService service;
+
+    ApiTokenRoutesTest(@TempDir Path root) throws Exception {
+        service = new FakeService(root);
+        service.put("/etc/pve/user.cfg", OTHERS);
+    }
+
+    private int status(String request, String token) throws IOException {
+        return service.send(FakeService.request(request, "").with("Authorization", "PVEAPIToken=" + token))
+                .status();
+    }
+
+    private String create(String form) throws IOException {
+        JsonNode made = service.asRoot("POST " + WATCH, form).data();
+        return made.path("full-tokenid").asText() + '=' + made.path("value").asText();
+    }
+
+    @Test
+    void aTokenReadsUntilItIsRemovedAndLeavesTheOtherLinesAlone() throws IOException {
+        String token = create("comment=a%3Ab%0A%C3%A9");
+        assertThat(token).matches("root@pam!watch=[0-9a-f-]{36}");
+        assertThat(service.text("/etc/pve/user.cfg"))
+                .isEqualTo("user:root@pam:1:0::::::\n" + OTHERS
+                        + "token:root@pam!watch:0:1:a%3Ab%0A%C3%A9:\nacl:1:/:root@pam!watch:PVEAuditor:\n");
+        assertThat(service.asRoot("GET " + WATCH, "").data().path("comment").asText())
+                .isEqualTo("a:b\né");
+        assertThat(service.asRoot("GET /access/users/root@pam/token", "").responseText())
+                .contains("watch")
+                .doesNotContain(token.substring(20));
+        assertThat(service.asRoot("POST " + WATCH, "").status()).isEqualTo(400);
+
+        assertThat(status("GET /version", token)).isEqualTo(200);
+        assertThat(status("GET /version", token + '0')).isEqualTo(401);
+        assertThat(service.log.getLast())
+                .startsWith("authentication failure; rhost=192.0.2.9 user=root@pam!watch msg=");
+        assertThat(status("POST " + WATCH + '2', token)).isEqualTo(403);
+
+        assertThat(service.asRoot("DELETE " + WATCH, "").status()).isEqualTo(200);
+        assertThat(status("GET /version", token)).isEqualTo(401);
+        assertThat(service.text("/etc/pve/user.cfg")).isEqualTo("user:root@pam:1:0::::::\n" + OTHERS);
+        assertThat(service.text("/etc/pve/priv/token.cfg")).isEmpty();
+    }
+
+    @Test
+    void aTokenStillReadsTheMetricsWhenTheFileSystemIsGone() throws IOException {
+        String token = create("");
+        service.put(ApiSettings.FILE.toString(), "login: metrics\n");
+        assertThat(status("GET /version", token)).isEqualTo(200);
+        Files.move(service.below(Path.of("/etc/pve")), service.below(Path.of("/away")));
+        assertThat(service.send(new FakeExchange("GET /metrics", "", FakeService.STRANGER)
+                                .with("Authorization", "Bearer " + token))
+                        .status())
+                .isEqualTo(200);
+        assertThat(service.send(new FakeExchange("GET /metrics", "", FakeService.STRANGER))
+                        .status())
+                .isEqualTo(401);
+        assertThat(status("GET /version", token)).isEqualTo(500);
+    }
+
+    @Test
+    void anAuditorSeesNeitherTheLogOfOthersNorThePasswordOfTheProxy() throws IOException {
+        String token = "Bearer " + create("");
+        service.put("/etc/pve/datacenter.cfg", "http_proxy: http://me:hush@proxy:3128/\n");
+        service.put("/etc/pve/.clusterlog", """
+                {
+                "data": [
+                {"uid": 1, "time": 1, "pri": 6, "tag": "t", "pid": 1, "node": "n1", "user": "root@pam", "msg": "hush"}
+                ]
+                }
+                """);
+        assertThat(service.asRoot("GET /cluster/log", "").responseText()).contains("hush");
+        for (String request : List.of("GET /cluster/log", "GET /cluster/options")) {
+            assertThat(service.send(FakeService.request(request, "").with("Authorization", token))
+                            .data()
+                            .toString())
+                    .matches("\\[]|.*proxy:3128.*")
+                    .doesNotContain("hush");
+        }
+    }
+
+    @Test
+    void aTokenExpires() throws IOException {
+        String token = create("privsep=0&expire=" + (service.instant().getEpochSecond() + 60));
+        assertThat(status("GET /version", token)).isEqualTo(200);
+        assertThat(status("DELETE /cluster/config/nodes/n2", token)).isEqualTo(403);
+        service.pause(Duration.ofSeconds(60));
+        assertThat(status("GET /version", token)).isEqualTo(401);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "token:ann@pve!t:0:0:: acl:1:/:ann@pve:PVEAuditor:|200",
+                "token:ann@pve!t:0:1:: acl:1:/:ann@pve,ann@pve!t:PVEAuditor:|200",
+                "token:ann@pve!t:0:0:: group:g:bob@pve,ann@pve:: acl:1:/:@g:Administrator:|200",
+                "token:ann@pve!t:0:1:: acl:1:/:ann@pve:PVEAuditor:|403",
+                "token:ann@pve!t:0:1:: acl:1:/:ann@pve!t:PVEAuditor:|403",
+                "token:ann@pve!t:0:0:: acl:0:/:ann@pve:PVEAuditor:|403",
+                "token:ann@pve!t:0:0:: acl:1:/vms:ann@pve:PVEAuditor:|403",
+                "token:ann@pve!t:0:0:: acl:1:/:ann@pve:PVEAuditor: acl:1:/vms/100:ann@pve:NoAccess:|403",
+                "token:ann@pve!t:soon:0:: acl:1:/:ann@pve:PVEAuditor:|401",
+                "acl:1:/:ann@pve:PVEAuditor:|401"
+            })
+    void aTokenOfProxmoxReadsOnlyIfItMayReadEverythingThere(String lines, int status) throws IOException {
+        service.put("/etc/pve/user.cfg", "user:ann@pve:1:0::::::\n" + lines.replace(' ', '\n'));
+        service.put("/etc/pve/priv/token.cfg", "ann@pve!t 1234\n");
+        assertThat(status("GET /version", "ann@pve!t=1234")).isEqualTo(status);
+    }
+
+    @Test
+    void onlyRootSeesAKeyInCorosyncConf() throws IOException {
+        service.put("/etc/pve/corosync.conf", "totem {\n key: hush\n}\n");
+        FakeExchange totem =
+                FakeService.request("GET /cluster/config/totem", "").with("Authorization", "Bearer " + create(""));
+        assertThat(service.send(totem).data().has("key")).isFalse();
+        assertThat(service.asRoot("GET /cluster/config/totem", "").responseText())
+                .contains("hush");
+    }
+}
