@@ -19,7 +19,7 @@ final class CommandGroups {
                     new Entry("firewall", "Print or apply firewall rules for the cluster's ports"),
                     new Entry("daemon", "Run the cluster daemon (corosync)"),
                     new Entry("pmxcfs", "Run the cluster file system (/etc/pve)"),
-                    new Entry("api", "Run the HTTPS service on port 8006 (quorate-api)"),
+                    new Entry("api", "Run the HTTPS service (quorate-api, port 8006)"),
                     new Entry("quorumtool", "* Show quorum, or set votes"),
                     new Entry("cfgtool", "* Show links, or reload or stop corosync"),
                     new Entry("cmapctl", "* Read and change the configuration map"),
@@ -44,7 +44,8 @@ final class CommandGroups {
                     new Entry("history", "Show the events of all nodes in one timeline"),
                     new Entry("dashboard", "Serve a read-only dashboard and metrics over HTTP"),
                     new Entry("fs", "Read, change, back up and restore /etc/pve"),
-                    new Entry("pvecm", "Create a cluster; add and remove nodes and links")));
+                    new Entry("pvecm", "Create a cluster; add and remove nodes and links"),
+                    new Entry("pvesh", "Read the REST API; create and remove API tokens")));
 
     private static final Group LOCAL_CLUSTER = new Group(
             "Commands for the local test cluster (they never affect a real node)",

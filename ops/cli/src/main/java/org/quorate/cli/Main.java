@@ -26,6 +26,7 @@ import org.quorate.cli.local.LocalNodeCommands;
 import org.quorate.cli.local.PartitionCommands;
 import org.quorate.cli.local.UpCommand;
 import org.quorate.cli.pvecm.PvecmHelp;
+import org.quorate.cli.pvesh.Pvesh;
 import org.quorate.cli.recording.RecordCommand;
 import org.quorate.cli.recording.ReplayCommand;
 import org.quorate.cli.selection.DaemonTargetOptions;
@@ -83,6 +84,7 @@ public final class Main implements Runnable, ToolCatalog {
             "qnetd-tool",
             "qnetd-certutil",
             "version",
+            "pvesh",
             "daemon",
             "pmxcfs",
             "pvecm",
@@ -154,6 +156,7 @@ public final class Main implements Runnable, ToolCatalog {
                     tool(first, words.subList(1, words.size()));
                 case "keygen" ->
                     new KeygenTool(new DaemonTargetOptions().toolEnvironment()).run(words.subList(1, words.size()));
+                case "pvesh" -> Pvesh.runHere(words.subList(1, words.size()));
                 case "version", "--version" -> {
                     System.out.println(ProductVersion.withName());
                     yield ExitCode.OK;

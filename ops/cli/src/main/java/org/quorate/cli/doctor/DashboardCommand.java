@@ -51,7 +51,7 @@ public final class DashboardCommand implements Callable<Integer> {
         if (address.isUnresolved()) {
             throw new CommandFailure("cannot listen on " + listen + ": '" + host + "' resolves to no address");
         }
-        ClusterFactsCollector collector = diagnosisTargetOptions.survey();
+        ClusterFactsCollector collector = diagnosisTargetOptions.surveyForViewers();
         NodeFactsCollector nodeFactsCollector = diagnosisTargetOptions.gatherer();
         try (ReadOnlyHttpServer server = new ReadOnlyHttpServer(
                 address, collector, () -> nodeFactsCollector.gather(NodeFactsCollector.USUAL_BUDGET))) {

@@ -11,6 +11,7 @@ import org.quorate.config.audit.ConfigurationAudit;
 import org.quorate.config.audit.ConfigurationProblem;
 import org.quorate.config.audit.StartupDryRun;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.host.ApiSettings;
 import org.quorate.host.LocalHostEnvironment;
 import org.quorate.management.Subnet;
 import org.quorate.management.firewall.FirewallAllowList;
@@ -33,7 +34,7 @@ final class FirewallScopeOptions {
             split = ",",
             paramLabel = "SERVICE",
             description = "The ports to protect. ring (default): the links' UDP ports; api:"
-                    + " TCP port 8006; qnetd: the TCP port of qnetd, on the qnetd server.")
+                    + " the TCP port of quorate-api, usually 8006; qnetd: the TCP port of qnetd, on the qnetd server.")
     private List<String> services = new ArrayList<>();
 
     @Option(
@@ -96,7 +97,7 @@ final class FirewallScopeOptions {
                         .toList();
                 switch (service) {
                     case "ring" -> rules.guardRing(audit.cluster(), more);
-                    case "api" -> rules.guard(FirewallPort.API, all);
+                    case "api" -> rules.guard(FirewallPort.tcp(ApiSettings.localPort()), all);
                     case "qnetd" -> rules.guard(serverPort(audit), all);
                     default ->
                         throw new CommandFailure(

@@ -2,13 +2,13 @@ package org.quorate.cli.pvecm;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ParameterFormat;
@@ -46,6 +46,7 @@ public enum PvecmSubcommand {
     STATUS("status", ParameterSchema.NONE.flag("json")),
     UPDATECERTS("updatecerts", CertificateUpdate.PARAMETERS),
 
+    // Proxmox VE does not have the commands from here on.
     ADDRESS_ADD("address add", LinkChange.PARAMETERS),
     ADDRESS_CHANGE("address change", LinkChange.PARAMETERS),
     ADDRESS_REMOVE("address remove", LinkChange.PARAMETERS),
@@ -58,6 +59,9 @@ public enum PvecmSubcommand {
     REPLACE("replace", joining(ParameterSchema.NONE)),
     ROTATE_AUTHKEY("rotate authkey", ParameterSchema.NONE),
     ROTATE_CA("rotate ca", ParameterSchema.NONE);
+
+    /** The options that Quorate has added to Proxmox's commands. They must not make an abbreviation ambiguous. */
+    private static final Set<String> OWN_OPTIONS = Set.of("classic", "invite", "json", "others-are-off");
 
     /** Holds a parsed command line; {@code rest} has the arguments after the required ones. */
     record Call(ValidatedParameters given, List<String> rest) {}
@@ -89,11 +93,45 @@ public enum PvecmSubcommand {
                 .toList();
     }
 
-    /** Returns the command that a command line begins with. */
+    /**
+     * Returns the command that a command line begins with. Each word may be abbreviated. Proxmox's commands are tried first, so that what
+     * is enough there is enough here.
+     */
     static Optional<PvecmSubcommand> of(List<String> line) {
-        return Stream.of(values())
-                .filter(verb -> Collections.indexOfSubList(line, List.of(verb.words.split(" "))) == 0)
-                .findFirst();
+        List<PvecmSubcommand> meant = List.of(values());
+        for (int position = 0; position < line.size() && !meant.isEmpty(); position++) {
+            meant = withWord(meant, position, line.get(position));
+            if (meant.size() == 1 && meant.getFirst().word(position + 1).isEmpty()) {
+                return Optional.of(meant.getFirst());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the commands whose word at a position is the one that was meant, or none if that is ambiguous. */
+    private static List<PvecmSubcommand> withWord(List<PvecmSubcommand> commands, int position, String typed) {
+        List<Predicate<PvecmSubcommand>> readings = List.of(
+                verb -> verb.word(position).equals(typed),
+                verb -> verb.compareTo(UPDATECERTS) <= 0 && verb.word(position).startsWith(typed),
+                verb -> verb.word(position).startsWith(typed));
+        for (Predicate<PvecmSubcommand> reading : readings) {
+            List<String> words = commands.stream()
+                    .filter(reading)
+                    .map(verb -> verb.word(position))
+                    .distinct()
+                    .toList();
+            if (!words.isEmpty()) {
+                return commands.stream()
+                        .filter(verb -> !typed.isEmpty() && words.equals(List.of(verb.word(position))))
+                        .toList();
+            }
+        }
+        return List.of();
+    }
+
+    private String word(int position) {
+        String[] all = words.split(" ");
+        return position < all.length ? all[position] : "";
     }
 
     /** Parses a command line that begins with this command's name. */
@@ -133,6 +171,9 @@ public enum PvecmSubcommand {
         List<String> meant = options().contains(parts[0])
                 ? List.of(parts[0])
                 : options().stream().filter(name -> name.startsWith(parts[0])).toList();
+        if (meant.stream().filter(name -> !OWN_OPTIONS.contains(name)).count() == 1) {
+            meant = meant.stream().filter(name -> !OWN_OPTIONS.contains(name)).toList();
+        }
         if (meant.size() != 1) {
             operator.warn(
                     meant.isEmpty()

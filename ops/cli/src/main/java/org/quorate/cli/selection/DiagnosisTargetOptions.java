@@ -20,6 +20,7 @@ import org.quorate.diagnosis.gather.LocalClusterFactsCollector;
 import org.quorate.diagnosis.gather.NodeFactsCollector;
 import org.quorate.diagnosis.gather.NodePaths;
 import org.quorate.diagnosis.gather.RealClusterFactsCollector;
+import org.quorate.posix.process.UnixAccounts;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -64,6 +65,15 @@ public final class DiagnosisTargetOptions {
      * @param asksOthers whether to query the other nodes; the nodes of a local cluster are always queried
      */
     public ClusterFactsCollector survey(boolean asksOthers) throws CommandFailure {
+        return survey(asksOthers, true);
+    }
+
+    /** Returns a collector on behalf of anonymous viewers, who must not cause ssh logins. */
+    public ClusterFactsCollector surveyForViewers() throws CommandFailure {
+        return survey(true, false);
+    }
+
+    private ClusterFactsCollector survey(boolean asksOthers, boolean mayUseSsh) throws CommandFailure {
         NodeFactsCollector collector = gatherer();
         if (!gatherers.isEmpty()) {
             return new LocalClusterFactsCollector(
@@ -74,8 +84,13 @@ public final class DiagnosisTargetOptions {
                                     + TextFormatting.quoted(local.directory().toString())
                             : "");
         }
-        ClusterFactsCollector direct = new RealClusterFactsCollector(collector, asksOthers);
-        return conf == null ? new DoctorSocketClient(DoctorSocketServer.SOCKET, asksOthers, direct) : direct;
+        ClusterFactsCollector direct = new RealClusterFactsCollector(
+                collector,
+                RealClusterFactsCollector.Reach.of(asksOthers, mayUseSsh && UnixAccounts.effectiveUser() == 0));
+        // The service would take the viewers of a dashboard for the user who runs it.
+        return conf == null && (mayUseSsh || UnixAccounts.effectiveUser() != 0)
+                ? new DoctorSocketClient(DoctorSocketServer.SOCKET, asksOthers, direct)
+                : direct;
     }
 
     /** Returns the collector for the node from which the cluster is examined. */

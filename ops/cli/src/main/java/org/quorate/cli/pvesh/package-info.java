@@ -1,0 +1,5 @@
+/** The part of Proxmox's pvesh that scripts use to read a cluster's state. */
+@NullMarked
+package org.quorate.cli.pvesh;
+
+import org.jspecify.annotations.NullMarked;
