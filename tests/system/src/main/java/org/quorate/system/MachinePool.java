@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A set of freshly booted Debian machines, connected by two networks. Each machine finds the package of this build at
- * {@code /media/quorate.deb}.
+ * {@code /media/quorate.deb}, and the one for Proxmox VE next to it.
  */
 final class MachinePool implements AutoCloseable {
     private static final int BUILD_SECONDS = 1200;
@@ -24,10 +24,12 @@ final class MachinePool implements AutoCloseable {
     private final Path directory;
     private final List<BootedMachine> machines = new ArrayList<>();
 
-    MachinePool(int count) throws IOException {
-        Path image = Path.of(script("src/main/sh/make-image").strip());
+    /** Boots machines with a release of Debian, such as {@code bookworm}. */
+    MachinePool(int count, String release) throws IOException {
+        Path image = Path.of(script("src/main/sh/make-image", release).strip());
         directory = Files.createTempDirectory(image.getParent(), "room");
         Files.copy(debianPackage(), Files.createDirectory(media()).resolve("quorate.deb"));
+        Files.copy(proxmoxPackage(), media().resolve("quorate-proxmox.deb"));
         for (int number = 1; number <= count; number++) {
             machines.add(new BootedMachine(image, directory.resolve("m" + number), network.addNamespace(number)));
             machines.getLast().powerOn();
@@ -55,6 +57,17 @@ final class MachinePool implements AutoCloseable {
                                     .orElseThrow());
         }
         return built;
+    }
+
+    /** Returns the package for Proxmox VE, which is built together with the other. */
+    static Path proxmoxPackage() {
+        Path plain = debianPackage();
+        return plain.resolveSibling(plain.getFileName().toString().replaceFirst("^quorate", "quorate-proxmox"));
+    }
+
+    /** Returns the package of an earlier commit of this repository. */
+    static Path packageOf(String commit) {
+        return Path.of(script("src/main/sh/make-old-package", commit).strip());
     }
 
     private static String script(String... words) {

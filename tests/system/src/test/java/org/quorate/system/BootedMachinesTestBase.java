@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;
@@ -76,7 +79,7 @@ abstract class BootedMachinesTestBase extends InteropTest {
         if (!needed.equals(state)) {
             state = MachineTestStep.SPENT;
             switchOff();
-            room = new MachinePool(3);
+            room = new MachinePool(3, release());
             one = room.machine(1);
             two = room.machine(2);
             three = room.machine(3);
@@ -89,6 +92,20 @@ abstract class BootedMachinesTestBase extends InteropTest {
         if (room != null) {
             room.close();
         }
+    }
+
+    /** Returns the release of Debian on the machines. */
+    String release() {
+        return "bookworm";
+    }
+
+    /** Returns a prefix that gives a command line the functions of {@code stand-ins.sh}. */
+    String withStandIns() throws IOException {
+        Files.copy(
+                Path.of("src/test/resources/packaging/stand-ins.sh"),
+                room.media().resolve("stand-ins.sh"),
+                StandardCopyOption.REPLACE_EXISTING);
+        return ". /media/stand-ins.sh; ";
     }
 
     /** Leaves the machines with plain Debian. */

@@ -200,6 +200,7 @@ class ClusterOperationsTest extends LiveDoctorDrillSteps {
                             + "systemctl daemon-reload; systemctl try-restart corosync");
         }
         assertOneCluster(one, two);
+        one.output("echo 'PermitRootLogin yes' >/etc/ssh/sshd_config.d/root.conf && systemctl reload ssh");
         three.output("ssh-keyscan 10.77.0.1 >>/root/.ssh/known_hosts; printf '#!/bin/sh\\necho \"%s\"\\n' '"
                 + BootedMachine.PASSWORD + "' >/root/say; chmod +x /root/say;"
                 + "SSH_ASKPASS=/root/say SSH_ASKPASS_REQUIRE=force pvecm add 10.77.0.1 --use_ssh" + links(three));
@@ -286,7 +287,7 @@ class ClusterOperationsTest extends LiveDoctorDrillSteps {
 
     @Test
     @MachineTestStep(from = "twoNodes", to = "threeNodes")
-    @Order(31)
+    @Order(32)
     @Tag("soak")
     void aJoinerThatLosesItsPowerIsForgottenAndJoinsLaterAsTheGuiWould() throws IOException {
         three.await("test -e /etc/pve/local/pve-ssl.pem");
@@ -304,6 +305,25 @@ class ClusterOperationsTest extends LiveDoctorDrillSteps {
                                         "openssl x509 -noout -sha256 -fingerprint -in /etc/pve/local/pve-ssl.pem | cut -d= -f2")
                                 .strip());
         assertOneCluster(one, two, three);
+    }
+
+    @Test
+    @MachineTestStep(from = "twoNodes", to = "twoNodes")
+    @Order(31)
+    void oneOfTwoNodesIsReplacedWithoutQuorum() throws IOException {
+        // An earlier step may have renamed the node.
+        String name = two.output("hostname").strip();
+        two.close();
+        two.powerOn();
+        two.awaitBoot();
+        two.output("hostname " + name + "; grep -qw " + name + " /etc/hosts || echo '10.77.0.2 " + name
+                + "' >>/etc/hosts");
+        MachinePool.install(two);
+        one.await("grep -q '\"quorate\": 0' /etc/pve/.members");
+        assertThat(refused(one, "pvecm invite")).contains("pvecm replace 10.77.0.1");
+        two.output(typed(BootedMachine.PASSWORD) + "pvecm replace 10.77.0.1");
+        assertOneCluster(one, two);
+        one.output("ssh -o BatchMode=yes 10.77.0.2 true");
     }
 
     /** Sends a request to the machine's own port 8006, and waits for the task that it starts. */

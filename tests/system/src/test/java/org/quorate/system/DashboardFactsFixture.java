@@ -144,6 +144,7 @@ record DashboardFactsFixture(int size, boolean isBroken, String stem) {
                                 "Completed service synchronization, ready to provide service."),
                         new CollectedLogLine(
                                 BEGIN_MS - 90 * MINUTE_MS, "warning", "host: " + stem + " has no active links")),
+                "",
                 Map.of());
     }
 

@@ -2,6 +2,8 @@ package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs lintian on the Debian package. What is by design has an override, with its reason, in the package. */
@@ -10,6 +12,16 @@ class LintianTest extends InteropTest {
 
     @Test
     void lintianFindsNoErrorAndNoWarning() {
+        assertClean(MachinePool.debianPackage());
+    }
+
+    @Test
+    @Tag("soak")
+    void norInThePackageForProxmox() {
+        assertClean(MachinePool.proxmoxPackage());
+    }
+
+    private static void assertClean(Path debianPackage) {
         requireProgram("lintian");
         ExternalCommand.Outcome outcome = ExternalCommand.of(
                         "lintian",
@@ -18,7 +30,7 @@ class LintianTest extends InteropTest {
                         "--allow-root",
                         "--fail-on=error,warning",
                         "--tag-display-limit=0",
-                        MachinePool.debianPackage().toString())
+                        debianPackage.toString())
                 .run(LIMIT_SECONDS);
         assertThat(outcome.stdout()).isEmpty();
         assertThat(outcome.exit()).as(outcome.stderr()).isZero();

@@ -74,4 +74,19 @@ class PackageContentsTest extends InteropTest {
         assertThat(outcome.exit()).as(outcome.stderr()).isZero();
         return outcome.stdout();
     }
+
+    @Test
+    void theIndexListsBothPackagesWithTheirChecksums() {
+        Path directory = MachinePool.debianPackage().toAbsolutePath().getParent();
+        assertThat(ExternalCommand.of(
+                                "env",
+                                "-C",
+                                directory.toString(),
+                                "sh",
+                                "-c",
+                                "awk '/^Filename:/ { name = $2 } /^SHA256:/ { print $2, name }' Packages | sha256sum -c")
+                        .output())
+                .containsPattern("quorate_.*: OK")
+                .containsPattern("quorate-proxmox_.*: OK");
+    }
 }

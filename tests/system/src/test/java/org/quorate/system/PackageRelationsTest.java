@@ -3,8 +3,6 @@ package org.quorate.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -15,7 +13,7 @@ class PackageRelationsTest extends BootedMachinesTestBase {
     private static final String APT = "yes | apt install /media/quorate.deb";
     private static final String APT_GET = "apt-get -y install /media/quorate.deb";
     private static final String DPKG = "dpkg -i /media/quorate.deb";
-    private static final String EXPLANATION = "(?i)quorate-would-break-proxmox-ve\\W+install-it-on-plain-debian";
+    private static final String EXPLANATION = "(?i)quorate-would-break-proxmox-ve\\W+install-quorate-proxmox";
     private static final String PACKAGES =
             "dpkg-query -W -f '${Package} ${Version} ${Status}\\n' | grep -v not-installed";
 
@@ -24,10 +22,7 @@ class PackageRelationsTest extends BootedMachinesTestBase {
             "systemctl show -p Id,ActiveState,InvocationID corosync corosync-qdevice pve-cluster pve-ha-lrm pveproxy";
 
     void standInsForProxmox() throws IOException {
-        Files.copy(
-                Path.of("src/test/resources/packaging/stand-ins.sh"),
-                room.media().resolve("stand-ins.sh"));
-        one.output(STAND_INS + "install_proxmox");
+        one.output(withStandIns() + "install_proxmox");
     }
 
     @Test
@@ -59,7 +54,7 @@ class PackageRelationsTest extends BootedMachinesTestBase {
     void thePreinstRefusesWhenDpkgIsForced() {
         String before = one.output(PACKAGES + " | cut -d ' ' -f 1,2,5");
         assertThat(refused(one, "dpkg --force-conflicts --force-overwrite -i /media/quorate.deb"))
-                .contains("cannot be installed on Proxmox VE", "install Quorate on a machine with plain Debian");
+                .contains("cannot be installed on Proxmox VE", "quorate-proxmox instead");
         assertThat(one.output(PACKAGES + " | cut -d ' ' -f 1,2,5")).isEqualTo(before);
         assertThat(one.output("cat /usr/bin/pmxcfs /usr/bin/pvecm /usr/sbin/corosync"))
                 .isEqualTo("# pve-cluster\n# libpve-cluster-api-perl\n# corosync\n");
@@ -84,8 +79,69 @@ class PackageRelationsTest extends BootedMachinesTestBase {
             assertThat(machine.output("dpkg-query -W -f '${Provides} ${Replaces}' quorate"))
                     .contains("corosync")
                     .doesNotContain("pve");
-            assertThat(machine.output("apt-get --simulate install corosync")).contains("Remv quorate");
+            machine.output(
+                    "apt-get -y install corosync corosync-qdevice </dev/null && dpkg-query --status corosync-qdevice");
+            assertThat(machine.output("corosync -v")).contains("Quorate");
         });
+    }
+
+    @Test
+    @MachineTestStep(from = "standInsForProxmox", to = "standInsForProxmox")
+    @Order(5)
+    void goingBackTakesOneDeliberateStepAndNoTerminal() {
+        two.output("dpkg -s quorate || " + APT_GET);
+        two.output("rm /etc/apt/preferences.d/quorate.pref"
+                + " && apt-get -y -o Dpkg::Options::=--force-confold install corosync corosync-qdevice </dev/null");
+        assertThat(two.output("corosync -v; dpkg --audit; ls /etc/apt/sources.list.d"))
+                .startsWith("Corosync")
+                .doesNotContainIgnoringCase("quorate");
+    }
+
+    @Test
+    @MachineTestStep(from = "standInsForProxmox", to = "standInsForProxmox")
+    @Order(6)
+    void itInstallsWithoutProcAndSystemdAsInAnImageBuild() {
+        two.output("dpkg --purge quorate; unshare -m sh -ec 'mount -t tmpfs none /proc; mount -t tmpfs none /run; "
+                + APT_GET + "'");
+        assertThat(two.output("dpkg --audit; dpkg-query -W -f '${Status}' quorate"))
+                .isEqualTo("install ok installed");
+    }
+
+    @Test
+    @MachineTestStep(from = "standInsForProxmox", to = "standInsForProxmox")
+    @Order(7)
+    void aMachineThatIsOnlyAQnetdRunsNothingElse() {
+        three.output("dpkg -s quorate || " + APT_GET);
+        three.output("apt-get -y install corosync-qnetd </dev/null && systemctl is-active corosync-qnetd");
+        three.await("! pidof quorate-api pmxcfs");
+        // A boot starts this unit.
+        three.output(
+                "systemctl start corosync && ! systemctl is-active quorate-api && ! systemctl is-enabled pve-cluster");
+    }
+
+    @Test
+    @MachineTestStep(from = "standInsForProxmox")
+    @Order(8)
+    void thePackageForProxmoxWaitsForASafeRestartAndLeavesAsItCame() {
+        one.output("""
+                mkdir -p /etc/corosync; head -c 256 /dev/urandom >/etc/corosync/authkey; touch /root/ha; systemctl restart pve-ha-lrm
+                printf '%s\\n' 'totem {' 'version: 2' 'cluster_name: pve' 'config_version: 1' 'secauth: on' '}' \\
+                    'quorum {' 'provider: corosync_votequorum' '}' \\
+                    'nodelist {' 'node {' 'name: pvhp1' 'nodeid: 1' 'ring0_addr: 10.77.0.1' '}' '}' >/etc/corosync/corosync.conf
+                """);
+        String state =
+                STAND_INS + "files_of_proxmox; systemctl show -p Type,ExecStart corosync pve-cluster | cut -d ';' -f 1";
+        String before = one.output(state);
+        String services = one.output(SERVICES);
+        assertThat(one.output("apt-get -y install /media/quorate-proxmox.deb"))
+                .contains("HA is in use", ProxmoxTestBase.RESTART);
+        assertThat(one.output(SERVICES)).isEqualTo(services);
+        assertThat(one.output(ProxmoxTestBase.RESTART + " && test -d /run/watchdog-mux.active"))
+                .containsSubsequence("stopping pve-ha-lrm", "restarting corosync", "starting pve-ha-lrm");
+        one.await("touch /etc/pve/word && curl -fsk https://10.77.0.1:5999/metrics");
+        one.output(
+                "apt-get -y remove quorate-proxmox && ! pidof pmxcfs quorate-api && systemctl is-active corosync pve-cluster");
+        assertThat(one.output(state)).isEqualTo(before);
     }
 
     /**

@@ -58,7 +58,7 @@ class PackageSwapTest extends BootedMachinesTestBase {
     @Order(3)
     void itMovesBack() {
         onEach(
-                "apt-get install -y -o Dpkg::Options::=--force-confold corosync && dpkg --purge quorate && ! corosync -v | grep Quorate && systemctl is-enabled corosync");
+                "rm /etc/apt/preferences.d/quorate.pref && apt-get install -y -o Dpkg::Options::=--force-confold corosync && dpkg --purge quorate && ! corosync -v | grep Quorate && systemctl is-enabled corosync");
     }
 
     /**

@@ -42,7 +42,7 @@ class QdeviceOperationsTest extends BootedMachinesTestBase {
     void thePackageTakesTheServerOverAndTheDeviceFollowsItsEngine() {
         MachinePool.install(three);
         three.await(
-                "corosync-qnetd-tool -lv | grep -c 'certificate verified' | grep -qx 2 && ! systemctl is-active pve-cluster");
+                "corosync-qnetd-tool -lv | grep -c 'certificate verified' | grep -qx 2 && ! systemctl is-active pve-cluster quorate-api");
         for (String line : List.of(
                 "systemctl stop corosync; systemctl start corosync", "systemctl kill -s KILL corosync; sleep 1")) {
             two.output(line);

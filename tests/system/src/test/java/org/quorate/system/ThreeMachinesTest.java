@@ -62,6 +62,8 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
     void theOriginalsWayIsAsRecorded() throws IOException {
         List<RecordedPvecmCommand> create = RecordedPvecmCommand.of("live-create.txt");
         assertInTheManual(one.output(create.getFirst().line()));
+        // Proxmox's pvecm writes this file only later.
+        one.output("mv /etc/pve/local/ssh_known_hosts /root && sshd -T | grep -x 'permitrootlogin without-password'");
         one.await("! find /etc/pve ! -name '.*' ! -perm -u+w | grep .");
         String compared =
                 "pvecm (status|nodes|addnode|delnode|qdevice remove).*|pvecm create \\w+|cmp .*|find .*|openssl x509 .*|cat .*(corosync.conf|known_hosts|cron)";
@@ -72,8 +74,6 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         List<RecordedPvecmCommand> join = RecordedPvecmCommand.of("live-join.txt");
         join.stream().takeWhile(command -> command.exit() != 0).forEach(command -> command.replay(room, ""));
         two.output(add(two) + " --classic");
-        // The service copies the new node's key under the machine's lock, which no recorded command had to wait for.
-        one.await("grep -q root@pvhp2 /root/.ssh/authorized_keys2");
         // This replays from the new node's first command up to where the recorded run stops a node.
         join.stream()
                 .dropWhile(command -> command.machine() != 2)
@@ -103,7 +103,7 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         two.output(
                 "echo 'name: web' >/etc/pve/qemu-server/100.conf; mv /etc/pve/qemu-server/100.conf /etc/pve/nodes/pvhp1/qemu-server/");
         one.output(
-                "pvecm delnode pvhp2; ! grep pvhp2 /etc/pve/priv/authorized_keys /root/.ssh/authorized_keys2 && ! test -e /etc/pve/nodes/pvhp2 && ls -d /etc/pve/priv/removed-nodes/pvhp2-*");
+                "pvecm del pvhp2; ! grep pvhp2 /etc/pve/priv/authorized_keys /root/.ssh/authorized_keys2 && ! test -e /etc/pve/nodes/pvhp2 && ls -d /etc/pve/priv/removed-nodes/pvhp2-*");
         assertOneCluster(one);
         assertThat(refused(two, "systemctl restart corosync; pvecm status"))
                 .contains("node 'pvhp2' has been removed from cluster 'testcluster'");
@@ -172,6 +172,7 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         assertThat(one.output("cat /etc/pve/nodes/pvhp3/lxc/200.conf")).isEqualTo("name: mail\n");
         assertThat(refused(three, invited + " --force")).contains("the invitation has expired or has been used");
         assertInTheManual(one.output("pvecm status"));
+        two.output("ssh -o BatchMode=yes 10.77.0.3 ssh -o BatchMode=yes 10.77.1.2 true");
     }
 
     @Test
@@ -227,7 +228,59 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
     @Test
     @MachineTestStep(from = "threeNodes", to = "threeNodes")
     @Order(8)
+    void monitoringReadsEveryNodeWithATokenAndLoginsTakeTurns() throws IOException {
+        String path = "/access/users/root@pam/token/watch";
+        String secret = new ObjectMapper()
+                .readTree(one.output("pvesh create " + path + " --output=json"))
+                .get("value")
+                .asText();
+        String curl =
+                "curl -s -w ' %{http_code}' --cacert /etc/pve/pve-root-ca.pem -H 'Authorization: PVEAPIToken=root@pam!watch="
+                        + secret + "' https://10.77.1.2:8006/api2/json";
+        for (String route : List.of("status", "network", "services", "time", "dns", "subscription", "qemu")) {
+            assertThat(three.output(curl + "/nodes/pvhp3/" + route)).endsWith(" 200");
+        }
+        one.output("pvesh delete " + path);
+        assertThat(three.output(curl + "/cluster/status")).endsWith(" 401");
+        two.await("journalctl -t pvedaemon | grep 'authentication failure; rhost=10.77.1.3 user=root@pam!watch'");
+        assertThat(two.output(
+                        "for n in 1 2 3 4 5; do curl -sk -o /dev/null -w '%{http_code}' https://127.0.0.1:8006/api2/json/access/ticket"
+                                + " -d username=root@pam --data-urlencode 'password=" + BootedMachine.PASSWORD
+                                + "' & done; wait"))
+                .isEqualTo("200".repeat(5));
+    }
+
+    /** The third node's service is off, and a user passes the queries on to the second node. */
+    @Test
+    @MachineTestStep(from = "threeNodes", to = "threeNodes")
+    @Order(9)
+    void anImpostorIsNotBelievedAndOnlyRootCausesSshLogins() {
+        three.output("mkdir -p /etc/quorate; echo 'enabled: no' >/etc/quorate/api.conf");
+        three.await("! ss -Hltn | grep 8006");
+        String logins = "journalctl -u ssh | grep -c Accepted; true";
+        String before = three.output(logins);
+        three.output(
+                "systemd-run -u relay -p DynamicUser=yes --socket-property=ListenStream=8006 /lib/systemd/systemd-socket-proxyd 10.77.0.2:8006");
+        one.await("setpriv --reuid nobody quorate doctor | grep 'answer of pvhp3 (node 3) is genuine'");
+        assertThat(three.output(logins)).isEqualTo(before);
+        // On a busy machine the answer by ssh comes too late for the doctor, so only the login is checked.
+        one.output("systemd-run -u doctors sh -c 'while :; do quorate doctor --cluster; done'");
+        three.await("test $(journalctl -u ssh | grep -c Accepted) -gt " + before.strip());
+        one.output("systemctl stop doctors");
+        three.output("systemctl stop relay.socket relay.service; rm /etc/quorate/api.conf");
+    }
+
+    @Test
+    @MachineTestStep(from = "threeNodes", to = "threeNodes")
+    @Order(10)
     void rootIsNotLockedOutWithoutTheFileSystem() {
+        three.output("systemctl stop quorate-api");
+        one.output("echo 'ssh-ed25519 AAAA revoked' >>/etc/pve/priv/authorized_keys");
+        three.await("grep revoked /root/.ssh/authorized_keys2");
+        one.output("sed -i /revoked/d /etc/pve/priv/authorized_keys");
+        three.await("! grep revoked /root/.ssh/authorized_keys2");
+        three.output("systemctl start quorate-api");
+        three.await("curl -fsk https://10.77.0.3:8006/metrics");
         three.output("systemctl stop pve-cluster");
         assertThat(three.output(
                         "curl -sk https://10.77.0.3:8006/api2/json/version -b PVEAuthCookie=$(curl -fsk https://10.77.0.3:8006/api2/json/access/ticket"
@@ -241,7 +294,7 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
     /** The daemon's own watcher sends the notice, or ExecStopPost= if systemd has killed the watcher, too. */
     @Test
     @MachineTestStep(from = "threeNodes", to = "threeNodes")
-    @Order(9)
+    @Order(11)
     void aCrashIsAnnouncedAndSystemdRestartsTheDaemon() {
         for (String kill : List.of("kill -9 $(pidof corosync)", "systemctl kill -s KILL corosync")) {
             assertOneCluster(one, two, three);
@@ -261,7 +314,7 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
 
     @Test
     @MachineTestStep(from = "threeNodes", to = "threeNodes")
-    @Order(10)
+    @Order(12)
     void theLastOneWritesWhenItIsToldAndTheOthersComeBackByThemselves() throws IOException {
         two.pullThePlug();
         three.pullThePlug();
@@ -289,7 +342,7 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
 
     @Test
     @MachineTestStep(from = "threeNodes", to = "twoNodesWithADevice")
-    @Order(11)
+    @Order(13)
     void twoNodesWithAQuorumDeviceOutliveEitherOfThem() throws IOException {
         three.output("pvecm leave --yes && systemctl enable --now corosync-qnetd");
         String setup =
@@ -312,7 +365,7 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
 
     @Test
     @MachineTestStep(from = "twoNodesWithADevice", to = "twoNodesAndAServer")
-    @Order(12)
+    @Order(14)
     void theQuorumDeviceIsRemoved() {
         two.await("touch /etc/pve/word");
         assertThat(two.output("pvecm qdevice remove")).endsWith("\nRemoved Qdevice.\n");

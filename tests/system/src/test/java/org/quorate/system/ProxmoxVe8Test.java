@@ -1,0 +1,11 @@
+package org.quorate.system;
+
+import org.junit.jupiter.api.Tag;
+
+@Tag("soak")
+class ProxmoxVe8Test extends ProxmoxTestBase {
+    @Override
+    int proxmox() {
+        return 8;
+    }
+}
