@@ -175,8 +175,9 @@ final class BootedMachine implements AutoCloseable {
     String output(String line) {
         ExternalCommand.Outcome outcome = run(line);
         if (!outcome.succeeded()) {
-            throw new AssertionError(this + "# " + line + '\n' + outcome.stdout() + outcome.stderr()
-                    + "exited with status " + outcome.exit() + '\n' + journal());
+            // The summary of ./check shows only the beginning, so the cause comes before the output.
+            throw new AssertionError(this + "# " + line + "\nexited with status " + outcome.exit() + '\n'
+                    + outcome.stderr() + outcome.stdout() + journal());
         }
         return outcome.stdout();
     }

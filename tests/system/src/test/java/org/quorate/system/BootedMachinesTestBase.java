@@ -196,9 +196,11 @@ abstract class BootedMachinesTestBase extends InteropTest {
         String before = survivor.output(losses);
         long start = System.nanoTime();
         victim.pullThePlug();
-        // corosync-quorumtool fails if there is no quorum, or no answer within 1 s.
-        survivor.output(
-                "set -e; until [[ $now =~ Nodes:\\ +1 ]]; do sleep 0.3; now=$(corosync-quorumtool -s); cat /etc/pve/.members; done; date >/etc/pve/word");
+        // corosync-quorumtool exits with 2 without quorum, and with 1 if it gets no answer within 1 s.
+        // A busy machine can delay one answer for that long, but a daemon that blocks misses the next ones too.
+        survivor.output("""
+                set -e; ask() { corosync-quorumtool -s || { [ $? = 1 -a $1 -gt 1 ] && ask $(($1 - 1)); }; }
+                until [[ $now =~ Nodes:\\ +1 ]]; do sleep 0.3; now=$(ask 3); cat /etc/pve/.members; done; date >/etc/pve/word""");
         note("  " + survivor + " writes "
                 + Duration.ofNanos(System.nanoTime() - start).toMillis() + " ms after the plug of " + victim
                 + " was pulled");

@@ -200,8 +200,11 @@ class ClusterOperationsTest extends LiveDoctorDrillSteps {
                             + "systemctl daemon-reload; systemctl try-restart corosync");
         }
         assertOneCluster(one, two);
-        one.output("echo 'PermitRootLogin yes' >/etc/ssh/sshd_config.d/root.conf && systemctl reload ssh");
-        three.output("ssh-keyscan 10.77.0.1 >>/root/.ssh/known_hosts; printf '#!/bin/sh\\necho \"%s\"\\n' '"
+        // A reload would return before sshd listens again.
+        one.output("echo 'PermitRootLogin yes' >/etc/ssh/sshd_config.d/root.conf && systemctl restart ssh");
+        // Without the host key, ssh would ask the password program for "yes" forever.
+        three.await("ssh-keyscan 10.77.0.1 | grep ssh-rsa >>/root/.ssh/known_hosts");
+        three.output("printf '#!/bin/sh\\necho \"%s\"\\n' '"
                 + BootedMachine.PASSWORD + "' >/root/say; chmod +x /root/say;"
                 + "SSH_ASKPASS=/root/say SSH_ASKPASS_REQUIRE=force pvecm add 10.77.0.1 --use_ssh" + links(three));
         assertOneCluster(one, two, three);
@@ -340,5 +343,6 @@ class ClusterOperationsTest extends LiveDoctorDrillSteps {
                         .split("\"")[3];
         machine.await(login + task + "/status" + proof + " | grep stopped");
         assertThat(machine.output(login + task + "/log" + proof)).contains("TASK OK");
+        assertThat(machine.output("pvesh get " + task + "/log")).contains("TASK OK");
     }
 }

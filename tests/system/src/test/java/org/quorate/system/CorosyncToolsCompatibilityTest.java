@@ -79,7 +79,8 @@ class CorosyncToolsCompatibilityTest extends InteropTest {
                     // These counters grow with each synchronization, and a node may or may not have synchronized alone
                     // first.
                     .replaceAll("(?m)^(runtime.services.cpg.5..x .u64. = )[1-9]\\d*$", "$1SOME")
-                    .replaceAll("(?m)^([\t ]+)\\d+([\t ]+\\d+ \\()", "$1PID$2")
+                    // The padding is masked too, because the pids of two rings may differ in their number of digits.
+                    .replaceAll("(?m)^(\t+) *\\d+([\t ]+\\d+ \\()", "$1PID$2")
                     .replaceAll("(?m):\\d+:(\\d+)$", ":PID:$1");
         }
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Reloads add a node to the nodelist of a running ring and remove it again, while messages flow. */
 class NodelistTest extends InteropTest {
     private static final Duration CHANGE = Duration.ofSeconds(40);
-    private static final RingSettings RING = RingSettings.quick().with("token", "3000");
+    private static final RingSettings RING = RingSettings.steady();
     private static final List<Integer> THREE = List.of(1, 2, 3);
     private static final List<Integer> FOUR = List.of(1, 2, 3, 4);
 

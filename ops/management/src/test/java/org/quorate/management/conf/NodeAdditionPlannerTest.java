@@ -93,8 +93,9 @@ class NodeAdditionPlannerTest {
     void onlyTwoNodesThatNeedEachOtherAreReplacedWithoutQuorum(String option, int votes, boolean isAllowed)
             throws OperationException {
         String text =
-                "quorum {~provider: corosync_votequorum~%s~}~nodelist {~node {~name: a~nodeid: 1~}~node {~name: b~nodeid: 2~quorum_votes: %d~}~}~";
-        byte[] conf = text.formatted(option, votes).replace('~', '\n').getBytes(UTF_8);
+                "quorum {~provider: corosync_votequorum~%s~}~nodelist {~node {~name: a~nodeid: 1~}~node {~name: b~nodeid: 2~quorum_votes: %d~}~}~"
+                        .formatted(option, votes);
+        byte[] conf = text.replace('~', '\n').getBytes(UTF_8);
         assertThat(NodeAdditionPlanner.canReplaceWithoutQuorum(EditableCorosyncConf.parse("conf", conf)))
                 .isEqualTo(isAllowed);
     }
