@@ -17,6 +17,7 @@ import org.quorate.management.OperationException;
 import org.quorate.management.api.ClusterApi;
 import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.linux.LinuxManagedHost;
+import org.quorate.management.peer.PeerApiClient;
 import org.quorate.posix.process.UnixAccounts;
 
 /** Makes a request of the API as root, in this process, so it needs neither a password nor the service. */
@@ -64,6 +65,10 @@ public final class Pvesh {
             throw new OperationException("please run as root");
         }
         LinuxManagedHost.INSTANCE.etcPve().requireMount();
+        // Only the service knows the tasks that it has run.
+        if (path.matches("/(cluster|nodes/[\\w.-]+)/tasks(/[\\w.:@!/-]*)?")) {
+            return new PeerApiClient(LinuxManagedHost.INSTANCE).readOwn(path, parameters);
+        }
         return new ClusterApi(LinuxManagedHost.INSTANCE, System.err::println)
                 .answer(LoginTickets.ROOT, method, path, parameters);
     }

@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.quorate.management.OperationException;
@@ -25,6 +28,7 @@ import org.quorate.management.spi.FileAccess;
 /** The read-only requests whose answers come from Proxmox's cluster-wide files. A missing file makes an empty list. */
 final class DatacenterRequests {
     private static final int FIRST_GUEST_ID = 100;
+    private static final int END_OF_GUEST_IDS = 1_000_000;
 
     private final ManagedHost managedHost;
     private final FileAccess files;
@@ -48,10 +52,7 @@ final class DatacenterRequests {
         table.view("/cluster/backup-info/not-backed-up", (_, _) -> withoutBackup());
         table.view("/cluster/replication", (_, _) -> replicationJobs(files));
         table.view("/cluster/tasks", (_, _) -> tasks.list());
-        table.view(
-                "/cluster/options",
-                (_, _) -> PropertyJson.of(GuestConfig.parse(files.text(EtcPve.ROOT.resolve("datacenter.cfg")))
-                        .current()));
+        table.view("/cluster/options", (_, _) -> PropertyJson.of(options()));
         table.view("/cluster/nextid", (_, _) -> Long.toString(nextGuestId()));
         table.view(
                 "/cluster/ha/groups",
@@ -144,10 +145,24 @@ final class DatacenterRequests {
                 .valueStream()
                 .map(guest -> guest.path("vmid").asLong())
                 .collect(Collectors.toSet());
-        return LongStream.iterate(FIRST_GUEST_ID, id -> id + 1)
+        String range = options().getOrDefault("next-id", "");
+        long lower = bound(range, "lower", FIRST_GUEST_ID);
+        long upper = bound(range, "upper", END_OF_GUEST_IDS);
+        return LongStream.range(lower, upper)
                 .filter(id -> !used.contains(id))
                 .findFirst()
-                .orElseThrow();
+                .orElseThrow(() -> new OperationException("no guest id from " + lower + " to " + (upper - 1)
+                        + " is free; widen 'next-id' in /etc/pve/datacenter.cfg"));
+    }
+
+    private static long bound(String range, String name, long byDefault) {
+        Matcher value = Pattern.compile("\\b" + name + "=([0-9]{1,10})\\b").matcher(range);
+        return value.find() ? Long.parseLong(value.group(1)) : byDefault;
+    }
+
+    private Map<String, String> options() throws IOException {
+        return GuestConfig.parse(files.text(EtcPve.ROOT.resolve("datacenter.cfg")))
+                .current();
     }
 
     /** Returns the quorum, and the services as the HA manager has last recorded them. */

@@ -43,6 +43,20 @@ public final class PeerApiClient {
         return send(node, ticket, "", QUESTION_SECONDS, peer -> peer.call("GET", path, parameters));
     }
 
+    /** Sends a GET to this machine's own service, which need not belong to a cluster. */
+    public JsonNode readOwn(String path, Map<String, String> parameters) throws IOException {
+        String address = managedHost.apiSettings().listen().stream()
+                .findFirst()
+                .map(String::valueOf)
+                .orElse("127.0.0.1");
+        String fingerprint = new ClusterCertificates(managedHost).fingerprint(managedHost.name());
+        String ticket = LoginTickets.ofCluster(managedHost).issue(LoginTickets.ROOT);
+        return managedHost
+                .https()
+                .withTicket(address, fingerprint, ticket, "", 3 * QUESTION_SECONDS)
+                .call("GET", path, parameters);
+    }
+
     @FunctionalInterface
     private interface Request {
         JsonNode sendTo(PeerApi peer) throws IOException;
