@@ -56,8 +56,10 @@ final class LoginGate {
 
     /** Runs the check when it is the client's turn, and throws after the penalty if it fails. */
     void pass(Exchange exchange, String user, Check check) throws IOException {
+        exchange.setQueued(true);
         boolean isRight =
                 queue.attempt(Client.of(exchange.remoteAddress(), nodes::contains), exchange::isAbandoned, () -> {
+                    exchange.setQueued(false);
                     String objection = check.objection();
                     if (objection != null) {
                         // Programs parse this line, so the user name must not be able to inject an address.

@@ -7,6 +7,9 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.agent.http.Exchange;
 import org.quorate.host.ApiClient;
@@ -51,14 +54,11 @@ final class LoginHandler {
         String ticket;
         LoginTickets tickets;
         if (user.equals(LoginTickets.ROOT)) {
-            gate.pass(exchange, user, () -> objectionToRoot(password, from));
-            ClusterCredentials.Snapshot cluster = credentials.current();
-            if (cluster.objectionToRoot().isPresent()) {
-                // /etc/pve has become readable while the password was checked, and its key must not sign this login.
-                gate.pass(exchange, user, cluster.objectionToRoot()::get);
-            }
-            tickets = cluster.tickets();
-            ticket = tickets.issuePortable(user, issueTime(cluster));
+            AtomicReference<Grant> granted = new AtomicReference<>();
+            gate.pass(exchange, user, () -> objectionToRoot(password, from, granted::set));
+            Grant grant = Objects.requireNonNull(granted.get());
+            tickets = grant.signer;
+            ticket = tickets.issuePortable(user, grant.issued);
         } else {
             credentials.requireAnsweringTree();
             gate.pass(
@@ -70,6 +70,7 @@ final class LoginHandler {
             tickets = credentials.current().tickets();
             ticket = tickets.issue(user);
         }
+        exchange.markAuthenticated();
         log.print("successful auth for user '" + user + "' from " + from);
         return ApiJson.object()
                 .put("username", user)
@@ -77,21 +78,30 @@ final class LoginHandler {
                 .put(ApiClient.CSRF_HEADER, tickets.csrfToken(ticket));
     }
 
-    /** A valid ticket in place of the password renews the login. */
-    private @Nullable String objectionToRoot(String password, String from) throws IOException {
+    /** The ticket that root gets. It follows from the same state of /etc/pve as the decision, because that state may change meanwhile. */
+    private record Grant(LoginTickets signer, Instant issued) {}
+
+    /**
+     * Checks root's password, or a ticket in its place, which renews the login.
+     *
+     * @param grant receives the ticket to issue if there is no objection
+     */
+    private @Nullable String objectionToRoot(String password, String from, Consumer<Grant> grant) throws IOException {
         ClusterCredentials.Snapshot cluster = credentials.current();
         if (cluster.objectionToRoot().isPresent()) {
             return cluster.objectionToRoot().get();
         }
+        // The tickets of earlier releases needed no escaping in a form, where a plus sign means a space.
         LoginTickets.Login login = cluster.tickets()
-                .verify(password)
+                .verify(password.replace(' ', '+'))
                 .filter(old -> old.user().equals(LoginTickets.ROOT))
                 .orElse(null);
+        // Without quorum, root's password may have changed elsewhere, so a renewal keeps the old expiry.
+        // A refusal would blind a monitor during the outage, and look like an attack in the log.
+        grant.accept(new Grant(
+                cluster.tickets(), login == null || cluster.isCurrent() ? issueTime(cluster) : login.issued()));
         if (login == null) {
             return account.objectionToPassword(password, from);
-        }
-        if (!cluster.isCurrent()) {
-            return "without quorum this node cannot know whether root's password has changed, so it renews no ticket";
         }
         return login.issued().isBefore(renewableFrom(cluster))
                 ? "root's password or account has changed since the ticket was issued"

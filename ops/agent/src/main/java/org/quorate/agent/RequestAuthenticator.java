@@ -72,6 +72,7 @@ final class RequestAuthenticator {
         if (!tokens().isValid(id, secret, managedHost.time().instant())) {
             gate.pass(exchange, id, () -> "no such API token, or it has expired");
         }
+        exchange.markAuthenticated();
         return id;
     }
 
@@ -85,6 +86,7 @@ final class RequestAuthenticator {
             throw new OperationException(
                     OperationException.Kind.NOT_LOGGED_IN, "Permission denied - invalid csrf token");
         }
+        exchange.markAuthenticated();
         return user;
     }
 

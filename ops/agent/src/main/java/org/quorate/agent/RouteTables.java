@@ -41,8 +41,10 @@ final class RouteTables {
     static Router withApi(Machine machine, ClusterFactsCollector cluster, Supplier<NodeFacts> own) throws IOException {
         ClusterCredentials credentials = new ClusterCredentials(machine.host);
         LoginGate gate = new LoginGate(machine.host.time(), machine.nodes, machine.failedLogins);
+        // A monitor that keeps sending a revoked token must not delay the logins from its machine.
+        LoginGate tokenGate = new LoginGate(machine.host.time(), machine.nodes, machine.failedLogins);
         RequestAuthenticator authenticator =
-                new RequestAuthenticator(machine.host, credentials, machine.nodes, gate, machine.settings);
+                new RequestAuthenticator(machine.host, credentials, machine.nodes, tokenGate, machine.settings);
         LoginHandler logins = new LoginHandler(machine.host, machine.log, credentials, gate, machine.root);
         ApiRoutes api = new ApiRoutes(machine.host, machine.log, credentials, authenticator, logins, own);
         return new Router(Stream.concat(api.routes().stream(), pages(authenticator::mayRead, true, cluster, own))

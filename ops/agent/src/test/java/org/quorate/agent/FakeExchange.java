@@ -25,6 +25,7 @@ public final class FakeExchange implements Exchange {
     private final InetAddress from;
     private final Map<String, String> requestHeaders = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final ByteArrayOutputStream response = new ByteArrayOutputStream();
+    private boolean isAuthenticated;
     private int status = -1;
     private String reason = "";
 
@@ -100,6 +101,18 @@ public final class FakeExchange implements Exchange {
     @Override
     public boolean isAbandoned() {
         return false;
+    }
+
+    @Override
+    public void setQueued(boolean isQueued) {}
+
+    @Override
+    public void markAuthenticated() {
+        isAuthenticated = true;
+    }
+
+    boolean isAuthenticated() {
+        return isAuthenticated;
     }
 
     @Override

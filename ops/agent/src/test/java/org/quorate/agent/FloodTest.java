@@ -8,10 +8,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -48,6 +51,9 @@ class FloodTest {
     private final Process service;
     private final int port;
     private final String ticket;
+
+    /** Each flood has its own addresses, because the server may not have noticed the end of the previous one. */
+    private int network = 3;
 
     FloodTest() throws Exception {
         service = new ProcessBuilder(
@@ -90,6 +96,7 @@ class FloodTest {
                 socket.close();
             }
             sockets.clear();
+            network++;
         }
     }
 
@@ -130,8 +137,17 @@ class FloodTest {
         }
     }
 
-    private static String stranger(int number) {
-        return "127.3." + number / 250 + '.' + (1 + number % 250);
+    private static boolean isClosedByServer(Socket socket) throws IOException {
+        socket.setSoTimeout(1);
+        try {
+            return socket.getInputStream().read() < 0;
+        } catch (SocketTimeoutException stillOpen) {
+            return false;
+        }
+    }
+
+    private String stranger(int number) {
+        return "127." + network + '.' + number / 250 + '.' + (1 + number % 250);
     }
 
     private static String post(String path, String headers, String body) {
@@ -140,10 +156,19 @@ class FloodTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"64, 1", "640, 1", "256, 4", "2560, 2560"})
-    void idleConnections(int count, int clients) throws IOException {
+    @CsvSource({"64, 1, 64", "640, 1, 64", "256, 4, 256", "2560, 2560, 256"})
+    void idleConnections(int count, int clients, int limit) throws IOException {
+        Queue<Socket> open = new ArrayDeque<>();
         for (int i = 0; i < count; i++) {
-            connect(stranger(i % clients));
+            open.add(connect(stranger(i % clients)));
+        }
+        // Jetty opens connections in parallel, so those that are still under way could displace a later one of their
+        // client.
+        while (open.size() > limit) {
+            Socket socket = open.remove();
+            if (!isClosedByServer(socket)) {
+                open.add(socket);
+            }
         }
         assertThat(status(stranger(0), "GET / HTTP/1.0\r\n\r\n")).isEqualTo(200);
     }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,15 +89,19 @@ class LoginHandlerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"local", "priv/authkey.key"})
-    void norWhereAChangeWouldNotArrive(String missing) throws IOException {
+    void whereAChangeWouldNotArriveARenewalKeepsTheOldExpiry(String missing) throws IOException {
         String old = ticket(FakeService.PASSWORD);
         Files.delete(service.below(Path.of("/etc/pve", missing)));
+        service.pause(Duration.ofMinutes(90));
+        assertThat(ticket(old)).isEqualTo(old);
+        assertThat(service.log).noneMatch(line -> line.contains("authentication failure"));
+        service.pause(Duration.ofMinutes(31));
         assertThat(login(LoginTickets.ROOT, old).status()).isEqualTo(401);
         assertThat(ticket(FakeService.PASSWORD)).isNotEmpty();
     }
 
     @Test
-    void norAfterTheAccountHasExpired() throws IOException {
+    void aTicketIsNotRenewedAfterTheAccountHasExpired() throws IOException {
         String old = ticket(FakeService.PASSWORD);
         service.accountObjection = "User account has expired";
         assertThat(login(LoginTickets.ROOT, old).status()).isEqualTo(401);
@@ -117,5 +122,27 @@ class LoginHandlerTest {
     void thePasswordDoesNotBypassWhatProxmoxDemands(String file, String content, int status) throws IOException {
         service.put("/etc/pve/" + file, content.replace('~', '\n'));
         assertThat(login(LoginTickets.ROOT, FakeService.PASSWORD).status()).isEqualTo(status);
+    }
+
+    @Test
+    void aScriptThatDoesNotEscapeTheTicketRenewsIt() throws IOException {
+        String old;
+        do {
+            old = ticket(FakeService.PASSWORD);
+            service.pause(Duration.ofMinutes(1));
+        } while (!old.contains("+"));
+        FakeExchange renewal =
+                service.send(FakeService.request("POST /access/ticket", "username=root@pam&password=" + old));
+        assertThat(renewal.data().path("ticket").asText()).startsWith("PVE:").isNotEqualTo(old);
+    }
+
+    @Test
+    void onlyValidCredentialsProtectTheConnectionsOfAClient() throws IOException {
+        assertThat(login(LoginTickets.ROOT, "wrong").isAuthenticated()).isFalse();
+        assertThat(service.send(FakeService.request("GET /version", "")).isAuthenticated())
+                .isFalse();
+        assertThat(login(LoginTickets.ROOT, FakeService.PASSWORD).isAuthenticated())
+                .isTrue();
+        assertThat(service.asRoot("GET /version", "").isAuthenticated()).isTrue();
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.eclipse.jetty.io.EndPoint;
+import org.quorate.agent.http.ConnectionLimiter.Activity;
 
 /**
  * Closes the connections that exceed a limit or miss a deadline. The deadlines are absolute, unlike Jetty's idle timeout, which a client
@@ -46,15 +47,23 @@ final class ConnectionGuard {
 
     void beginAnswer(EndPoint socket) {
         expectNothing(socket);
-        synchronized (limiter) {
-            limiter.setBusy(socket, true);
-        }
+        setActivity(socket, Activity.BUSY);
     }
 
     void endAnswer(EndPoint socket) {
         expectRequest(socket);
+        setActivity(socket, Activity.IDLE);
+    }
+
+    void setActivity(EndPoint socket, Activity activity) {
         synchronized (limiter) {
-            limiter.setBusy(socket, false);
+            limiter.setActivity(socket, activity);
+        }
+    }
+
+    void markAuthenticated(EndPoint socket) {
+        synchronized (limiter) {
+            limiter.markAuthenticated(socket);
         }
     }
 

@@ -32,6 +32,12 @@ public interface Exchange {
     /** Returns whether the connection is known to be closed, so that nobody waits for the response. */
     boolean isAbandoned();
 
+    /** Tells the server whether the request only waits for its turn to log in. Such a connection is the first to give way to a new one. */
+    void setQueued(boolean isQueued);
+
+    /** Tells the server that the client has valid credentials, so that anonymous clients cannot displace its connections. */
+    void markAuthenticated();
+
     void setHeader(String name, String value);
 
     /** Replaces the reason phrase of the status line. */

@@ -18,6 +18,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
+import org.quorate.agent.http.ConnectionLimiter.Activity;
 
 /** Adapts Jetty's asynchronous request and response to a handler that blocks. */
 final class JettyExchange implements Exchange {
@@ -92,6 +93,16 @@ final class JettyExchange implements Exchange {
     @Override
     public boolean isAbandoned() {
         return !socket.isOpen();
+    }
+
+    @Override
+    public void setQueued(boolean isQueued) {
+        guard.setActivity(socket, isQueued ? Activity.QUEUED : Activity.BUSY);
+    }
+
+    @Override
+    public void markAuthenticated() {
+        guard.markAuthenticated(socket);
     }
 
     @Override

@@ -10,6 +10,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.quorate.agent.http.ConnectionLimiter.Activity;
 
 class ConnectionLimiterTest {
     private static final Client NODE = new Client("node", Client.Kind.NODE);
@@ -24,9 +26,13 @@ class ConnectionLimiterTest {
 
     /** Returns whether the connection is admitted. */
     private boolean connect(Client client, boolean isBusy) {
+        return connect(client, isBusy ? Activity.BUSY : Activity.IDLE);
+    }
+
+    private boolean connect(Client client, Activity activity) {
         open.put(++next, client);
         limiter.admit(next, client).ifPresent(open::remove);
-        limiter.setBusy(next, isBusy);
+        limiter.setActivity(next, activity);
         return open.containsKey(next);
     }
 
@@ -41,7 +47,7 @@ class ConnectionLimiterTest {
             assertThat(connect(stranger(1), false)).isTrue();
         }
         assertThat(open).hasSize(ConnectionLimiter.PER_CLIENT).containsKey(1);
-        open.keySet().forEach(connection -> limiter.setBusy(connection, true));
+        open.keySet().forEach(connection -> limiter.setActivity(connection, Activity.BUSY));
         assertThat(connect(stranger(1), false)).isFalse();
     }
 
@@ -75,5 +81,30 @@ class ConnectionLimiterTest {
         assertThat(of.apply("fd00::2")).isEqualTo(of.apply("fd00::3")).isNotEqualTo(of.apply("fd00:0:0:1::2"));
         assertThat(of.apply("10.0.0.1")).isNotEqualTo(of.apply("10.0.0.2"));
         assertThat(of.apply("fd00::1").kind()).isEqualTo(Client.Kind.NODE);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFloodFromEverNewAddressesDoesNotDisplaceAClientThatHasLoggedIn(Activity flood) {
+        connect(stranger(-1), Activity.IDLE);
+        limiter.markAuthenticated(next);
+        for (int i = 1; i <= 10 * ConnectionLimiter.PER_ROOM; i++) {
+            connect(stranger(i), flood);
+            if (i % 500 == 0) {
+                connect(stranger(-1), Activity.IDLE);
+            }
+        }
+        assertThat(count(stranger(-1))).isEqualTo(6);
+    }
+
+    @Test
+    void queuedLoginsGiveWayToAHandshakeAndToTheirOwnMachine() {
+        connect(stranger(-1), Activity.IDLE);
+        for (int i = 0; i < 10 * ConnectionLimiter.PER_ROOM; i++) {
+            connect(stranger(i), Activity.QUEUED);
+            connect(NODE, Activity.QUEUED);
+        }
+        assertThat(count(stranger(-1))).isEqualTo(1);
+        assertThat(connect(NODE, Activity.BUSY)).isTrue();
     }
 }
