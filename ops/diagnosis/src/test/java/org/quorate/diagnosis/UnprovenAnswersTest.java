@@ -39,4 +39,12 @@ class UnprovenAnswersTest {
                 .extracting(Finding::code)
                 .containsExactly("QR-NODE-010");
     }
+
+    @Test
+    void aServiceThatHasAnsweredIsNotCalledStopped() {
+        Finding finding =
+                Doctor.examine(cluster.unproven(2).facts(), true).findings().getFirst();
+        assertThat(finding.command()).isEmpty();
+        assertThat(finding.advice()).startsWith("Log in on that node");
+    }
 }

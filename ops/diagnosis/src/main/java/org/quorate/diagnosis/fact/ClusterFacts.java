@@ -29,14 +29,20 @@ public record ClusterFacts(
         return id == 0 ? name : name + " (node " + id + ')';
     }
 
-    /** Returns these facts as if the nodes whose answers are unproven had not answered. */
+    /** Returns these facts without those in unproven answers. It remains known that something has answered for such a node. */
     public ClusterFacts proven() {
         return new ClusterFacts(
                 own,
                 answers.stream()
                         .map(each -> each.unproven()
                                 ? new NodeQueryResult(
-                                        each.id(), each.name(), null, each.address(), "not authenticated", 0)
+                                        each.id(),
+                                        each.name(),
+                                        null,
+                                        each.address(),
+                                        "its answer is not authenticated",
+                                        0,
+                                        true)
                                 : each)
                         .toList(),
                 practice);

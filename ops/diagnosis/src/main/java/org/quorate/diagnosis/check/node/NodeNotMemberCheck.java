@@ -51,6 +51,7 @@ public final class NodeNotMemberCheck extends HealthCheck {
                 .filter(pingResult -> pingResult.node() == id)
                 .toList();
         boolean isDark = nodeQueryResult.facts() == null
+                && !nodeQueryResult.unproven()
                 && !echoes.isEmpty()
                 && echoes.stream().allMatch(pingResult -> pingResult.answered() == 0);
         FindingBuilder findingBuilder = exam.report(

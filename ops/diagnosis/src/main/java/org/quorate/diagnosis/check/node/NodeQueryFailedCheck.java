@@ -31,7 +31,11 @@ public final class NodeQueryFailedCheck extends HealthCheck {
                                 nodeQueryResult.id(),
                                 exam.cluster().title(nodeQueryResult.id()) + " could not be queried")
                         .because(nodeQueryResult.failure());
-                if (nodeQueryResult.failure().contains(NodeFacts.LATE)) {
+                if (nodeQueryResult.unproven()) {
+                    finding.suggestFix(
+                            "Log in on that node, and run 'quorate doctor' as root. It may have another authkey,"
+                                    + " or another program may answer on its port.");
+                } else if (nodeQueryResult.failure().contains(NodeFacts.LATE)) {
                     // A service that has just started, on that node or on this one, can miss the deadline.
                     finding.suggestFix(
                             "Run the doctor again, because a busy or restarted node answers late."
