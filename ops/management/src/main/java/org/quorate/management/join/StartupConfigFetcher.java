@@ -3,12 +3,14 @@ package org.quorate.management.join;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.host.StandardPaths;
@@ -42,6 +44,9 @@ public final class StartupConfigFetcher {
      * command.
      */
     private static final int PATIENCE_SECONDS = 30;
+
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+    private static final int MAX_REASON_CHARACTERS = 300;
 
     private static final String ANSWER = "answer";
     private static final String ANSWER_WITHOUT_QUORUM = "no quorum";
@@ -94,7 +99,8 @@ public final class StartupConfigFetcher {
         EditableCorosyncConf own = machineConf();
         String name = managedHost.name();
         byte[] key = new StagedAuthkey(managedHost).acceptedKeys().getFirst();
-        EditableCorosyncConf newest = key.length == 0 || own.node(name).isEmpty() ? null : firstAnswer(own, name, key);
+        EditableCorosyncConf newest =
+                key.length == 0 || own.node(name).isEmpty() ? null : firstAnswer(own, name, key, operator);
         if (newest == null || newest.version() <= own.version()) {
             return;
         }
@@ -143,14 +149,24 @@ public final class StartupConfigFetcher {
      * Returns the file of a quorate node. The file of a node without quorum may be about to be rolled back, so it is only a last resort, and
      * only if it is the next phase of a key rotation. That leaves the votes unchanged, and lets a cluster of two nodes form again.
      */
-    private @Nullable EditableCorosyncConf firstAnswer(EditableCorosyncConf own, String name, byte[] key)
-            throws OperationException {
+    private @Nullable EditableCorosyncConf firstAnswer(
+            EditableCorosyncConf own, String name, byte[] key, OperatorConsole operator) throws IOException {
+        // pve-firewall admits only the network of the nodes' names to the API.
+        boolean asksNames = managedHost.hasPveproxy();
+        Queue<String> failures = new ConcurrentLinkedQueue<>();
         Queue<EditableCorosyncConf> withoutQuorum = new ConcurrentLinkedQueue<>();
         List<Callable<EditableCorosyncConf>> questions = own.nodes().stream()
                 .filter(node -> !node.name().equals(name))
-                .flatMap(node -> node.addresses().values().stream())
-                .<Callable<EditableCorosyncConf>>map(
-                        host -> () -> ask(host, key, own.totem("cluster_name", ""), withoutQuorum))
+                .flatMap(node -> Stream.concat(
+                        node.addresses().values().stream(), asksNames ? Stream.of(node.name()) : Stream.empty()))
+                .<Callable<EditableCorosyncConf>>map(host -> () -> {
+                    try {
+                        return ask(host, key, own.totem("cluster_name", ""), withoutQuorum);
+                    } catch (IOException | RuntimeException e) {
+                        failures.add(host + ": " + OperationException.of(e).text());
+                        throw e;
+                    }
+                })
                 .toList();
         Optional<EditableCorosyncConf> agreed = managedHost.threads().firstResult(questions, PATIENCE_SECONDS);
         if (agreed.isPresent()) {
@@ -161,6 +177,14 @@ public final class StartupConfigFetcher {
                 return conf;
             }
         }
+        if (!questions.isEmpty()) {
+            operator.print("no quorate node has answered, so this node starts with version " + own.version()
+                    + " of corosync.conf");
+            // The text may come from an impostor, and goes into the journal.
+            failures.forEach(failure ->
+                    operator.print(failure.substring(0, Math.min(failure.length(), MAX_REASON_CHARACTERS))
+                            .replaceAll("\\p{Cc}", " ")));
+        }
         return null;
     }
 
@@ -169,10 +193,15 @@ public final class StartupConfigFetcher {
             throws IOException {
         String word = Secrets.randomToken(managedHost.random());
         String fingerprint = managedHost.https().fingerprintAt(host);
-        JsonNode answer = managedHost
-                .https()
-                .anonymous(host, fingerprint, PATIENCE_SECONDS)
-                .call("POST", PATH, Map.of("word", word, "proof", Secrets.proof(key, "question", word + fingerprint)));
+        JsonNode answer;
+        try {
+            answer = request(host, fingerprint, key, word);
+        } catch (IOException refused) {
+            // The node is up. It may be reloading corosync.conf, or have renewed its certificate since the last
+            // connection.
+            managedHost.time().pause(RETRY_PAUSE);
+            answer = request(host, managedHost.https().fingerprintAt(host), key, word);
+        }
         String proof = answer.path("proof").asText();
         String signed = word + answer.path("corosync_conf").asText();
         boolean isQuorate = Secrets.areEqual(proof, Secrets.proof(key, ANSWER, signed));
@@ -188,5 +217,12 @@ public final class StartupConfigFetcher {
             throw new OperationException(host + " has no quorum");
         }
         return conf;
+    }
+
+    private JsonNode request(String host, String fingerprint, byte[] key, String word) throws IOException {
+        return managedHost
+                .https()
+                .anonymous(host, fingerprint, PATIENCE_SECONDS)
+                .call("POST", PATH, Map.of("word", word, "proof", Secrets.proof(key, "question", word + fingerprint)));
     }
 }
