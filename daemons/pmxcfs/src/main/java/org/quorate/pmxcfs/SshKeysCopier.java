@@ -5,9 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.quorate.base.log.Level;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.clusterfs.log.Domain;
@@ -30,7 +32,7 @@ final class SshKeysCopier implements AutoCloseable {
     /**
      * The files of the machine.
      *
-     * @param joinLog while this exists, the copy is the only list with the keys that root had before the join
+     * @param joinLog while this exists, the copy may be the only list with the keys that root had before the join
      */
     record Places(Path link, Path target, Path copy, Path joinLog) {
         static Places ofMachine(Path stateDirectory) {
@@ -48,6 +50,7 @@ final class SshKeysCopier implements AutoCloseable {
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread thread = Thread.ofPlatform().daemon().name("ssh keys").unstarted(this::run);
     private boolean hasSeenList;
+    private boolean hasSeenMerge;
     private String complaint = "";
 
     /** @param keys returns the cluster's list, if it exists */
@@ -103,15 +106,30 @@ final class SshKeysCopier implements AutoCloseable {
         Optional<String> list = isShared ? keys.get() : Optional.empty();
         hasSeenList |= list.isPresent();
         // A list that has never been there may be lost with the database, and the copy is then the last one.
-        if (Files.exists(places.joinLog) || (isShared && !hasSeenList)) {
+        if (isShared && !hasSeenList) {
             return;
         }
         String present = Files.exists(places.copy) ? SurrogateEscape.decode(Files.readAllBytes(places.copy)) : "";
+        // A join that was killed may stay unfinished for long, and keys must be revocable as soon as it has merged
+        // them.
+        boolean isJoining = Files.exists(places.joinLog);
+        hasSeenMerge = isJoining && list.isPresent() && (hasSeenMerge || containsCopy(list.get(), present));
+        if (isJoining && !hasSeenMerge) {
+            return;
+        }
         String wanted =
                 isShared ? AuthorizedKeysCopy.with(list.orElse(""), present) : AuthorizedKeysCopy.without(present);
         if (!wanted.equals(present)) {
             DurableFile.replace(places.copy, SurrogateEscape.encode(wanted), "rw-------");
         }
+    }
+
+    private static boolean containsCopy(String list, String copy) {
+        Set<String> lines = list.lines().collect(Collectors.toSet());
+        return AuthorizedKeysCopy.keysIn(copy)
+                .orElse("")
+                .lines()
+                .allMatch(line -> line.isBlank() || lines.contains(line));
     }
 
     /** Updates the copy a last time, because it is what counts from now on. */

@@ -53,4 +53,11 @@ class SshKeysCopierTest {
         Files.delete(places.link());
         assertThat(keysAfter("a\n")).containsExactly("of the operator");
     }
+
+    @Test
+    void anUnfinishedJoinDoesNotKeepARevokedKeyOnceTheKeysAreMerged() throws IOException {
+        Files.createFile(places.joinLog());
+        assertThat(keysAfter("a\nold\n")).containsExactly("a", "old", "of the operator");
+        assertThat(keysAfter("a\n")).containsExactly("a", "of the operator");
+    }
 }

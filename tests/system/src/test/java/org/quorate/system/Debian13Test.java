@@ -1,5 +1,7 @@
 package org.quorate.system;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,19 @@ class Debian13Test extends BootedMachinesTestBase {
     @Order(2)
     void aGuideForAQdeviceDoesNotRemoveThePackage() {
         two.output("apt-get -y install corosync corosync-qdevice </dev/null && corosync -v | grep Quorate");
+        assertOneCluster(one, two, three);
+    }
+
+    @Test
+    @MachineTestStep(from = "threeNodes", to = "threeNodes")
+    @Order(3)
+    void aKeyThatWasRevokedWhileThePackageWasRemovedDoesNotComeBack() {
+        three.output("echo 'ssh-ed25519 AAAA1 revoked' >>/root/.ssh/authorized_keys && apt-get -y remove quorate"
+                + " && echo 'ssh-ed25519 AAAA2 added' >>/root/.ssh/authorized_keys");
+        one.await("sed -i /revoked/d /etc/pve/priv/authorized_keys");
+        MachinePool.install(three);
+        three.await("test -L /root/.ssh/authorized_keys && grep added /root/.ssh/authorized_keys2");
+        assertThat(three.output("cat /root/.ssh/authorized_keys*")).doesNotContain("revoked");
         assertOneCluster(one, two, three);
     }
 }

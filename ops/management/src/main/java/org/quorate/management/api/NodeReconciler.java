@@ -18,6 +18,7 @@ import org.quorate.management.host.ManagedHost;
 import org.quorate.management.join.JoinRecoveryLog;
 import org.quorate.management.join.PendingJoin;
 import org.quorate.management.keys.ClusterCertificates;
+import org.quorate.management.keys.InheritedSshKeys;
 import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.RootPasswordChanges;
 import org.quorate.management.spi.FileAccess;
@@ -93,6 +94,11 @@ public final class NodeReconciler {
                 () -> ifFree(
                         new QdeviceCertificateSync(managedHost).isBehind(),
                         () -> new QdeviceCertificateSync(managedHost).follow(log)));
+        InheritedSshKeys inherited = new InheritedSshKeys(managedHost);
+        attempt(
+                "linking root's ssh keys to the cluster's list",
+                () -> ifFree(
+                        inherited.canSettle() && !JoinRecoveryLog.isPending(managedHost), () -> inherited.settle(log)));
         attempt("restoring the expected votes", () -> new ExpectedVotesOverride(managedHost).withdrawIfPossible(log));
         attempt("removing a node whose join has stalled", this::watchPendingJoin);
         attempt("deleting temporary files", this::deleteTemporaryFiles);

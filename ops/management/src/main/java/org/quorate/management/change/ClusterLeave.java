@@ -19,6 +19,7 @@ import org.quorate.management.join.JoinRecoveryLog;
 import org.quorate.management.join.PendingJoin;
 import org.quorate.management.join.StartupConfigFetcher;
 import org.quorate.management.keys.ClusterCertificates;
+import org.quorate.management.keys.InheritedSshKeys;
 import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.NodeFileGenerator;
 import org.quorate.management.keys.SshKeys;
@@ -69,6 +70,7 @@ public final class ClusterLeave {
             // Guests may have migrated in the meantime, and no guest may end up on both sides.
             kept.keySet().removeIf(EtcPve::isGuest);
             kept.putAll(keptFiles(name));
+            new InheritedSshKeys(managedHost).record();
             new SshKeys(managedHost).unshareKnownHosts();
             new QdeviceCertificateSync(managedHost).switchOff();
             restartStandalone(kept, conf, operator);

@@ -236,7 +236,20 @@ public final class JoinRecoveryLog {
             if (!taken.contains(JoinServer.guestId(file))) {
                 managedHost.etcPve().write(file, content);
                 operator.print("imported " + file);
-            } else if (!Arrays.equals(content, managedHost.files().bytes(file))) {
+            } else if (Arrays.equals(content, managedHost.files().bytes(file))) {
+                operator.print("the cluster already has " + file);
+            } else if (managedHost.files().exists(file)
+                    && !json.path("replaces").asBoolean()) {
+                // The cluster has kept this file since the node left, and the guest has run on the node meanwhile.
+                managedHost
+                        .etcPve()
+                        .write(
+                                Path.of(file + ".before-rejoin"),
+                                managedHost.files().read(file));
+                managedHost.etcPve().write(file, content);
+                operator.warn(
+                        "imported " + file + "; the cluster's earlier version is kept as " + file + ".before-rejoin");
+            } else {
                 managedHost.etcPve().write(Path.of(file + ".id-taken"), content);
                 operator.warn("the cluster already has another configuration of guest " + JoinServer.guestId(file)
                         + "; this node's is kept as " + file + ".id-taken");

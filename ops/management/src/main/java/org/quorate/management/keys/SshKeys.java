@@ -121,7 +121,11 @@ public final class SshKeys {
     public void share(String more, OperatorConsole operator) throws IOException {
         prepareClient();
         try (ClusterWideLock _ = lock(operator)) {
-            merge(SHARED, String.join("\n", authorized(), more, ownKey(managedHost.name())));
+            String own = ownKey(managedHost.name());
+            merge(
+                    SHARED,
+                    new InheritedSshKeys(managedHost)
+                            .withoutRevoked(String.join("\n", authorized(), more, own), own, operator));
         }
         link(AUTHORIZED, SHARED);
         keepCopy();
@@ -196,6 +200,9 @@ public final class SshKeys {
         try (ClusterWideLock _ = lock(operator)) {
             List<String> lines =
                     new ArrayList<>(files.text(SHARED_HOSTS).lines().toList());
+            // The line of a node that was renamed would keep its key trusted after it is replaced or removed.
+            lines.removeIf(line -> line.endsWith(' ' + HOST_KEY_COMMENT)
+                    && conf.nodes().stream().noneMatch(node -> line.split("[ ,]", 2)[0].equalsIgnoreCase(node.name())));
             for (NodelistEntry node : conf.nodes()) {
                 String[] published = files.text(EtcPve.NODES.resolve(node.name(), "ssh_known_hosts"))
                         .strip()
