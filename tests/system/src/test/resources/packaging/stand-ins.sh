@@ -16,7 +16,8 @@ After=network.target
 [Service]
 Type=forking
 PIDFile=/run/pve-cluster.pid
-ExecStart=/bin/sh -c 'sleep infinity & echo $$! >/run/pve-cluster.pid'
+# Once /etc/pve exists, this link stands for a writable mount.
+ExecStart=/bin/sh -c '[ ! -d /etc/pve ] || ln -sfn nodes /etc/pve/local; sleep infinity & echo $$! >/run/pve-cluster.pid'
 KillMode=mixed
 TimeoutStopSec=10
 Restart=on-failure

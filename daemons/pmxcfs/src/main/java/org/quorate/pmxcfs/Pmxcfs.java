@@ -135,14 +135,19 @@ public final class Pmxcfs {
     }
 
     private int runLocked(PrintStream out) throws PmxcfsStartException, InterruptedException {
-        try (SignalReceiver signals = signals();
-                PmxcfsLifecycle started = PmxcfsLifecycle.start(options, log)) {
-            if (!options.foreground()) {
-                goToBackground(out);
-            } else {
-                started.notifySystemd();
+        try (SignalReceiver signals = signals()) {
+            PmxcfsLifecycle started = PmxcfsLifecycle.start(options, log);
+            int status;
+            try (started) {
+                if (!options.foreground()) {
+                    goToBackground(out);
+                } else {
+                    started.notifySystemd();
+                }
+                status = awaitEnd(started, signals);
             }
-            return awaitEnd(started, signals);
+            // Proxmox's pmxcfs may take over only a complete database, and on a full disk the log message can be lost.
+            return started.hasClosedDatabase() ? status : FAILED;
         }
     }
 

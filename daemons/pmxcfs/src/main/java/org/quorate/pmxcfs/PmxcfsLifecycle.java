@@ -87,6 +87,10 @@ final class PmxcfsLifecycle implements AutoCloseable {
         return running.state();
     }
 
+    boolean hasClosedDatabase() {
+        return running.hasClosedDatabase();
+    }
+
     /** Shuts the file system down cleanly. */
     @Override
     public void close() {

@@ -70,6 +70,7 @@ final class PmxcfsServices implements AutoCloseable {
     private @Nullable SshKeysCopier sshKeys;
     private final AtomicReference<@Nullable Throwable> failure;
     private boolean closed;
+    private boolean hasClosedDatabase;
 
     private PmxcfsServices(
             PmxcfsLogger log,
@@ -402,8 +403,14 @@ final class PmxcfsServices implements AutoCloseable {
         }
         try {
             database.close();
+            hasClosedDatabase = true;
         } catch (DatabaseException e) {
             log.log(Domain.DATABASE, Level.CRIT, "%s (%s)".formatted(e.getMessage(), e.fix()));
         }
+    }
+
+    /** Returns whether {@link #close} has left a database that is complete without the write-ahead log. */
+    boolean hasClosedDatabase() {
+        return hasClosedDatabase;
     }
 }

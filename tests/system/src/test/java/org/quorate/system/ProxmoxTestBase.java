@@ -143,8 +143,24 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
     }
 
     @Test
-    @MachineTestStep(from = "switched")
+    @MachineTestStep(from = "switched", to = "switched")
     @Order(6)
+    void removalIsRefusedWhileTheDatabaseCannotBeCompleted() {
+        two.output(
+                "cd /var/lib; systemctl stop pve-cluster && cp -a pve-cluster /root && mount -t tmpfs -o size=50m state pve-cluster"
+                        + " && cp -a /root/pve-cluster . && systemctl start pve-cluster");
+        two.await("head -c 900000 /dev/urandom >/root/large && cp /root/large /etc/pve/large");
+        assertThat(refused(two, "cat /dev/zero >/var/lib/pve-cluster/filler; apt-get -y remove quorate-proxmox"))
+                .contains("config.db may lack");
+        two.output("rm /var/lib/pve-cluster/filler; systemctl reset-failed; systemctl restart pve-cluster && "
+                + RUNS_QUORATE);
+        two.await("cmp /root/large /etc/pve/large");
+        assertOneCluster(one, two, three);
+    }
+
+    @Test
+    @MachineTestStep(from = "switched")
+    @Order(7)
     void removalGoesBackWithACompleteDatabase() {
         String losses = two.output(LOSSES);
         // A killed pmxcfs leaves the change in its write-ahead log.
