@@ -81,6 +81,7 @@ class PackageRelationsTest extends BootedMachinesTestBase {
                     .doesNotContain("pve");
             machine.output(
                     "apt-get -y install corosync corosync-qdevice </dev/null && dpkg-query --status corosync-qdevice");
+            machine.output("test -d /etc/corosync/qdevice/net");
             assertThat(machine.output("corosync -v")).contains("Quorate");
         });
     }
