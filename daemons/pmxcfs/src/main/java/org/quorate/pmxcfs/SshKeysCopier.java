@@ -110,8 +110,7 @@ final class SshKeysCopier implements AutoCloseable {
             return;
         }
         String present = Files.exists(places.copy) ? SurrogateEscape.decode(Files.readAllBytes(places.copy)) : "";
-        // A join that was killed may stay unfinished for long, and keys must be revocable as soon as it has merged
-        // them.
+        // A join that was killed may stay unfinished for long, so the copy follows the list from the merge on.
         boolean isJoining = Files.exists(places.joinLog);
         hasSeenMerge = isJoining && list.isPresent() && (hasSeenMerge || containsCopy(list.get(), present));
         if (isJoining && !hasSeenMerge) {

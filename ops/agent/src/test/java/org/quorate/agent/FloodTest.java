@@ -162,8 +162,7 @@ class FloodTest {
         for (int i = 0; i < count; i++) {
             open.add(connect(stranger(i % clients)));
         }
-        // Jetty opens connections in parallel, so those that are still under way could displace a later one of their
-        // client.
+        // Jetty opens connections in parallel, so those still under way could displace a later one of their client.
         while (open.size() > limit) {
             Socket socket = open.remove();
             if (!isClosedByServer(socket)) {

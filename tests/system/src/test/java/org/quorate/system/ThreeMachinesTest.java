@@ -103,7 +103,7 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         two.output(
                 "echo 'name: web' >/etc/pve/qemu-server/100.conf; mv /etc/pve/qemu-server/100.conf /etc/pve/nodes/pvhp1/qemu-server/");
         one.output(
-                "pvecm del pvhp2; ! grep pvhp2 /etc/pve/priv/authorized_keys /root/.ssh/authorized_keys2 && ! test -e /etc/pve/nodes/pvhp2 && ls -d /etc/pve/priv/removed-nodes/pvhp2-*");
+                "pvecm del pvhp2 && ! grep pvhp2 /etc/pve/corosync.conf /etc/pve/priv/authorized_keys /root/.ssh/authorized_keys2 && ! test -e /etc/pve/nodes/pvhp2 && ls -d /etc/pve/priv/removed-nodes/pvhp2-*");
         assertOneCluster(one);
         assertThat(refused(two, "systemctl restart corosync; pvecm status"))
                 .contains("node 'pvhp2' has been removed from cluster 'testcluster'");

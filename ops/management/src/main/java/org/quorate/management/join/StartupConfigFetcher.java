@@ -197,8 +197,7 @@ public final class StartupConfigFetcher {
         try {
             answer = request(host, fingerprint, key, word);
         } catch (IOException refused) {
-            // The node is up. It may be reloading corosync.conf, or have renewed its certificate since the last
-            // connection.
+            // The node is up. It may be reloading corosync.conf, or have just renewed its certificate.
             managedHost.time().pause(RETRY_PAUSE);
             answer = request(host, managedHost.https().fingerprintAt(host), key, word);
         }
