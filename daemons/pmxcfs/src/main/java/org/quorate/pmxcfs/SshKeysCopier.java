@@ -34,13 +34,14 @@ final class SshKeysCopier implements AutoCloseable {
      *
      * @param joinLog while this exists, the copy may be the only list with the keys that root had before the join
      */
-    record Places(Path link, Path target, Path copy, Path joinLog) {
+    record Places(Path link, Path target, Path copy, Path joinLog, Path unlinked) {
         static Places ofMachine(Path stateDirectory) {
             return new Places(
                     AuthorizedKeysCopy.LINK,
                     StandardPaths.ETC_PVE.resolve(AuthorizedKeysCopy.SHARED),
                     AuthorizedKeysCopy.FILE,
-                    stateDirectory.resolve("join.json"));
+                    stateDirectory.resolve("join.json"),
+                    stateDirectory.resolve(AuthorizedKeysCopy.UNLINKED));
         }
     }
 
@@ -119,8 +120,21 @@ final class SshKeysCopier implements AutoCloseable {
         String wanted =
                 isShared ? AuthorizedKeysCopy.with(list.orElse(""), present) : AuthorizedKeysCopy.without(present);
         if (!wanted.equals(present)) {
+            if (!isShared) {
+                recordUnlinking(AuthorizedKeysCopy.keysIn(present).orElse(""));
+            }
             DurableFile.replace(places.copy, SurrogateEscape.encode(wanted), "rw-------");
         }
+    }
+
+    /** An edit with {@code sed -i} replaces the link. The record keeps the next merge from restoring keys that are revoked until then. */
+    private void recordUnlinking(String list) throws IOException {
+        DurableFile.replace(places.unlinked, SurrogateEscape.encode(list), "rw-------");
+        log.log(
+                Domain.MAIN,
+                Level.WARNING,
+                places.link + " is no longer a link to " + places.target
+                        + ", so a key that is revoked in one file keeps working through the other (to fix: run 'pvecm updatecerts')");
     }
 
     private static boolean containsCopy(String list, String copy) {

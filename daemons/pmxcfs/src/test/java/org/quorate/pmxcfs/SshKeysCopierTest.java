@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,11 @@ class SshKeysCopierTest {
 
     SshKeysCopierTest(@TempDir Path home) throws IOException {
         places = new SshKeysCopier.Places(
-                home.resolve("keys"), home.resolve("shared"), home.resolve("keys2"), home.resolve("join.json"));
+                home.resolve("keys"),
+                home.resolve("shared"),
+                home.resolve("keys2"),
+                home.resolve("join.json"),
+                home.resolve("unlinked"));
         Files.createSymbolicLink(places.link(), places.target());
         Files.writeString(places.copy(), AuthorizedKeysCopy.with("old", "of the operator\n"));
         copier = new SshKeysCopier(places, () -> list, (_, _, text) -> Assertions.fail(text));
@@ -51,7 +56,11 @@ class SshKeysCopierTest {
     @Test
     void theCopyGoesWithTheLink() throws IOException {
         Files.delete(places.link());
+        List<String> warnings = new ArrayList<>();
+        new SshKeysCopier(places, () -> list, (_, _, text) -> warnings.add(text)).update();
         assertThat(keysAfter("a\n")).containsExactly("of the operator");
+        assertThat(places.unlinked()).hasContent("old");
+        assertThat(warnings).singleElement().asString().contains("pvecm updatecerts");
     }
 
     @Test

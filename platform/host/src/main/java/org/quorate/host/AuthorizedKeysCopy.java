@@ -17,6 +17,9 @@ public final class AuthorizedKeysCopy {
     /** The cluster's list, relative to {@code /etc/pve}. */
     public static final String SHARED = "priv/authorized_keys";
 
+    /** The file in pmxcfs's state directory that holds the cluster's list as of when somebody replaced {@link #LINK} with a file. */
+    public static final String UNLINKED = "unlinked-keys";
+
     private static final String BEGIN =
             "# BEGIN copy of /etc/pve/priv/authorized_keys, for while that is not mounted\n";
     private static final String END = "# END copy\n";

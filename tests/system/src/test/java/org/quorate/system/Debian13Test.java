@@ -45,4 +45,19 @@ class Debian13Test extends BootedMachinesTestBase {
         assertThat(three.output("cat /root/.ssh/authorized_keys*")).doesNotContain("revoked");
         assertOneCluster(one, two, three);
     }
+
+    @Test
+    @MachineTestStep(from = "threeNodes", to = "threeNodes")
+    @Order(4)
+    void norDoesOneThatWasRevokedAfterAnEditHadReplacedTheLink() {
+        two.output("echo 'ssh-ed25519 AAAA3 revoked' >>/root/.ssh/authorized_keys");
+        two.await("grep revoked /root/.ssh/authorized_keys2");
+        two.output("sed -i '$a ssh-ed25519 AAAA4 edited' /root/.ssh/authorized_keys");
+        two.await("journalctl -u pve-cluster | grep 'no longer a link'");
+        two.output(
+                "sed -i /revoked/d /etc/pve/priv/authorized_keys && pvecm updatecerts && test -L /root/.ssh/authorized_keys");
+        assertThat(two.output("cat /root/.ssh/authorized_keys*"))
+                .contains("edited")
+                .doesNotContain("revoked");
+    }
 }

@@ -21,6 +21,7 @@ import org.quorate.management.host.JoinBackup;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.host.VoteChange;
+import org.quorate.management.keys.InheritedSshKeys;
 import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.NodeFileGenerator;
 import org.quorate.management.keys.SshKeys;
@@ -65,6 +66,7 @@ public final class JoinRecoveryLog {
      */
     void saveKeysAndGuests() throws IOException {
         json.put("keys", ApiJson.asText(new SshKeys(managedHost).authorized().getBytes(SurrogateEscape.CHARSET)));
+        new InheritedSshKeys(managedHost).forgetUnlinking();
         ObjectNode guests = json.putObject("guests");
         for (Path file : ownGuests(managedHost)) {
             guests.put(file.toString(), ApiJson.asText(managedHost.files().read(file)));

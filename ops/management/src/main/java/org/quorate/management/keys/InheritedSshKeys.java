@@ -13,12 +13,15 @@ import org.quorate.management.host.ManagedHost;
 import org.quorate.management.spi.FileAccess;
 
 /**
- * The ssh keys that a machine kept when it stopped following its cluster's list, by {@code pvecm leave} or by the removal of the package.
- * The cluster may revoke them meanwhile, so the machine must not bring them back.
+ * The ssh keys that a machine kept when it stopped following its cluster's list, by {@code pvecm leave}, by the removal of the package,
+ * or because root's link to the list was replaced. The cluster may revoke them meanwhile, so the machine must not bring them back.
  */
 public final class InheritedSshKeys {
     /** Its first line is the name of the cluster, and the list follows. The package's prerm writes it too. */
     private static final Path FILE = StandardPaths.PMXCFS_STATE.resolve("inherited-keys");
+
+    /** pmxcfs writes this list. The operator may have replaced the link on purpose, so only a command restores it. */
+    private static final Path UNLINKED = StandardPaths.PMXCFS_STATE.resolve(AuthorizedKeysCopy.UNLINKED);
 
     private final ManagedHost managedHost;
     private final FileAccess files;
@@ -61,16 +64,24 @@ public final class InheritedSshKeys {
     String withoutRevoked(String keys, String ownKey, OperatorConsole operator) throws IOException {
         List<String> record = files.text(FILE).lines().toList();
         // A cluster that has lost its list has revoked nothing.
-        if (record.isEmpty() || !record.getFirst().equals(clusterName()) || !files.exists(SshKeys.SHARED)) {
+        if (!files.exists(SshKeys.SHARED)) {
             return keys;
         }
-        Set<String> revoked = new LinkedHashSet<>(record.subList(1, record.size()));
+        Set<String> revoked = new LinkedHashSet<>(files.text(UNLINKED).lines().toList());
+        if (!record.isEmpty() && record.getFirst().equals(clusterName())) {
+            revoked.addAll(record.subList(1, record.size()));
+        }
         revoked.retainAll(keys.lines().collect(Collectors.toSet()));
         files.text(SshKeys.SHARED).lines().forEach(revoked::remove);
         revoked.removeIf(line -> line.isBlank() || line.startsWith("#") || line.equals(ownKey));
         revoked.forEach(
                 line -> operator.warn("the cluster has revoked this ssh key, so it no longer works here: " + line));
         return keys.lines().filter(line -> !revoked.contains(line)).collect(Collectors.joining("\n"));
+    }
+
+    /** Forgets that the link was replaced, because it is back, or because its list is about to be replaced by another cluster's. */
+    public void forgetUnlinking() throws IOException {
+        files.deleteIfExists(UNLINKED);
     }
 
     private String clusterName() throws IOException {

@@ -128,6 +128,7 @@ public final class SshKeys {
                             .withoutRevoked(String.join("\n", authorized(), more, own), own, operator));
         }
         link(AUTHORIZED, SHARED);
+        new InheritedSshKeys(managedHost).forgetUnlinking();
         keepCopy();
     }
 
