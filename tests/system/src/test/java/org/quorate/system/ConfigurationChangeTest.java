@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -78,6 +79,36 @@ class ConfigurationChangeTest extends InteropTest {
                         files,
                         () -> versionOfEngine(cluster.node(1)).endsWith(" = 2"));
                 assertThat(files.getFirst().log()).contains("still runs with version 1");
+            } finally {
+                files.forEach(PmxcfsNode::close);
+            }
+        }
+    }
+
+    /** A writer whose machine already has the file does not reload, so it stands for one that dies before its reload. */
+    @Test
+    @Tag("soak")
+    void theOthersLoadVotesThatTheirWriterDoesNotReload() throws IOException {
+        RingSettings ring = RingSettings.steady().withoutRecording();
+        try (Cluster cluster = Cluster.of("configuration-orphaned", ring, REAL, QUORATE, QUORATE)) {
+            List<PmxcfsNode> files = onSharedFile(cluster, shared(cluster, ring, 1));
+            try {
+                cluster.form();
+                cluster.awaitRingOfAll(LIMIT);
+                files.forEach(PmxcfsNode::start);
+                awaitReady(files);
+                String next = shared(cluster, ring.withVotes(Map.of(3, 2)), 2);
+                Files.writeString(files.getLast().corosyncConf(), next);
+                change(files.getLast(), next);
+
+                for (ClusterNode node : cluster.nodes()) {
+                    await(
+                            node + " to run with version 2",
+                            LIMIT,
+                            files,
+                            () -> versionOfEngine(node).endsWith(" = 2"));
+                }
+                assertThat(files).anyMatch(each -> each.log().contains("its writer has not reloaded"));
             } finally {
                 files.forEach(PmxcfsNode::close);
             }

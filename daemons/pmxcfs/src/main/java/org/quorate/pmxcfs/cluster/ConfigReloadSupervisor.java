@@ -33,6 +33,8 @@ final class ConfigReloadSupervisor {
         WAIT,
         /** Make the cluster reload. */
         RELOAD,
+        /** No member has loaded the file, so its writer has failed. The ring is quorate and nobody objects, so any member may reload. */
+        TAKE_OVER,
         /** Log once, for a waiting caller, that corosync has reloaded but runs with another file. */
         SAY_NOT_READ,
         /**
@@ -200,8 +202,19 @@ final class ConfigReloadSupervisor {
             }
         } else if (waited >= DECIDED_MILLIS) {
             enter(Phase.WATCHING, seen.now());
+            if (isOrphaned(seen)) {
+                return Action.TAKE_OVER;
+            }
         }
         return Action.WAIT;
+    }
+
+    /** A minority must not load the file, because it could give them quorum while the majority has never seen it. */
+    private boolean isOrphaned(Observation seen) {
+        LocalCorosyncState engine = seen.engine();
+        return engine.connected()
+                && engine.quorate()
+                && Long.compareUnsigned(engine.ringVersion(), corosyncConfRevision.version()) < 0;
     }
 
     private Action watching(Observation seen) {

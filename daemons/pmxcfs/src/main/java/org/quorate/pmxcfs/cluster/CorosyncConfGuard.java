@@ -327,6 +327,7 @@ public final class CorosyncConfGuard {
         switch (action) {
             case WAIT, LEAVE -> {}
             case RELOAD -> reload(running, others);
+            case TAKE_OVER -> takeOverReload(running);
             case SAY_NOT_READ ->
                 log(
                         Level.WARNING,
@@ -355,6 +356,20 @@ public final class CorosyncConfGuard {
                             + String.join(", ", running.silent(others)));
         }
         corosync.reload();
+    }
+
+    /**
+     * Reloads a change of the votes in place of its writer. A node that boots with the new file adopts the expected votes of a quorate ring,
+     * so it would otherwise count its new votes against the old quorum. Other changes can wait for the writer.
+     */
+    private void takeOverReload(ConfigReloadSupervisor running) {
+        CorosyncConfRevision revision = running.candidate();
+        if (file.present().isSameAs(revision) && !check.countVotesAlike(revision, running.before())) {
+            log(
+                    Level.NOTICE,
+                    "reloading " + name(revision) + ": it changes the votes, and its writer has not reloaded");
+            corosync.reload();
+        }
     }
 
     private void withdraw(ConfigReloadSupervisor running, SortedMap<String, CorosyncConfVerdict> others) {

@@ -722,4 +722,19 @@ class CorosyncConfGuardTest {
         assertThat(all.getFirst().file).hasBinaryContent(byHand);
         assertThat(all.getFirst().lines.getLast()).contains("was changed by another program in the meantime");
     }
+
+    @Test
+    void onlyAQuorateRingLoadsTheVotesThatAFailedWriterHasLeft() throws IOException {
+        List<Node> all = three();
+        byte[] larger = CorosyncConfFixture.GOOD
+                .withVersion(2)
+                .withNodes(CorosyncConfFixture.GOOD.nodes() + CorosyncConfFixture.node(4))
+                .bytes();
+        all.forEach(each -> each.guard.follow(larger, false, now));
+        all.getLast().isolated = true;
+        pass(14);
+        assertThat(all).extracting(Node::version).containsOnly(1L);
+        pass(2);
+        assertThat(all).extracting(Node::version).containsExactly(2L, 2L, 1L);
+    }
 }

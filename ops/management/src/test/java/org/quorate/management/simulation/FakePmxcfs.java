@@ -21,6 +21,7 @@ final class FakePmxcfs {
 
     private static final String CONF = EtcPve.COROSYNC_CONF.toString();
     private static final Duration RELOAD_DELAY = Duration.ofSeconds(1);
+    private static final Duration TAKEOVER_DELAY = Duration.ofSeconds(15);
 
     private final FakeNode node;
     private @Nullable Tree tree;
@@ -104,7 +105,10 @@ final class FakePmxcfs {
         node.cluster.changes++;
     }
 
-    /** If every member accepts the corosync.conf of the tree, each writes it to its disk. A second later, the node that wrote it makes the ring reload. Without that node, the ring reloads only if a member runs with the file already. */
+    /**
+     * If every member accepts the corosync.conf of the tree, each writes it to its disk. A second later, the node that wrote it makes the ring
+     * reload. Without that node, the ring reloads only if a member runs with the file already, or if the file changes the votes.
+     */
     private void distributeConf(boolean isWriter) {
         FakeFileEntry conf = tree().entries().get(CONF);
         if (conf == null
@@ -118,6 +122,10 @@ final class FakePmxcfs {
             FakeNode other = member.node;
             if (other.confOnDisk().version() <= version
                     && !other.files.content(StandardPaths.COROSYNC_CONF).equals(conf.content())) {
+                if (other.confOnDisk().allVotes()
+                        != ConfSummary.of(conf.content()).allVotes()) {
+                    node.cluster.after(TAKEOVER_DELAY, () -> member.takeOverReload(version));
+                }
                 other.put(StandardPaths.COROSYNC_CONF.toString(), conf.content());
             }
         }
@@ -126,6 +134,13 @@ final class FakePmxcfs {
                 && (isWriter || corosync.ring.stream().anyMatch(member -> member.version() == version))
                 && corosync.ring.stream().anyMatch(member -> member.version() < version)) {
             node.cluster.after(RELOAD_DELAY, corosync::reloadRingIfBehind);
+        }
+    }
+
+    private void takeOverReload(long version) {
+        FakeCorosync corosync = node.corosync;
+        if (corosync != null && isWritable() && node.confOnDisk().version() == version) {
+            corosync.reloadRingIfBehind();
         }
     }
 }
