@@ -163,6 +163,9 @@ class OldCpuTest extends InteropTest {
 
     private void runTools(BootedMachine machine) {
         run(machine, "quorate links", "connected");
+        run(machine, "pvesh get /cluster/status", "pvhp2");
+        machine.output("/usr/lib/quorate/bin/qnetd-first-start && systemctl is-active pve-cluster");
+        programsRun.add("qnetd-first-start");
         TOOLS.entrySet().parallelStream().forEach(tool -> run(machine, tool.getKey(), tool.getValue()));
     }
 
