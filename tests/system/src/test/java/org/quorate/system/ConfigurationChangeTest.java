@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -97,7 +96,7 @@ class ConfigurationChangeTest extends InteropTest {
                 cluster.awaitRingOfAll(LIMIT);
                 files.forEach(PmxcfsNode::start);
                 awaitReady(files);
-                String next = shared(cluster, ring.withVotes(Map.of(3, 2)), 2);
+                String next = shared(cluster, ring, 2).replace("name: node3", "name: node3\nquorum_votes: 2");
                 Files.writeString(files.getLast().corosyncConf(), next);
                 change(files.getLast(), next);
 
