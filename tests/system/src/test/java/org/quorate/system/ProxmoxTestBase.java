@@ -47,7 +47,7 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
 
     void switched() throws IOException {
         proxmoxCluster();
-        switchOneAtATime();
+        switchAllNodes();
     }
 
     @Test
@@ -65,6 +65,10 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
     @MachineTestStep(from = "proxmoxCluster", to = "switched")
     @Order(2)
     void switchOneAtATime() {
+        switchAllNodes();
+    }
+
+    private void switchAllNodes() {
         for (BootedMachine machine : room.all()) {
             BootedMachine other = machine.equals(one) ? two : one;
             String losses = other.output(LOSSES);
