@@ -77,7 +77,7 @@ class PackageContentsTest extends InteropTest {
 
     @Test
     void theIndexListsBothPackagesWithTheirChecksums() {
-        Path directory = MachinePool.debianPackage().toAbsolutePath().getParent();
+        Path directory = MachinePool.debianPackage().toAbsolutePath().resolveSibling(".");
         assertThat(ExternalCommand.of(
                                 "env",
                                 "-C",
