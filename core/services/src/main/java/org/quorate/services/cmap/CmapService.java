@@ -89,12 +89,22 @@ public final class CmapService implements ServiceEngine, SyncParticipant {
     // --- config version (§7.2)
     // ------------------------------------------------------------------------------------------
 
-    private long readVersion() {
+    /** Returns this node's {@code config_version}, which is unsigned, or 0 if it has none. */
+    public static long configuredVersion(Cmap cmap) {
         return cmap.getInteger(CONFIG_VERSION, CmapType.U64, 0);
     }
 
+    /** Returns the {@code config_version} that a node has announced last, or 0 if it has announced none. */
+    public static long announcedVersion(Cmap cmap, int nodeId) {
+        return cmap.getInteger(versionKey(nodeId), CmapType.U64, 0);
+    }
+
+    private static String versionKey(int nodeId) {
+        return "runtime.members." + Integer.toUnsignedString(nodeId) + ".config_version";
+    }
+
     private void onVersionChanged() {
-        ownVersion = readVersion();
+        ownVersion = configuredVersion(cmap);
         channel.send(ServiceId.CMAP, CmapMulticast.FUNCTION, versionMessage(CmapMulticast.REASON_NEW_VERSION));
     }
 
@@ -134,15 +144,13 @@ public final class CmapService implements ServiceEngine, SyncParticipant {
         if (senderNodeId != localNodeId && Long.compareUnsigned(version, highestVersion) > 0) {
             highestVersion = version;
         }
-        cmap.set(
-                "runtime.members." + Integer.toUnsignedString(senderNodeId) + ".config_version",
-                CmapValue.u64(version));
+        cmap.set(versionKey(senderNodeId), CmapValue.u64(version));
     }
 
     @Override
     public void syncInit(int[] transitional, int[] members, RingId ringId) {
         single = transitional.length == 0;
-        ownVersion = readVersion();
+        ownVersion = configuredVersion(cmap);
         highestVersion = ownVersion;
     }
 

@@ -7,6 +7,8 @@ final class NodeVotes {
     int votes;
     int expectedVotes;
     int flags;
+    /** The {@code config_version} with which the node reported its votes. */
+    long configVersion;
 
     NodeVotes(int nodeId) {
         this.nodeId = nodeId;

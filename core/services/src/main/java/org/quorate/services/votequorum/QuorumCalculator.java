@@ -22,6 +22,7 @@ final class QuorumCalculator {
     private final NodeVoteTable nodeVoteTable;
     private final ExpectedVotesBarriers barriers;
     private final AutoTieBreakerResolver tie;
+    private final MixedVersionGuard versionGuard;
     private final VotequorumTrackers trackers;
     private final Cmap cmap;
     private final VotequorumLog log;
@@ -29,6 +30,10 @@ final class QuorumCalculator {
     private final List<Runnable> countListeners = new ArrayList<>();
 
     private int quorum;
+    /** The quorum that unlisted votes need, or 0. It is kept apart from {@link #quorum}, so that it ends when those votes leave. */
+    private int quorumWithUnlistedVotes;
+
+    private boolean isBlockedByUnlistedVotes;
     private boolean quorate;
     private boolean waitingForAll;
     private int[] members = NOBODY;
@@ -44,6 +49,7 @@ final class QuorumCalculator {
             NodeVoteTable nodeVoteTable,
             ExpectedVotesBarriers barriers,
             AutoTieBreakerResolver tie,
+            MixedVersionGuard versionGuard,
             VotequorumTrackers trackers,
             Cmap cmap,
             VotequorumLog log,
@@ -52,6 +58,7 @@ final class QuorumCalculator {
         this.nodeVoteTable = nodeVoteTable;
         this.barriers = barriers;
         this.tie = tie;
+        this.versionGuard = versionGuard;
         this.trackers = trackers;
         this.cmap = cmap;
         this.log = log;
@@ -64,7 +71,7 @@ final class QuorumCalculator {
 
     /** Returns the number of votes needed for quorum. */
     int quorum() {
-        return quorum;
+        return Math.max(quorum, quorumWithUnlistedVotes);
     }
 
     boolean isQuorate() {
@@ -123,8 +130,22 @@ final class QuorumCalculator {
                 settings.twoNode || 2L * quorum > count.totalVotes(),
                 "two halves of the votes present cannot both be a quorum",
                 this);
+        countUnlistedVotes(count.totalVotes());
         decide(count.totalVotes());
         countListeners.forEach(Runnable::run);
+    }
+
+    private void countUnlistedVotes(int totalVotes) {
+        quorumWithUnlistedVotes = settings.twoNode ? 0 : versionGuard.quorumWithUnlistedVotes();
+        boolean wasBlocked = isBlockedByUnlistedVotes;
+        isBlockedByUnlistedVotes = quorum <= totalVotes && totalVotes < quorumWithUnlistedVotes;
+        if (isBlockedByUnlistedVotes && !wasBlocked) {
+            log.log(
+                    Level.WARNING,
+                    "Quorum needs %d votes, because a member with another config_version has more votes than this node's"
+                            + " nodelist gives it. Give all nodes the same corosync.conf, and reload it.",
+                    quorumWithUnlistedVotes);
+        }
     }
 
     /** Counts the votes with {@link VoteCount#of}, without deciding anything. */
@@ -153,12 +174,13 @@ final class QuorumCalculator {
             setWaitingForAll(false);
         }
         // Step 2
-        boolean nowQuorate = quorum <= totalVotes;
+        boolean nowQuorate = quorum() <= totalVotes;
         if (nowQuorate) {
             tie.rememberNodeIds();
         }
         // Step 3
         if (settings.tieBreaker.isOn()
+                && quorumWithUnlistedVotes == 0
                 && totalVotes == us.expectedVotes / 2
                 && previousMembers.length - members.length < quorum
                 && tie.isWonBy(members, previousMembers)) {
@@ -205,7 +227,7 @@ final class QuorumCalculator {
         boolean isByCountAlone =
                 !settings.tieBreaker.isOn() && !nodeVoteTable.us.has(VotequorumNodeFlags.QDEVICE_MASTER_WINS);
         require(
-                !quorate || !isByCountAlone || totalVotes >= quorum,
+                !quorate || !isByCountAlone || totalVotes >= quorum(),
                 "a quorate partition has at least the required votes",
                 this);
         require(
@@ -243,7 +265,7 @@ final class QuorumCalculator {
         return "quorate %b, quorum %d, waiting for all %b, ring %s, device votes %d, voters %s"
                 .formatted(
                         quorate,
-                        quorum,
+                        quorum(),
                         waitingForAll,
                         Arrays.toString(members),
                         nodeVoteTable.deviceVotes,

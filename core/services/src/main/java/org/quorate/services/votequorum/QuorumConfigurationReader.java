@@ -2,6 +2,7 @@ package org.quorate.services.votequorum;
 
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
@@ -51,6 +52,7 @@ final class QuorumConfigurationReader {
      * @param expectedVotes the expected votes with which this node begins; {@link #UNSET} to keep the current ones
      * @param deviceVotes the votes of the quorum device; {@link #UNSET} to keep the current ones
      * @param listedVotes the sum of the nodelist's votes; 0 without a nodelist
+     * @param votesByNode the nodelist's votes by node id; empty without a nodelist, or if an entry has no id
      */
     record ReadResult(
             @Nullable ConfigurationError error,
@@ -58,9 +60,10 @@ final class QuorumConfigurationReader {
             int ownVotes,
             int expectedVotes,
             int deviceVotes,
-            int listedVotes) {
+            int listedVotes,
+            Map<Integer, Integer> votesByNode) {
         static ReadResult failed(ConfigurationError error) {
-            return new ReadResult(error, false, 0, UNSET, UNSET, 0);
+            return new ReadResult(error, false, 0, UNSET, UNSET, 0, Map.of());
         }
 
         boolean hasExpectedVotes() {
@@ -73,7 +76,7 @@ final class QuorumConfigurationReader {
     }
 
     /** The number of nodes and the votes in the nodelist. */
-    private record NodeList(int count, int expectedVotes, int ownVotes) {
+    private record NodeList(int count, int expectedVotes, int ownVotes, Map<Integer, Integer> votesByNode) {
         boolean isPresent() {
             return count > 0;
         }
@@ -183,19 +186,21 @@ final class QuorumConfigurationReader {
         if (runtime || settings.tieBreakerAtStart.isOn()) {
             cmap.set("runtime.votequorum.atb_type", CmapValue.u32(settings.tieBreaker.kind().number));
         }
-        return new ReadResult(null, true, ownVotes, ownExpected, deviceVotes, nodeList.expectedVotes);
+        return new ReadResult(
+                null, true, ownVotes, ownExpected, deviceVotes, nodeList.expectedVotes, nodeList.votesByNode);
     }
 
     private NodeList readNodeList() {
         CmapValue position = cmap.get("nodelist.local_node_pos");
         if (position == null || position.type() != CmapType.U32) {
             log(Level.DEBUG, "No nodelist defined or our node is not in the nodelist");
-            return new NodeList(0, 0, 0);
+            return new NodeList(0, 0, 0, Map.of());
         }
         SortedMap<String, CmapValue> keys = cmap.withPrefix("nodelist.node.");
         int count = 0;
         long sum = 0;
         int own = 1;
+        Map<Integer, Integer> votesByNode = new TreeMap<>();
         String previous = "";
         for (Map.Entry<String, CmapValue> entry : keys.entrySet()) {
             String rest = entry.getKey().substring("nodelist.node.".length());
@@ -208,11 +213,16 @@ final class QuorumConfigurationReader {
             int votes = u32("nodelist.node." + number + ".quorum_votes", 1);
             count++;
             sum += votes;
+            CmapValue nodeId = cmap.get("nodelist.node." + number + ".nodeid");
+            if (nodeId != null && nodeId.type() == CmapType.U32) {
+                votesByNode.put((int) nodeId.asLong(), votes);
+            }
             if (number.equals(position.text())) {
                 own = votes;
             }
         }
-        return new NodeList(count, NodeVoteTable.saturated(sum), own);
+        return new NodeList(
+                count, NodeVoteTable.saturated(sum), own, votesByNode.size() == count ? votesByNode : Map.of());
     }
 
     private Device readDevice(QuorumSettings settings) {

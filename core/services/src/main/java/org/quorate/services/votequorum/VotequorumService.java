@@ -55,6 +55,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     private final VotequorumTrackers trackers;
     private final ExpectedVotesBarriers barriers;
     private final AutoTieBreakerResolver tie;
+    private final MixedVersionGuard versionGuard;
     private final QuorumCalculator quorumCalculator;
     private final QuorumDevice device;
     private final QuorumLease lease;
@@ -95,8 +96,9 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         this.trackers = new VotequorumTrackers(log);
         this.barriers = new ExpectedVotesBarriers(cmap, host);
         this.tie = new AutoTieBreakerResolver(settings, nodeVoteTable, cmap, this.log);
+        this.versionGuard = new MixedVersionGuard(cmap, nodeVoteTable);
         this.quorumCalculator = new QuorumCalculator(
-                settings, nodeVoteTable, barriers, tie, trackers, cmap, this.log, this::onQuorumChanged);
+                settings, nodeVoteTable, barriers, tie, versionGuard, trackers, cmap, this.log, this::onQuorumChanged);
         this.sender = new VotequorumMessageSender(nodeVoteTable, channel, this.log);
         this.device = new QuorumDevice(settings, nodeVoteTable, sender, channel, cmap, timers, this.log);
         this.lastManStandingTimer = timers.create("last man standing window", this::onLastManStandingExpired);
@@ -170,6 +172,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
             nodeVoteTable.deviceVotes = readResult.deviceVotes();
         }
         barriers.setConfigured(us.expectedVotes);
+        versionGuard.configure(readResult.votesByNode(), us.expectedVotes);
         cmap.set("runtime.votequorum.two_node", CmapValue.u8(settings.twoNode ? 1 : 0));
         if (!runtime) {
             quorumCalculator.setWaitingForAll(settings.waitForAll);
@@ -336,16 +339,20 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
             node.flags = info.flags();
         }
         node.votes = info.votes();
+        node.configVersion = versionGuard.versionOf(senderNodeId);
         node.state = NodeState.MEMBER;
         if (node.has(VotequorumNodeFlags.LEAVING)) {
             node.state = NodeState.LEAVING;
             recalculate(true, true);
         }
+        int acceptedVotes = versionGuard.acceptedExpectedVotes(senderNodeId, info.expectedVotes());
         if (adopt) {
-            nodeVoteTable.us.expectedVotes = info.expectedVotes();
+            nodeVoteTable.us.expectedVotes = acceptedVotes;
         }
         boolean ownExpectation = senderQuorate || settings.expectedVotesTracking;
-        node.expectedVotes = ownExpectation ? info.expectedVotes() : nodeVoteTable.us.expectedVotes;
+        // This node's own message can be from before a reload.
+        int reportedVotes = node.nodeId == localNodeId ? acceptedVotes : info.expectedVotes();
+        node.expectedVotes = ownExpectation ? reportedVotes : nodeVoteTable.us.expectedVotes;
         disableLastManStandingUnlessSingleVotes(node);
         if (isNew
                 || node.nodeId == localNodeId
@@ -386,7 +393,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
                 "got reconfigure message from cluster node %s for %s",
                 VotequorumLog.unsigned(senderNodeId), VotequorumLog.unsigned(message.nodeId()));
         switch (message.parameter()) {
-            case VotequorumReconfigureMessage.EXPECTED_VOTES -> onExpectedVotesSet(message.value());
+            case VotequorumReconfigureMessage.EXPECTED_VOTES -> onExpectedVotesSet(senderNodeId, message.value());
             case VotequorumReconfigureMessage.VOTES -> {
                 NodeVotes node = nodeVoteTable.find(message.nodeId());
                 if (node != null) {
@@ -405,7 +412,8 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         }
     }
 
-    private void onExpectedVotesSet(int value) {
+    private void onExpectedVotesSet(int senderNodeId, int sentValue) {
+        int value = sentValue == 0 ? 0 : versionGuard.acceptedExpectedVotes(senderNodeId, sentValue);
         if (value != 0) {
             nodeVoteTable.expectOfMembers(value);
         }

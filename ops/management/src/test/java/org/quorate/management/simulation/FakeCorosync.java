@@ -24,8 +24,11 @@ import org.quorate.config.reading.ReloadResult;
 import org.quorate.config.reading.RunningConfiguration;
 import org.quorate.host.StandardPaths;
 import org.quorate.knet.crypto.PacketProtection;
+import org.quorate.services.cmap.CmapService;
 import org.quorate.services.framework.ServiceCounters;
+import org.quorate.services.framework.ServiceEngine;
 import org.quorate.services.framework.ServiceHeader;
+import org.quorate.services.framework.ServiceId;
 import org.quorate.services.framework.ServiceMessageSender;
 import org.quorate.services.votequorum.VotequorumInfo;
 import org.quorate.services.votequorum.VotequorumService;
@@ -50,6 +53,7 @@ final class FakeCorosync {
     private final List<String> history = new ArrayList<>();
 
     private final Cmap cmap = new Cmap();
+    private final CmapService cmapService;
     private final Deque<Message> outbox = new ArrayDeque<>();
     private RunningConfiguration configuration;
     private @Nullable PacketProtection protection;
@@ -64,12 +68,15 @@ final class FakeCorosync {
         remember();
         accepted.map().withPrefix("").forEach(cmap::set);
         FakeVotequorumHost host = new FakeVotequorumHost(message -> outbox.add(new Message(id, message)));
+        ServiceMessageSender channel = new ServiceMessageSender(host, new ServiceCounters(cmap));
+        cmapService = new CmapService(id, cmap, Log.NONE, channel, host);
+        cmapService.start();
         votequorum = new VotequorumService(
                 id,
                 cmap,
                 host,
                 Log.NONE,
-                new ServiceMessageSender(host, new ServiceCounters(cmap)),
+                channel,
                 host,
                 false,
                 (_, isQuorate, _) -> node.cluster.checker.onDecision(node, isQuorate));
@@ -124,7 +131,7 @@ final class FakeCorosync {
         return !hasMetOthers && members.stream().anyMatch(member -> member.version() > version());
     }
 
-    /** Installs a new ring, and synchronises votequorum in it. */
+    /** Installs a new ring, and exchanges the configuration versions and the votes in it. */
     static void install(List<FakeCorosync> ring, RingId ringId) {
         int[] ids = ring.stream().mapToInt(member -> member.id).sorted().toArray();
         for (FakeCorosync member : ring) {
@@ -138,6 +145,8 @@ final class FakeCorosync {
             member.outbox.clear();
             member.votequorum.syncInit(transitional, ids, ringId);
         }
+        ring.forEach(member -> member.cmapService.syncProcess());
+        ring.getFirst().deliver();
         ring.forEach(member -> member.votequorum.syncProcess());
         ring.getFirst().deliver();
         ring.forEach(member -> member.votequorum.syncActivate());
@@ -152,12 +161,16 @@ final class FakeCorosync {
                 Deque<Message> waiting = ring.get((first + turn) % ring.size()).outbox;
                 for (int count = waiting.size(); count > 0; count--) {
                     Message message = waiting.remove();
-                    int function = ServiceHeader.id(ServiceHeader.OWN, message.bytes, 0) & 0xffff;
-                    ring.forEach(member -> member.votequorum.onMessage(
-                            function, message.sender, ServiceHeader.OWN, message.bytes, 0, message.bytes.length));
+                    ring.forEach(member -> member.receive(message));
                 }
             }
         }
+    }
+
+    private void receive(Message message) {
+        int header = ServiceHeader.id(ServiceHeader.OWN, message.bytes, 0);
+        ServiceEngine engine = header >> 16 == ServiceId.CMAP.number() ? cmapService : votequorum;
+        engine.onMessage(header & 0xffff, message.sender, ServiceHeader.OWN, message.bytes, 0, message.bytes.length);
     }
 
     void reloadRingIfBehind() {

@@ -28,7 +28,9 @@ import org.quorate.management.x509.Pem;
 
 /** A simulated machine with the package installed. */
 final class FakeNode {
-    private static final Duration BOOT_TIME = Duration.ofSeconds(30);
+    static final Duration BOOT_TIME = Duration.ofSeconds(30);
+    static final Duration RESET_TIME = Duration.ofSeconds(3);
+
     private static final Duration IDLE_UPKEEP = Duration.ofSeconds(60);
     private static final Map<String, String> FINGERPRINTS = new ConcurrentHashMap<>();
 
@@ -122,11 +124,11 @@ final class FakeNode {
         units.stop("corosync");
     }
 
-    void cutPower() {
+    void cutPower(Duration downtime) {
         console(false).print("[the power is cut]");
         cluster.checker.onPowerCut(this);
         switchOff();
-        cluster.after(BOOT_TIME, () -> boot(true));
+        cluster.after(downtime, () -> boot(true));
     }
 
     /** Returns the process of quorate-api, which systemd restarts if it was killed. */

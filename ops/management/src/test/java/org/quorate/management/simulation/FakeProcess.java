@@ -146,9 +146,11 @@ final class FakeProcess {
         if (fault == InjectedFault.KILL || fault == InjectedFault.KILL_AND_RETRY) {
             die();
         } else if (fault == InjectedFault.POWER_CUT) {
-            node.cutPower();
+            node.cutPower(FakeNode.BOOT_TIME);
+        } else if (fault == InjectedFault.RESET) {
+            node.cutPower(FakeNode.RESET_TIME);
         } else if (fault == InjectedFault.POWER_CUT_OF_PEER) {
-            node.cluster.node(Objects.requireNonNull(node.cluster.plan).peer).cutPower();
+            node.cluster.node(Objects.requireNonNull(node.cluster.plan).peer).cutPower(FakeNode.BOOT_TIME);
         }
         requireAlive();
         isInterrupted |= fault == InjectedFault.INTERRUPT;
@@ -204,7 +206,7 @@ final class FakeProcess {
         }
         if (hasHadEffect) {
             hasHadEffect = false;
-            faults.addAll(List.of(InjectedFault.KILL, InjectedFault.POWER_CUT));
+            faults.addAll(List.of(InjectedFault.KILL, InjectedFault.POWER_CUT, InjectedFault.RESET));
             if (role == Role.COMMAND) {
                 faults.addAll(List.of(
                         InjectedFault.KILL_AND_RETRY, InjectedFault.INTERRUPT, InjectedFault.POWER_CUT_OF_PEER));

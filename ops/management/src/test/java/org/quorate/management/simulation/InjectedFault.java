@@ -15,6 +15,8 @@ enum InjectedFault {
     POWER_CUT,
     /** The same happens to another machine that takes part. */
     POWER_CUT_OF_PEER,
+    /** The calling machine is reset before the call, and is back before the other nodes make up for its reload. */
+    RESET,
     /** The call fails and has no effect. */
     ERROR,
     /** The call has its effect and fails nevertheless, as when its answer is lost. */

@@ -114,7 +114,10 @@ final class QuorumChecker {
         return views;
     }
 
-    /** Returns whether some machines of a side, each in one of its views, have the votes that the most demanding of them needs. */
+    /**
+     * Returns whether some machines of a side, each in one of its views, have the votes that the most demanding of them needs. Members with
+     * different versions of corosync.conf count like this only because of votequorum's {@code MixedVersionGuard}, which has its own tests.
+     */
     private static boolean canBeQuorate(List<List<View>> views, int side, boolean hasDevice) {
         List<List<View>> present = IntStream.range(0, views.size())
                 .filter(index -> (side & 1 << index) != 0)
