@@ -106,8 +106,8 @@ public final class ServiceEngines implements TotemListener {
         this.cfgService = new CfgService(localNodeId, cmap, addresses, timers, log, channel, host);
         this.cpgService = new CpgService(localNodeId, addresses, log, channel);
         this.quorumService = new QuorumService(log);
-        this.votequorumService =
-                new VotequorumService(localNodeId, cmap, timers, log, channel, host, allowUnsafeQuorum, quorumService);
+        this.votequorumService = new VotequorumService(
+                localNodeId, cmap, cmapService, timers, log, channel, host, allowUnsafeQuorum, quorumService);
         this.sync = new SyncEngine(
                 sender,
                 channel,

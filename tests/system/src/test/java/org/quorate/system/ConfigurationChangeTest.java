@@ -114,6 +114,42 @@ class ConfigurationChangeTest extends InteropTest {
         }
     }
 
+    /** Nodes 1 and 2 are a majority only by the new file, so node 2 has no quorum until it has received and loaded that. */
+    @Test
+    @Tag("soak")
+    void aNodeWithoutQuorumByItsOldFileCatchesUp() throws IOException {
+        RingSettings ring = RingSettings.patient().withoutRecording();
+        try (Cluster cluster = Cluster.of("configuration-outdated", ring, QUORATE, QUORATE, QUORATE)) {
+            String first = shared(cluster, ring, 1).replace("name: node3", "name: node3\nquorum_votes: 2");
+            List<PmxcfsNode> files = onSharedFile(cluster, first);
+            try {
+                cluster.form();
+                files.forEach(PmxcfsNode::start);
+                awaitReady(files);
+                cluster.faults().partition(List.of(List.of(1, 3), List.of(2)));
+                cluster.awaitRing(LIMIT, 1, 3);
+                await("node 1 to be writable", LIMIT, files, files.getFirst()::isWritable);
+                change(files.getFirst(), shared(cluster, ring, 2));
+                Files.writeString(files.getFirst().path("word"), "kept");
+
+                cluster.faults().partition(List.of(List.of(1, 2), List.of(3)));
+                cluster.awaitRing(LIMIT, 1, 2);
+
+                await("node 2 to be writable", LIMIT, files, files.get(1)::isWritable);
+                assertThat(versionOfEngine(cluster.node(2))).endsWith(" = 2");
+                Files.writeString(files.get(1).path("answer"), "written");
+                assertThat(files.get(1).path("word")).hasContent("kept");
+                await(
+                        "node 1 to have the answer",
+                        LIMIT,
+                        files,
+                        () -> holds(files.getFirst().path("answer"), "written"));
+            } finally {
+                files.forEach(PmxcfsNode::close);
+            }
+        }
+    }
+
     /** Gives all nodes the same corosync.conf, and returns their file systems, which are not started yet. */
     private static List<PmxcfsNode> onSharedFile(Cluster cluster, String text) throws IOException {
         for (ClusterNode node : cluster.nodes()) {

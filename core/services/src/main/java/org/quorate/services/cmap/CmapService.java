@@ -1,7 +1,9 @@
 package org.quorate.services.cmap;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
@@ -12,6 +14,7 @@ import org.quorate.base.wire.Endian;
 import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.services.framework.ConfigVersions;
 import org.quorate.services.framework.ServiceEngine;
 import org.quorate.services.framework.ServiceHost;
 import org.quorate.services.framework.ServiceId;
@@ -23,7 +26,7 @@ import org.quorate.services.framework.SyncProgress;
  * Implements the cmap service (spec 30 §7). Clients read and write the configuration map through it, and nodes compare
  * their configuration versions. A node whose configuration is older than that of the cluster it joins shuts down.
  */
-public final class CmapService implements ServiceEngine, SyncParticipant {
+public final class CmapService implements ServiceEngine, SyncParticipant, ConfigVersions {
     private static final String CONFIG_VERSION = "totem.config_version";
     private static final String FORCE_GATHER = "runtime.force_gather";
     private static final List<String> TRIGGERS =
@@ -35,6 +38,7 @@ public final class CmapService implements ServiceEngine, SyncParticipant {
     private final Log log;
     private final ServiceMessageSender channel;
     private final ServiceHost host;
+    private final Map<Integer, Long> versionsInRing = new TreeMap<>();
     private Cmap.@Nullable Tracking versionTracking;
     private Cmap.@Nullable Tracking gatherTracking;
 
@@ -89,22 +93,18 @@ public final class CmapService implements ServiceEngine, SyncParticipant {
     // --- config version (§7.2)
     // ------------------------------------------------------------------------------------------
 
-    /** Returns this node's {@code config_version}, which is unsigned, or 0 if it has none. */
-    public static long configuredVersion(Cmap cmap) {
+    @Override
+    public long localVersion() {
         return cmap.getInteger(CONFIG_VERSION, CmapType.U64, 0);
     }
 
-    /** Returns the {@code config_version} that a node has announced last, or 0 if it has announced none. */
-    public static long announcedVersion(Cmap cmap, int nodeId) {
-        return cmap.getInteger(versionKey(nodeId), CmapType.U64, 0);
-    }
-
-    private static String versionKey(int nodeId) {
-        return "runtime.members." + Integer.toUnsignedString(nodeId) + ".config_version";
+    @Override
+    public long announcedVersion(int nodeId) {
+        return versionsInRing.getOrDefault(nodeId, 0L);
     }
 
     private void onVersionChanged() {
-        ownVersion = configuredVersion(cmap);
+        ownVersion = localVersion();
         channel.send(ServiceId.CMAP, CmapMulticast.FUNCTION, versionMessage(CmapMulticast.REASON_NEW_VERSION));
     }
 
@@ -144,13 +144,18 @@ public final class CmapService implements ServiceEngine, SyncParticipant {
         if (senderNodeId != localNodeId && Long.compareUnsigned(version, highestVersion) > 0) {
             highestVersion = version;
         }
-        cmap.set(versionKey(senderNodeId), CmapValue.u64(version));
+        versionsInRing.put(senderNodeId, version);
+        cmap.set(
+                "runtime.members." + Integer.toUnsignedString(senderNodeId) + ".config_version",
+                CmapValue.u64(version));
     }
 
     @Override
     public void syncInit(int[] transitional, int[] members, RingId ringId) {
         single = transitional.length == 0;
-        ownVersion = configuredVersion(cmap);
+        // A member may have reloaded elsewhere, and a message of an aborted round can arrive before its version does.
+        versionsInRing.clear();
+        ownVersion = localVersion();
         highestVersion = ownVersion;
     }
 

@@ -9,6 +9,8 @@ final class NodeVotes {
     int flags;
     /** The {@code config_version} with which the node reported its votes. */
     long configVersion;
+    /** The votes that the node expects by its own account. {@link #expectedVotes} ignores that while the node has no quorum. */
+    int reportedExpectedVotes;
 
     NodeVotes(int nodeId) {
         this.nodeId = nodeId;

@@ -30,10 +30,10 @@ final class QuorumCalculator {
     private final List<Runnable> countListeners = new ArrayList<>();
 
     private int quorum;
-    /** The quorum that unlisted votes need, or 0. It is kept apart from {@link #quorum}, so that it ends when those votes leave. */
-    private int quorumWithUnlistedVotes;
+    /** The votes needed because of members with other versions, or 0. Unlike {@link #quorum}, it falls when they leave. */
+    private int mixedVersionQuorum;
 
-    private boolean isBlockedByUnlistedVotes;
+    private boolean isBlockedByMixedVersions;
     private boolean quorate;
     private boolean waitingForAll;
     private int[] members = NOBODY;
@@ -71,7 +71,7 @@ final class QuorumCalculator {
 
     /** Returns the number of votes needed for quorum. */
     int quorum() {
-        return Math.max(quorum, quorumWithUnlistedVotes);
+        return Math.max(quorum, mixedVersionQuorum);
     }
 
     boolean isQuorate() {
@@ -130,21 +130,21 @@ final class QuorumCalculator {
                 settings.twoNode || 2L * quorum > count.totalVotes(),
                 "two halves of the votes present cannot both be a quorum",
                 this);
-        countUnlistedVotes(count.totalVotes());
+        applyVersionGuard(count.totalVotes());
         decide(count.totalVotes());
         countListeners.forEach(Runnable::run);
     }
 
-    private void countUnlistedVotes(int totalVotes) {
-        quorumWithUnlistedVotes = settings.twoNode ? 0 : versionGuard.quorumWithUnlistedVotes();
-        boolean wasBlocked = isBlockedByUnlistedVotes;
-        isBlockedByUnlistedVotes = quorum <= totalVotes && totalVotes < quorumWithUnlistedVotes;
-        if (isBlockedByUnlistedVotes && !wasBlocked) {
+    private void applyVersionGuard(int totalVotes) {
+        mixedVersionQuorum = versionGuard.requiredVotes(quorum);
+        boolean wasBlocked = isBlockedByMixedVersions;
+        isBlockedByMixedVersions = quorum <= totalVotes && totalVotes < mixedVersionQuorum;
+        if (isBlockedByMixedVersions && !wasBlocked) {
             log.log(
                     Level.WARNING,
-                    "Quorum needs %d votes, because a member with another config_version has more votes than this node's"
-                            + " nodelist gives it. Give all nodes the same corosync.conf, and reload it.",
-                    quorumWithUnlistedVotes);
+                    "Quorum needs %d votes, because members with another config_version count the votes differently."
+                            + " Give all nodes the same corosync.conf, and reload it.",
+                    mixedVersionQuorum);
         }
     }
 
@@ -180,7 +180,6 @@ final class QuorumCalculator {
         }
         // Step 3
         if (settings.tieBreaker.isOn()
-                && quorumWithUnlistedVotes == 0
                 && totalVotes == us.expectedVotes / 2
                 && previousMembers.length - members.length < quorum
                 && tie.isWonBy(members, previousMembers)) {

@@ -14,6 +14,7 @@ import org.quorate.config.cmap.Cmap;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.error.ConfigurationError;
+import org.quorate.services.framework.ConfigVersions;
 import org.quorate.services.framework.NodeIdArrays;
 import org.quorate.services.framework.ServiceEngine;
 import org.quorate.services.framework.ServiceHost;
@@ -81,6 +82,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     public VotequorumService(
             int localNodeId,
             Cmap cmap,
+            ConfigVersions versions,
             Timers timers,
             Log log,
             ServiceMessageSender channel,
@@ -96,7 +98,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         this.trackers = new VotequorumTrackers(log);
         this.barriers = new ExpectedVotesBarriers(cmap, host);
         this.tie = new AutoTieBreakerResolver(settings, nodeVoteTable, cmap, this.log);
-        this.versionGuard = new MixedVersionGuard(cmap, nodeVoteTable);
+        this.versionGuard = new MixedVersionGuard(versions, settings, nodeVoteTable);
         this.quorumCalculator = new QuorumCalculator(
                 settings, nodeVoteTable, barriers, tie, versionGuard, trackers, cmap, this.log, this::onQuorumChanged);
         this.sender = new VotequorumMessageSender(nodeVoteTable, channel, this.log);
@@ -339,7 +341,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
             node.flags = info.flags();
         }
         node.votes = info.votes();
-        node.configVersion = versionGuard.versionOf(senderNodeId);
+        versionGuard.onNodeInfo(node, info.expectedVotes());
         node.state = NodeState.MEMBER;
         if (node.has(VotequorumNodeFlags.LEAVING)) {
             node.state = NodeState.LEAVING;
@@ -350,9 +352,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
             nodeVoteTable.us.expectedVotes = acceptedVotes;
         }
         boolean ownExpectation = senderQuorate || settings.expectedVotesTracking;
-        // This node's own message can be from before a reload.
-        int reportedVotes = node.nodeId == localNodeId ? acceptedVotes : info.expectedVotes();
-        node.expectedVotes = ownExpectation ? reportedVotes : nodeVoteTable.us.expectedVotes;
+        node.expectedVotes = ownExpectation ? versionGuard.countedExpectedVotes(node) : nodeVoteTable.us.expectedVotes;
         disableLastManStandingUnlessSingleVotes(node);
         if (isNew
                 || node.nodeId == localNodeId
@@ -415,6 +415,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     private void onExpectedVotesSet(int senderNodeId, int sentValue) {
         int value = sentValue == 0 ? 0 : versionGuard.acceptedExpectedVotes(senderNodeId, sentValue);
         if (value != 0) {
+            versionGuard.onExpectedVotesSet(senderNodeId, sentValue);
             nodeVoteTable.expectOfMembers(value);
         }
         trackers.notifyExpectedVotes(value);

@@ -20,7 +20,7 @@ import org.quorate.services.virtual.VirtualNode;
 import org.quorate.services.votequorum.VotequorumInfo;
 
 /**
- * Two versions of corosync.conf differ in the votes of the last node, and some nodes run with each. No partition causes a split brain
+ * Nodes run with versions of corosync.conf that differ in their votes. No partition causes a split brain
  * (docs/operating/differences.md 43).
  */
 class MixedConfigVersionsTest {
@@ -78,7 +78,7 @@ class MixedConfigVersionsTest {
         assertThat(quorate(cluster)).containsExactly(2, 3);
         assertThat(info(cluster, 1).quorum()).isEqualTo(3);
         assertThat(cluster.node(1).logLines())
-                .filteredOn(line -> line.contains("Quorum needs 3 votes, because a member with another config_version"))
+                .filteredOn(line -> line.contains("Quorum needs 3 votes, because members with another config_version"))
                 .hasSize(1);
     }
 
@@ -136,6 +136,82 @@ class MixedConfigVersionsTest {
         assertThat(quorate(cluster)).containsExactly(1, 2);
     }
 
+    @Test
+    void aNodeThatMissesTwoJoinsIsNoSecondMajority() {
+        VirtualCluster cluster = new Conf(1, 3, 1).start();
+        partition(cluster, List.of(1, 2, 4, 5), List.of(3));
+        for (int size : List.of(4, 5)) {
+            new Conf(size, size, 1).write(cluster, List.of(1, 2, 4, size));
+            reload(cluster, 1);
+            cluster.start(size);
+            cluster.settle();
+        }
+        partition(cluster, List.of(1, 4, 5), List.of(2));
+        partition(cluster, List.of(1, 4, 5), List.of(2, 3));
+        assertThat(quorate(cluster)).containsExactly(1, 4, 5);
+    }
+
+    @Test
+    void aNodeThatMissesARemovalDoesNotRaiseTheQuorumOfTheOthers() {
+        VirtualCluster cluster = new Conf(1, 6, 1).start();
+        cluster.kill(6);
+        partition(cluster, List.of(1, 2, 3, 4), List.of(5));
+        new Conf(2, 5, 1).write(cluster, List.of(1, 2, 3, 4));
+        reload(cluster, 1);
+        cluster.heal();
+        cluster.settle();
+        for (int id : List.of(4, 5)) {
+            cluster.kill(id);
+            cluster.settle();
+        }
+        assertThat(quorate(cluster)).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void aNewerFileOnOneNodeDoesNotCostTheOthersTheirQuorum() {
+        VirtualCluster cluster = new Conf(1, 3, 1).start();
+        new Conf(2, 9, 1).write(cluster, List.of(3));
+        cluster.restartUnnoticed(3);
+        cluster.settle();
+        assertThat(quorate(cluster)).containsExactly(1, 2);
+    }
+
+    @Test
+    void aVersionFromAnEarlierRingIsNotTrusted() {
+        VirtualCluster cluster = WITH_VOTE.start();
+        WITH_VOTE.next(0).write(cluster, List.of(1, 3));
+        partition(cluster, List.of(1, 4), List.of(2, 3));
+        reload(cluster, 3);
+        reload(cluster, 4);
+        // The answers to this reload are still queued when the new ring forms.
+        cluster.partition(List.of(List.of(1, 2), List.of(3, 4)));
+        cluster.advanceMs(40);
+        reload(cluster, 3);
+        assertThat(quorate(cluster)).doesNotContain(4);
+    }
+
+    @Test
+    void aNodeWithTheSameVersionAdoptsLoweredExpectedVotes() {
+        VirtualCluster cluster = new Conf(1, 5, 1).start();
+        partition(cluster, List.of(1), List.of(2));
+        assertThat(cluster.node(1).services().votequorum().setExpectedVotes(1)).isEqualTo(StatusCode.OK);
+        partition(cluster, List.of(1, 2), List.of(3));
+        assertThat(quorate(cluster)).containsExactly(1, 2);
+    }
+
+    @Test
+    void loweredExpectedVotesEndAtAMergeWithAnOlderMajority() {
+        Conf seven = new Conf(1, 7, 1);
+        VirtualCluster cluster = seven.start();
+        partition(cluster, List.of(1), List.of(2, 3, 4, 5));
+        seven.next(1).write(cluster, List.of(1));
+        reload(cluster, 1);
+        assertThat(cluster.node(1).services().votequorum().setExpectedVotes(1)).isEqualTo(StatusCode.OK);
+        partition(cluster, List.of(1, 2, 3, 4, 5), List.of(6, 7));
+        partition(cluster, List.of(1, 2, 3), List.of(4, 5, 6, 7));
+        assertThat(quorate(cluster)).containsExactly(4, 5, 6, 7);
+    }
+
     @Property(tries = 400)
     void noTwoPartitionsAreQuorateAndAllAreInTheEnd(@ForAll long seed) {
         RandomSource random = RandomSource.seeded(seed);
@@ -146,6 +222,10 @@ class MixedConfigVersionsTest {
         VirtualCluster cluster = before.start();
         for (int round = 0; round < 40; round++) {
             disturb(cluster, random, after);
+            if (random.nextInt(3) == 0) {
+                cluster.advanceMs(40);
+                continue;
+            }
             cluster.settle();
             assertThat(quorate(cluster).stream()
                             .map(id -> cluster.node(id).ringId())
@@ -154,6 +234,7 @@ class MixedConfigVersionsTest {
                     .hasSizeLessThanOrEqualTo(1);
         }
 
+        cluster.settle();
         after.write(cluster, after.ids());
         cluster.running().stream().map(VirtualNode::id).toList().forEach(id -> reload(cluster, id));
         after.ids().stream().filter(id -> cluster.find(id) == null).forEach(cluster::start);
@@ -169,7 +250,7 @@ class MixedConfigVersionsTest {
             case 0 -> after.write(cluster, List.of(random.nextInt(2) == 0 ? id : after.size));
             case 1 -> {
                 if (isRunning) {
-                    reload(cluster, id);
+                    cluster.node(id).services().cfg().reload(_ -> {});
                 }
             }
             case 2, 3 -> {

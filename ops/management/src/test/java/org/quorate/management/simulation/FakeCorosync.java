@@ -74,6 +74,7 @@ final class FakeCorosync {
         votequorum = new VotequorumService(
                 id,
                 cmap,
+                cmapService,
                 host,
                 Log.NONE,
                 channel,

@@ -145,10 +145,8 @@ final class FakeProcess {
         InjectedFault fault = isDead ? null : nextFault(method, arguments);
         if (fault == InjectedFault.KILL || fault == InjectedFault.KILL_AND_RETRY) {
             die();
-        } else if (fault == InjectedFault.POWER_CUT) {
-            node.cutPower(FakeNode.BOOT_TIME);
-        } else if (fault == InjectedFault.RESET) {
-            node.cutPower(FakeNode.RESET_TIME);
+        } else if (fault == InjectedFault.POWER_CUT || fault == InjectedFault.RESET) {
+            node.cutPower(fault == InjectedFault.RESET ? FakeNode.RESET_TIME : FakeNode.BOOT_TIME);
         } else if (fault == InjectedFault.POWER_CUT_OF_PEER) {
             node.cluster.node(Objects.requireNonNull(node.cluster.plan).peer).cutPower(FakeNode.BOOT_TIME);
         }
