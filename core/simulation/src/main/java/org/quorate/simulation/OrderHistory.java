@@ -19,6 +19,7 @@ import org.quorate.base.RandomSource;
 import org.quorate.base.StatusCode;
 import org.quorate.base.wire.Endian;
 import org.quorate.engine.CpgConfiguration;
+import org.quorate.services.cpg.CpgChangeReason;
 import org.quorate.services.cpg.CpgMember;
 
 /**
@@ -153,7 +154,10 @@ public final class OrderHistory implements SimulationObserver {
                         .map(member -> new MemberId(member.nodeId(), member.pid()))
                         .collect(Collectors.toCollection(TreeSet::new)));
         for (CpgMember member : change.left()) {
-            if (member.nodeId() == node.nodeId() && member.pid() == pidOf(node.nodeId(), client)) {
+            // An exit that has this client's pid is that of its predecessor, whose join was still queued.
+            if (member.nodeId() == node.nodeId()
+                    && member.pid() == pidOf(node.nodeId(), client)
+                    && member.reason() == CpgChangeReason.LEAVE) {
                 ClientSlot clientSlot = seat(node, client);
                 if (seats.remove(clientSlot) != null) {
                     left.add(clientSlot);

@@ -49,6 +49,14 @@ class RandomFileSystemFaultsTest {
                 .isEmpty();
     }
 
+    /** A client joins, dies and joins again with the same pid during one gather, so its successor receives all three events. */
+    @Test
+    void theExitOfAPredecessorDoesNotEndAClientsMembership() throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(5_804_827_661_398L, 1, RunKind.FILES, 1)
+                        .failures())
+                .isEmpty();
+    }
+
     @Test
     void aSeedGivesTheSameRunAgainAndItsWorkersGetSomethingDone() {
         Scenario scenario = RandomScenario.withFiles(1, 6);
