@@ -145,6 +145,9 @@ class OldCpuTest extends InteropTest {
     private static void installEmulated(BootedMachine machine) {
         machine.output("printf '#!/bin/sh\\nexit 101\\n' >/usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d");
         MachinePool.install(machine);
+        // On a busy machine, an emulated JVM needs longer to start than systemd allows by default.
+        machine.output("mkdir -p /run/systemd/system/quorate-api.service.d && cd $_"
+                + " && printf '[Service]\\nTimeoutStartSec=600\\n' >emulated.conf && systemctl daemon-reload");
         machine.output("mkdir -m 1777 /dev/shm/jvms && mv %1$s %1$s.real && install /media/java %1$s".formatted(JAVA));
     }
 
