@@ -35,7 +35,7 @@ class CitationsTest {
 
     private static final String SECTIONS = "((?:(?:[\\s,–-]|and|to)*§\\d+(?:\\.\\d+)*)*)";
     private static final Pattern SPEC = Pattern.compile("\\bspec (\\d\\d)\\b" + SECTIONS);
-    private static final Pattern OTHER_PAGE = Pattern.compile("(?<![\\d.])([1-8]0)\\b(?= §)" + SECTIONS);
+    private static final Pattern OTHER_PAGE = Pattern.compile("(?<![\\d.])([1-8]0|75)\\b(?= §)" + SECTIONS);
     private static final Pattern SECTION = Pattern.compile("§(\\d+(?:\\.\\d+)*)");
     private static final Pattern DIFFERENCE = Pattern.compile("differences\\.md[ #](\\d+)");
     private static final Pattern LINK = Pattern.compile("]\\(([^):#\\s]*)(?:#([^)\\s]+))?\\)");
@@ -77,7 +77,7 @@ class CitationsTest {
                 PAGES.put(pageOf(file), sections);
             }
         });
-        assertThat(PAGES).hasSize(8);
+        assertThat(PAGES).hasSize(9);
     }
 
     private static String pageOf(Path file) {
