@@ -39,6 +39,7 @@
     <module>daemons/daemon</module>
     <module>daemons/combined</module>
     <module>daemons/qdevice-daemons</module>
+    <module>daemons/ha-daemons</module>
     <module>ops/diagnosis</module>
     <module>ops/management</module>
     <module>ops/agent</module>
@@ -115,6 +116,7 @@
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-pmxcfs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-daemon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-qdevice-daemons</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.quorate</groupId><artifactId>quorate-ha-daemons</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-combined</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-tools</artifactId><version>${project.version}</version></dependency>

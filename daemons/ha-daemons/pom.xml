@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.quorate</groupId>
+    <artifactId>quorate</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>quorate-ha-daemons</artifactId>
+  <name>Quorate ha-daemons</name>
+  <description>The processes of the HA manager and of the watchdog multiplexer, and the resource drivers.</description>
+  <dependencies>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-ipc</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,91 @@
+package org.quorate.host;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Starts the HA manager on this node when there is work for it. The kernel does not report changes that other nodes make
+ * in {@code /etc/pve}, so a process that runs anyway has to poll.
+ */
+public final class HaAutostart {
+    /** The unit of the HA manager. On Proxmox VE it is an alias, which exists only if the operator has opted in. */
+    public static final String UNIT = "quorate-ha.service";
+
+    /** The directory of the HA manager's state on this node. */
+    public static final Path STATE = Path.of("/var/lib/quorate/ha");
+
+    /** The directory that has a file for each unit that is blocked on this node. */
+    public static final Path BLOCKED_UNITS = STATE.resolve("blocked");
+
+    /**
+     * The file that the unit creates when it starts, and that the manager deletes when it exits for lack of work. While
+     * it exists, the unit is either running or was stopped on purpose.
+     */
+    public static final Path STARTED_MARKER = Path.of("/run/quorate/ha-started");
+
+    private static final List<String> RESOURCE_FILES = List.of("ha/resources.cfg", "ha/quorate-resources.cfg");
+
+    private HaAutostart() {}
+
+    /**
+     * Asks systemd to start the manager if it is installed, is needed, and has not been stopped by the operator. It
+     * blocks while {@code /etc/pve} hangs.
+     *
+     * @throws IOException if a file cannot be read, or systemd refuses
+     */
+    public static void startIfNeeded() throws IOException {
+        boolean isInstalled = Files.isRegularFile(Path.of("/etc/systemd/system", UNIT))
+                || (!Files.isSymbolicLink(Path.of("/etc/systemd/system", UNIT))
+                        && Files.isRegularFile(Path.of("/lib/systemd/system", UNIT)));
+        if (!isInstalled
+                || Files.exists(STARTED_MARKER)
+                || !Files.isDirectory(StandardPaths.SYSTEMD_MARKER)
+                || !Files.isSymbolicLink(StandardPaths.ETC_PVE.resolve("local"))
+                || !isNeeded(StandardPaths.ETC_PVE, BLOCKED_UNITS)) {
+            return;
+        }
+        // The mode "fail" keeps this from canceling a stop that is under way.
+        List<String> words = List.of("systemctl", "start", "--no-block", "--job-mode=fail", UNIT);
+        Subprocess.ProcessResult result =
+                Subprocess.run(Subprocess.builder(words), new byte[0], Duration.ofSeconds(30));
+        if (result.status() != 0) {
+            throw new IOException(result.errors());
+        }
+    }
+
+    /**
+     * Returns whether the cluster has an HA resource, or this node still blocks the unit of a former one.
+     *
+     * @param mount the mount point of the cluster file system
+     * @param blockedUnits the directory {@link #BLOCKED_UNITS}, which need not exist
+     */
+    public static boolean isNeeded(Path mount, Path blockedUnits) throws IOException {
+        for (String name : RESOURCE_FILES) {
+            if (hasContent(mount.resolve(name))) {
+                return true;
+            }
+        }
+        try (Stream<Path> units = Files.list(blockedUnits)) {
+            return units.findAny().isPresent();
+        } catch (NoSuchFileException none) {
+            return false;
+        }
+    }
+
+    private static boolean hasContent(Path file) throws IOException {
+        try {
+            return Files.readString(file, ISO_8859_1)
+                    .lines()
+                    .anyMatch(line -> !line.isBlank() && !line.strip().startsWith("#"));
+        } catch (NoSuchFileException absent) {
+            return false;
+        }
+    }
+}

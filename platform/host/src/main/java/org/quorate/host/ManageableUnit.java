@@ -1,0 +1,71 @@
+package org.quorate.host;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Decides by its name whether a systemd unit may be an HA resource. */
+public final class ManageableUnit {
+    /** The longest name, in characters. The directory of its drop-ins adds two, and must fit into a file name. */
+    public static final int MAX_LENGTH = 253;
+
+    private static final String SUFFIX = ".service";
+
+    /** These are the characters of systemd.unit(5). None of them is special in a path, a pattern or a unit file. */
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9:_.\\\\-]*(@[A-Za-z0-9:_.@\\\\-]*)?");
+
+    /** The HA manager cannot work on a node where one of these is blocked. */
+    private static final Set<String> INFRASTRUCTURE = Set.of(
+            "corosync",
+            "corosync-qdevice",
+            "pve-cluster",
+            "quorate-api",
+            "quorate-ha",
+            "watchdog-mux",
+            "pve-ha-crm",
+            "pve-ha-lrm",
+            "dbus",
+            "dbus-broker",
+            "networking",
+            "NetworkManager",
+            "systemd-journald",
+            "systemd-networkd",
+            "systemd-udevd");
+
+    private ManageableUnit() {}
+
+    /**
+     * Returns why the HA manager cannot manage a unit, or nothing if it can.
+     *
+     * @param unit the unit's name; without a type, it means a service, as it does for systemctl
+     */
+    public static Optional<String> problem(String unit) {
+        String name = fullName(unit);
+        if (name.length() > MAX_LENGTH) {
+            return Optional.of("the name of a unit may have at most " + MAX_LENGTH + " characters");
+        }
+        if (!NAME.matcher(name).matches()) {
+            return Optional.of("'" + unit + "' is not the name of a unit; a name begins with a letter, a digit or '_',"
+                    + " and may also contain ':', '.', '-', '\\' and '@'");
+        }
+        if (!name.endsWith(SUFFIX)) {
+            return Optional.of("'" + unit + "' is not a service, and only services can be HA resources");
+        }
+        String stem = name.substring(0, name.length() - SUFFIX.length());
+        if (stem.indexOf('@') == stem.length() - 1) {
+            return Optional.of("'" + unit + "' is a template; name an instance, such as '" + stem + "main.service'");
+        }
+        if (INFRASTRUCTURE.contains(stem)) {
+            return Optional.of(
+                    "'" + unit + "' cannot be an HA resource, because the HA manager needs it on every node");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the name with its type, as systemctl completes it: {@code nginx} becomes {@code nginx.service}. */
+    public static String fullName(String unit) {
+        return unit.matches("(?s).*\\.(service|socket|target|device|mount|automount|swap|timer|path|slice|scope)")
+                ? unit
+                : unit + SUFFIX;
+    }
+}
