@@ -3,6 +3,7 @@ package org.quorate.system;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,12 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A container that boots Debian with systemd from an overlay of the image, in its own network namespace. Machine 2 is
- * named {@code pvhp2}, as in the recorded pvecm runs.
+ * named {@code pvhp2}, as in the recorded pvecm runs. Its {@code /dev/watchdog} is emulated by {@code watchdog.c}, and
+ * powers it off when it expires.
  */
 final class BootedMachine implements AutoCloseable {
     static final String PASSWORD = "pässword & more";
 
     private static final int COMMAND_SECONDS = 240;
+    private static final String WATCHDOG_EVENTS = "watchdog.events";
 
     private final Path image;
     private final Path directory;
@@ -48,7 +51,8 @@ final class BootedMachine implements AutoCloseable {
     void powerOn() throws IOException {
         Files.createDirectories(directory);
         // The mounts are private to the container and disappear with it. Each machine needs its own control groups, or
-        // its systemd would mistake another machine's processes for its own services.
+        // its systemd would mistake another machine's processes for its own services. No machine may load softdog,
+        // which would reset the host.
         String script = """
                 mkdir -p upper work root
                 mount -t overlay -o "lowerdir=$1,upperdir=upper,workdir=work" overlay root
@@ -66,7 +70,9 @@ final class BootedMachine implements AutoCloseable {
                 shift 4
                 for group; do mkdir -p "$group"; echo $$ >"$group/cgroup.procs"; done
                 exec systemd-nspawn -q -D root -b --register=no --keep-unit --network-namespace-path="/run/netns/$name" --machine="$name" \\
-                    --bind=/dev/fuse --bind-ro="$PWD/../media:/media" --capability=all --resolv-conf=off --console=read-only
+                    --bind=/dev/fuse --bind-ro="$PWD/../media:/media" --bind="$PWD/../shared:/srv/shared" \\
+                    --bind="$PWD/watchdog:/dev/watchdog" --capability=all --drop-capability=CAP_SYS_MODULE \\
+                    --resolv-conf=off --console=read-only
                 """;
         List<String> words = new ArrayList<>(List.of(
                 "setpriv",
@@ -74,6 +80,9 @@ final class BootedMachine implements AutoCloseable {
                 "TERM",
                 "unshare",
                 "--mount",
+                CProgram.WATCHDOG.path().toAbsolutePath().toString(),
+                "watchdog",
+                WATCHDOG_EVENTS,
                 "sh",
                 "-ec",
                 script,
@@ -146,7 +155,30 @@ final class BootedMachine implements AutoCloseable {
     }
 
     boolean isOn() {
-        return leader != null;
+        return leader != null && leader.isAlive();
+    }
+
+    /**
+     * Returns what has happened to the watchdog since the machine was last powered on: {@code armed}, {@code disarmed},
+     * {@code abandoned} for a close that leaves it armed, and {@code expired}.
+     */
+    List<String> watchdogEvents() {
+        try {
+            return Files.readAllLines(directory.resolve(WATCHDOG_EVENTS));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    boolean wasReset() {
+        return watchdogEvents().contains("expired");
+    }
+
+    /** Boots a machine that has lost its power, has been reset or has shut down. */
+    void bootAgain() throws IOException {
+        pullThePlug();
+        powerOn();
+        awaitBoot();
     }
 
     /** Runs a command line in a root shell on the machine. */
@@ -193,7 +225,8 @@ final class BootedMachine implements AutoCloseable {
     }
 
     String journal() {
-        return run("journalctl -q -n 40 -u corosync -u pve-cluster -u quorate-api")
+        return run("journalctl -q -n 40 -u corosync -u pve-cluster -u quorate-api;"
+                        + " journalctl -q -n 60 -u quorate-ha -u watchdog-mux")
                 .stdout();
     }
 

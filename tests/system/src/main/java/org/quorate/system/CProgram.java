@@ -18,7 +18,8 @@ enum CProgram {
     HISTORY_CLIENT("history-client", "-lcpg", "-lquorum", "-lvotequorum"),
     STATUS_CLIENT("status-client", "-lqb"),
     CROWD("crowd", "-lcpg", "-lcmap", "-lcfg", "-lquorum", "-lvotequorum"),
-    DATAGRAMS("datagrams");
+    DATAGRAMS("datagrams"),
+    WATCHDOG("watchdog");
 
     private final String name;
     private final List<String> libraries;

@@ -37,6 +37,11 @@ public final class Deadline {
         return new Deadline(limit, SHORTEST_POLL_MILLIS);
     }
 
+    /** Returns a deadline for a wait of minutes, which checks its condition about once a second. */
+    public static Deadline slowlyPolled(Duration limit) {
+        return new Deadline(limit, 1000);
+    }
+
     public static Deadline seconds(long seconds) {
         return in(Duration.ofSeconds(seconds));
     }

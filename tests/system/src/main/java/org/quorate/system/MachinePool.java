@@ -30,6 +30,7 @@ final class MachinePool implements AutoCloseable {
         directory = Files.createTempDirectory(image.getParent(), "room");
         Files.copy(debianPackage(), Files.createDirectory(media()).resolve("quorate.deb"));
         Files.copy(proxmoxPackage(), media().resolve("quorate-proxmox.deb"));
+        Files.createDirectory(shared());
         for (int number = 1; number <= count; number++) {
             machines.add(new BootedMachine(image, directory.resolve("m" + number), network.addNamespace(number)));
             machines.getLast().powerOn();
@@ -81,6 +82,24 @@ final class MachinePool implements AutoCloseable {
     /** Returns the directory that every machine sees, read-only, as {@code /media}. */
     Path media() {
         return directory.resolve("media");
+    }
+
+    /** Returns the directory that every machine can write to as {@code /srv/shared}, even without a network. */
+    Path shared() {
+        return directory.resolve("shared");
+    }
+
+    /** Pulls all network cables of a machine. */
+    void unplug(BootedMachine machine) {
+        for (int link = 0; link < network.links(); link++) {
+            network.unplug(machine.network(), link);
+        }
+    }
+
+    void plug(BootedMachine machine) {
+        for (int link = 0; link < network.links(); link++) {
+            network.plug(machine.network(), link);
+        }
     }
 
     /** Returns a machine by its number, starting from 1. */
