@@ -27,6 +27,7 @@
     <module>core/engine</module>
     <module>core/clusterfs</module>
     <module>core/qdevice</module>
+    <module>core/ha</module>
     <module>core/simulation</module>
     <module>platform/posix</module>
     <module>platform/ipc</module>
@@ -102,6 +103,7 @@
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-services</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-qdevice</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.quorate</groupId><artifactId>quorate-ha</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-clusterfs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId><version>${project.version}</version></dependency>

@@ -1,0 +1,12 @@
+package org.quorate.ha;
+
+/** Reports that a file, a lock, the watchdog or a service could not be used. The message is meant for the log or the operator. */
+public final class HaException extends RuntimeException {
+    public HaException(String message) {
+        super(message);
+    }
+
+    public HaException(String message, Throwable cause) {
+        super(message, cause);
+    }
+}

@@ -1,0 +1,59 @@
+package org.quorate.ha.config;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.quorate.ha.HaException;
+
+/**
+ * The resources of both files, by service id.
+ *
+ * @param digest changes whenever one of the files does
+ */
+public record Resources(SortedMap<String, Resource> bySid, String digest) {
+    /** The cluster file system refuses larger files. */
+    private static final int MAX_STATUS_BYTES = 1 << 20;
+
+    /** An entry of manager_status takes about this many bytes while it moves, without its id and the names of its two nodes. */
+    private static final int ENTRY_BYTES = 110;
+
+    public Resources {
+        bySid = Collections.unmodifiableSortedMap(new TreeMap<>(bySid));
+    }
+
+    /**
+     * Combines the files.
+     *
+     * @param guestHomes the node of each guest, by its service id; a resource finds its guest by the number alone
+     */
+    public static Resources of(SectionFile guests, SectionFile units, Map<String, String> guestHomes) {
+        SortedMap<String, Resource> bySid = new TreeMap<>();
+        for (Section section : guests.sections()) {
+            String home = guestHomes.getOrDefault("vm:" + section.id(), guestHomes.get("ct:" + section.id()));
+            bySid.put(guests.format().key(section), Resource.of(section, home));
+        }
+        units.sections().forEach(section -> bySid.put(units.format().key(section), Resource.of(section, null)));
+        return new Resources(bySid, guests.digest() + units.digest());
+    }
+
+    /**
+     * Checks that manager_status has room for one more service.
+     *
+     * @param nodes the names of the cluster's nodes
+     * @throws HaException if it has not
+     */
+    public void requireRoomFor(String sid, Collection<String> nodes) {
+        int perEntry =
+                ENTRY_BYTES + 2 * nodes.stream().mapToInt(String::length).max().orElse(0);
+        long bytes = Stream.concat(bySid.keySet().stream(), Stream.of(sid))
+                .mapToLong(each -> each.length() + perEntry)
+                .sum();
+        if (bytes > MAX_STATUS_BYTES) {
+            throw new HaException("cannot manage more than the present " + bySid.size()
+                    + " resources, because their status must fit into a file of 1 MiB; remove one first");
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package org.quorate.ha.spi;
+
+import org.quorate.ha.Keyword;
+
+/**
+ * Something that an operator will look for in the history.
+ *
+ * @param sid the service concerned, or empty
+ * @param node the node concerned; for a move, the target
+ * @param text a full sentence
+ */
+public record HaEvent(Kind kind, String sid, String node, String text) {
+    /** The kinds are stored by their words, which must therefore never change. */
+    public enum Kind implements Keyword {
+        BECAME_MASTER,
+        LOST_MASTER,
+        FENCE_REQUESTED,
+        FENCE_WAITING,
+        FENCE_WITHDRAWN,
+        FENCED,
+        SERVICE_RECOVERED,
+        SERVICE_MOVING,
+        SERVICE_STARTED,
+        SERVICE_STOPPED,
+        SERVICE_FAILED,
+        MAINTENANCE,
+        DISARM,
+        /** This daemon has opened its watchdog. */
+        WATCHDOG_ARMED,
+        /** This daemon has closed its watchdog. */
+        WATCHDOG_RELEASED,
+        /** The LRM no longer updates its watchdog, so a reset will follow. The text says why. */
+        AGENT_LOCK_LOST,
+        /** The LRM updates its watchdog again. */
+        AGENT_LOCK_REGAINED
+    }
+}

@@ -1,0 +1,34 @@
+package org.quorate.ha.spi;
+
+import java.util.OptionalLong;
+
+/** The cluster-wide locks of one daemon (spec 75 §10.1). */
+public interface Locks {
+    String MASTER = "ha_manager_lock";
+
+    /** The result of one try. */
+    enum Outcome {
+        REFUSED,
+        /** The daemon holds the lock now, but somebody else may have held it before. */
+        ACQUIRED,
+        /** The daemon has held the lock without interruption since its last successful try. */
+        RENEWED
+    }
+
+    static String agent(String node) {
+        return "ha_agent_" + node + "_lock";
+    }
+
+    /** Tries once to get or to renew the lock. */
+    Outcome take(String name);
+
+    /** Releases the lock, and returns whether that worked. */
+    boolean release(String name);
+
+    /**
+     * Returns a value that changes with every renewal of the lock, or nothing if the lock is free.
+     *
+     * @throws HaException if the file system does not answer
+     */
+    OptionalLong stamp(String name);
+}

@@ -1,0 +1,40 @@
+package org.quorate.ha.spi;
+
+import java.util.Collection;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.quorate.ha.HaException;
+
+/**
+ * Starts, stops and moves the services of this node. The LRM's thread and its workers call it concurrently. The methods block until they
+ * are done, and throw {@link HaException} if they fail. After a start or a stop, only {@link #running} decides whether it succeeded.
+ */
+public interface ResourceDriver {
+    /** Returns whether this node can run services of the type, such as {@code vm}. */
+    boolean supports(String type);
+
+    /** Returns those of the services that run on this node, or are starting or stopping. All are of supported types. */
+    Set<String> running(Collection<String> sids);
+
+    void start(String sid);
+
+    /**
+     * Stops the service.
+     *
+     * @param timeoutSeconds after this time the stop is forced; without one, the service's default holds
+     */
+    void stop(String sid, OptionalInt timeoutSeconds);
+
+    /**
+     * Moves a guest with its configuration file, and stops it first unless the move is live. Units are moved by {@link #stop} instead.
+     *
+     * @return whether the configuration file has left this node
+     */
+    boolean move(String sid, String target, boolean live);
+
+    /**
+     * Ensures that exactly these units can be started only through {@link #start}, also after a reboot, and frees all others without
+     * stopping them. This is called in every round, mostly with the same set.
+     */
+    void block(Set<String> unitSids);
+}

@@ -1,0 +1,17 @@
+package org.quorate.ha.spi;
+
+import org.quorate.ha.status.QuorumRelaxation;
+
+/**
+ * The votes of this node's partition. A QDevice's votes count in both numbers, among the present ones only while it casts them.
+ *
+ * @param configuredVotes the sum of the votes in corosync.conf, whatever the expected votes were set to
+ * @param relaxation the first option of corosync.conf that lets a minority be quorate; else {@code LOWERED_EXPECTED_VOTES} if the quorum
+ *     in force is at most half of the configured votes; else {@code NONE}
+ */
+public record VoteStatus(long configuredVotes, long presentVotes, QuorumRelaxation relaxation) {
+    /** Returns whether no other partition can give the same answer, provided that this one has quorum. */
+    public boolean isExclusive() {
+        return relaxation == QuorumRelaxation.NONE || 2 * presentVotes > configuredVotes;
+    }
+}

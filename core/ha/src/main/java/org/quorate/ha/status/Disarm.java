@@ -1,0 +1,19 @@
+package org.quorate.ha.status;
+
+/**
+ * The operator's request to release all watchdogs (spec 75 §4.4).
+ *
+ * @param mode {@code freeze} or {@code ignore}
+ * @param complete whether all LRMs have released theirs
+ */
+public record Disarm(String mode, boolean complete) {
+    /** Returns whether the operator may start, stop and move services by hand meanwhile. */
+    public boolean ignoresServices() {
+        return mode.equals("ignore");
+    }
+
+    /** Returns {@code disarming} or {@code disarmed}. */
+    public String state() {
+        return complete ? "disarmed" : "disarming";
+    }
+}

@@ -1,0 +1,14 @@
+package org.quorate.ha.status;
+
+import java.util.SortedMap;
+import java.util.SortedSet;
+
+/**
+ * What a master with the safe policy adds to manager_status, as the member {@code quorate}. Proxmox's master drops it.
+ *
+ * @param relaxation why there is no takeover by watchdog, or {@code NONE} if there is
+ * @param waiting the nodes in the state {@code fence}, with what each waits for
+ * @param unprobed the nodes that have not yet said whether they run a new unit
+ */
+public record FencingReport(
+        QuorumRelaxation relaxation, SortedMap<String, FenceWait> waiting, SortedSet<String> unprobed) {}

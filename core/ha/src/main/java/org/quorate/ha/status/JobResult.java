@@ -1,0 +1,17 @@
+package org.quorate.ha.status;
+
+/**
+ * How an LRM's work on one instruction ended (spec 75 §7.5).
+ *
+ * @param state the state of the service that asked for the work
+ */
+public record JobResult(String sid, String state, int exitCode) {
+    public static final int SUCCESS = 0;
+    public static final int FAILURE = 1;
+    public static final int WRONG_NODE = 3;
+    public static final int UNKNOWN_TYPE = 4;
+    public static final int UNKNOWN_COMMAND = 5;
+    public static final int UNKNOWN_SERVICE = 7;
+    public static final int IGNORED = 8;
+    public static final int NOT_EXECUTED = -1;
+}

@@ -1,0 +1,64 @@
+package org.quorate.ha.status;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.quorate.ha.HaException;
+import org.quorate.ha.Keyword;
+
+/** Reads the JSON of status files, in which Perl writes a number as a string whenever it has used it as one. */
+final class Json {
+    private static final ObjectMapper MAPPER =
+            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+    private Json() {}
+
+    static ObjectNode object() {
+        return MAPPER.createObjectNode();
+    }
+
+    /** Parses an object. An empty file counts as an empty object. */
+    static JsonNode parse(String text, String file) {
+        try {
+            JsonNode root = text.isBlank() ? object() : MAPPER.readTree(text);
+            if (!root.isObject()) {
+                throw new HaException(file + " is not a JSON object");
+            }
+            return root;
+        } catch (JsonProcessingException malformed) {
+            throw new HaException(file + " is not valid JSON: " + malformed.getOriginalMessage(), malformed);
+        }
+    }
+
+    static @Nullable String text(JsonNode object, String member) {
+        return object.hasNonNull(member) ? object.path(member).asText() : null;
+    }
+
+    static List<String> texts(JsonNode array) {
+        return array.valueStream().map(JsonNode::asText).toList();
+    }
+
+    static void putTexts(ObjectNode object, String member, Collection<String> texts) {
+        if (!texts.isEmpty()) {
+            ArrayNode array = object.putArray(member);
+            texts.forEach(array::add);
+        }
+    }
+
+    static void putText(ObjectNode object, String member, @Nullable String text) {
+        if (text != null) {
+            object.put(member, text);
+        }
+    }
+
+    static <K extends Enum<K> & Keyword> Optional<K> keyword(Class<K> type, JsonNode value) {
+        return Keyword.find(type, value.asText());
+    }
+}

@@ -1,0 +1,27 @@
+package org.quorate.ha.status;
+
+import java.util.Collections;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The content of a node's lrm_status. A member that the file lacks is null.
+ *
+ * @param timestamp the time of the write, in seconds since 1970
+ * @param results by the uid of the instruction
+ * @param guard null if Proxmox's LRM wrote the file
+ */
+public record LrmStatus(
+        @Nullable LrmState state,
+        @Nullable LrmMode mode,
+        long timestamp,
+        SortedMap<String, JobResult> results,
+        @Nullable GuardReport guard) {
+    /** Stands for a file that does not exist. */
+    public static final LrmStatus MISSING = new LrmStatus(null, LrmMode.UNKNOWN, 0, Collections.emptySortedMap(), null);
+
+    /** Returns the mode, which is {@code active} if the file has none. */
+    public LrmMode effectiveMode() {
+        return mode == null ? LrmMode.ACTIVE : mode;
+    }
+}

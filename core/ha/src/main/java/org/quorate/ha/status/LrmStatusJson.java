@@ -1,0 +1,71 @@
+package org.quorate.ha.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Converts lrm_status from and to its JSON (spec 75 §2.3). */
+public final class LrmStatusJson {
+    private LrmStatusJson() {}
+
+    /**
+     * Reads the file. Unknown members are dropped.
+     *
+     * @throws HaException if it is malformed
+     */
+    public static LrmStatus parse(String text) {
+        JsonNode root = Json.parse(text, "lrm_status");
+        SortedMap<String, JobResult> results = new TreeMap<>();
+        root.path("results")
+                .forEachEntry((uid, result) -> results.put(
+                        uid,
+                        new JobResult(
+                                result.path("sid").asText(),
+                                result.path("state").asText(),
+                                result.path("exit_code").asInt(JobResult.NOT_EXECUTED))));
+        return new LrmStatus(
+                Json.keyword(LrmState.class, root.path("state")).orElse(null),
+                root.hasNonNull("mode")
+                        ? Json.keyword(LrmMode.class, root.path("mode")).orElse(LrmMode.UNKNOWN)
+                        : null,
+                root.path("timestamp").asLong(),
+                results,
+                root.has("quorate") ? parseReport(root.path("quorate")) : null);
+    }
+
+    private static GuardReport parseReport(JsonNode json) {
+        SortedMap<String, Boolean> probes = new TreeMap<>();
+        json.path("probes").forEachEntry((uid, runs) -> probes.put(uid, runs.asInt(1) != 0));
+        // A state of a later release must prove nothing, and this is the one state that proves nothing.
+        GuardState state = Json.keyword(GuardState.class, json.path("guard")).orElse(GuardState.ARMED_WITHOUT_MAJORITY);
+        return new GuardReport(
+                state, json.path("watchdog").asInt() != 0, new TreeSet<>(Json.texts(json.path("running"))), probes);
+    }
+
+    /** Returns the content of the file, in one line. */
+    public static String format(LrmStatus status) {
+        ObjectNode root = Json.object();
+        Json.putText(
+                root, "state", status.state() == null ? null : status.state().word());
+        Json.putText(root, "mode", status.mode() == null ? null : status.mode().word());
+        root.put("timestamp", status.timestamp());
+        ObjectNode results = root.putObject("results");
+        status.results()
+                .forEach((uid, result) -> results.putObject(uid)
+                        .put("sid", result.sid())
+                        .put("state", result.state())
+                        .put("exit_code", result.exitCode()));
+        GuardReport guard = status.guard();
+        if (guard != null) {
+            ObjectNode report = root.putObject("quorate")
+                    .put("guard", guard.state().word())
+                    .put("watchdog", guard.hasWatchdog() ? 1 : 0);
+            Json.putTexts(report, "running", guard.running());
+            guard.probes()
+                    .forEach((uid, runs) -> report.withObjectProperty("probes").put(uid, runs ? 1 : 0));
+        }
+        return root.toString();
+    }
+}

@@ -1,0 +1,64 @@
+package org.quorate.ha.status;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The content of manager_status. The master changes it in place, and everybody else gets a copy by reading the file. */
+public final class ManagerStatus {
+    public @Nullable String masterNode;
+
+    /** The time of the last write, in seconds since 1970. */
+    public @Nullable Long timestamp;
+
+    public final SortedMap<String, NodeState> nodes = new TreeMap<>();
+    public final SortedMap<String, ServiceEntry> services = new TreeMap<>();
+
+    /** Whether the operator has requested maintenance, for each node that a command has named. */
+    public final SortedMap<String, Boolean> maintenanceRequests = new TreeMap<>();
+
+    public @Nullable Disarm disarm;
+
+    /** This is null unless Quorate's master wrote the file. */
+    public @Nullable FencingReport fencing;
+
+    public NodeState stateOf(String node) {
+        return nodes.getOrDefault(node, NodeState.UNKNOWN);
+    }
+
+    public boolean isOnline(String node) {
+        return stateOf(node) == NodeState.ONLINE;
+    }
+
+    public boolean isMaintenanceRequested(String node) {
+        return maintenanceRequests.getOrDefault(node, false);
+    }
+
+    /** Returns the entries that have this node, by service id. */
+    public SortedMap<String, ServiceEntry> servicesOn(String node) {
+        SortedMap<String, ServiceEntry> own = new TreeMap<>();
+        services.forEach((sid, entry) -> {
+            if (entry.node.equals(node)) {
+                own.put(sid, entry);
+            }
+        });
+        return own;
+    }
+
+    /** Returns how many services need the node's LRM, because they are on the node or move to it. */
+    public int activeServicesOf(String node) {
+        return (int) services.values().stream()
+                .filter(entry -> entry.state.isActive() && (entry.node.equals(node) || node.equals(entry.target)))
+                .count();
+    }
+
+    public boolean hasServiceInFence(String node) {
+        return services.values().stream()
+                .anyMatch(entry -> entry.state == ServiceState.FENCE && entry.node.equals(node));
+    }
+
+    /** Returns whether the node must stop renewing its agent lock. */
+    public boolean requestsFencingOf(String node) {
+        return stateOf(node) == NodeState.FENCE || hasServiceInFence(node);
+    }
+}

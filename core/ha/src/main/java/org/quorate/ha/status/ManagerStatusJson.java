@@ -1,0 +1,121 @@
+package org.quorate.ha.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.ha.HaException;
+import org.quorate.ha.Keyword;
+
+/** Converts manager_status from and to its JSON (spec 75 §2.3). */
+public final class ManagerStatusJson {
+    private ManagerStatusJson() {}
+
+    /**
+     * Reads the file. Unknown members are dropped.
+     *
+     * @throws HaException if it is malformed, or has an unknown state
+     */
+    public static ManagerStatus parse(String text) {
+        JsonNode root = Json.parse(text, "manager_status");
+        ManagerStatus status = new ManagerStatus();
+        status.masterNode = Json.text(root, "master_node");
+        status.timestamp = root.hasNonNull("timestamp")
+                ? Long.valueOf(root.path("timestamp").asLong())
+                : null;
+        root.path("node_status")
+                .forEachEntry((node, state) -> status.nodes.put(node, state(NodeState.class, state, node)));
+        root.path("service_status").forEachEntry((sid, entry) -> status.services.put(sid, parseEntry(sid, entry)));
+        root.path("node_request")
+                .forEachEntry((node, request) -> status.maintenanceRequests.put(
+                        node, request.path("maintenance").asInt() != 0));
+        JsonNode disarm = root.path("disarm");
+        if (disarm.isObject()) {
+            status.disarm = new Disarm(
+                    disarm.path("mode").asText(), disarm.path("state").asText().equals("disarmed"));
+        }
+        if (root.path("quorate").isObject()) {
+            status.fencing = parseReport(root.path("quorate"));
+        }
+        return status;
+    }
+
+    private static ServiceEntry parseEntry(String sid, JsonNode json) {
+        ServiceEntry entry = new ServiceEntry(
+                state(ServiceState.class, json.path("state"), sid),
+                json.path("node").asText(""),
+                json.path("uid").asText(""));
+        entry.target = Json.text(json, "target");
+        entry.timeout = Json.text(json, "timeout");
+        entry.command = Json.texts(json.path("cmd"));
+        entry.failedNodes = Json.texts(json.path("failed_nodes"));
+        entry.maintenanceNode = Json.text(json, "maintenance_node");
+        entry.running = json.path("running").asInt() != 0;
+        entry.custody = Json.keyword(Custody.class, json.path("quorate")).orElse(Custody.UNKNOWN);
+        return entry;
+    }
+
+    private static FencingReport parseReport(JsonNode json) {
+        SortedMap<String, FenceWait> waiting = new TreeMap<>();
+        json.path("waiting")
+                .forEachEntry((node, wait) ->
+                        waiting.put(node, Json.keyword(FenceWait.class, wait).orElse(FenceWait.UNGUARDED)));
+        return new FencingReport(
+                Json.keyword(QuorumRelaxation.class, json.path("relaxation")).orElse(QuorumRelaxation.NONE),
+                waiting,
+                new TreeSet<>(Json.texts(json.path("unprobed"))));
+    }
+
+    private static <K extends Enum<K> & Keyword> K state(Class<K> type, JsonNode value, String owner) {
+        return Json.keyword(type, value)
+                .orElseThrow(() -> new HaException(
+                        "manager_status has the unknown state '" + value.asText() + "' for '" + owner + "'"));
+    }
+
+    /** Returns the content of the file, in one line. */
+    public static String format(ManagerStatus status) {
+        ObjectNode root = Json.object();
+        Json.putText(root, "master_node", status.masterNode);
+        if (status.timestamp != null) {
+            root.put("timestamp", status.timestamp);
+        }
+        ObjectNode nodes = root.putObject("node_status");
+        status.nodes.forEach((node, state) -> nodes.put(node, state.word()));
+        ObjectNode services = root.putObject("service_status");
+        status.services.forEach((sid, entry) -> formatEntry(entry, services.putObject(sid)));
+        status.maintenanceRequests.forEach((node, requested) -> {
+            ObjectNode request = root.withObjectProperty("node_request").putObject(node);
+            if (requested) {
+                request.put("maintenance", 1);
+            }
+        });
+        if (status.disarm != null) {
+            root.putObject("disarm").put("mode", status.disarm.mode()).put("state", status.disarm.state());
+        }
+        if (status.fencing != null) {
+            ObjectNode report = root.putObject("quorate")
+                    .put("relaxation", status.fencing.relaxation().word());
+            status.fencing
+                    .waiting()
+                    .forEach(
+                            (node, wait) -> report.withObjectProperty("waiting").put(node, wait.word()));
+            Json.putTexts(report, "unprobed", status.fencing.unprobed());
+        }
+        return root.toString();
+    }
+
+    private static void formatEntry(ServiceEntry entry, ObjectNode json) {
+        json.put("state", entry.state.word()).put("node", entry.node);
+        Json.putText(json, "uid", entry.uid.isEmpty() ? null : entry.uid);
+        Json.putText(json, "target", entry.target);
+        Json.putText(json, "timeout", entry.timeout);
+        Json.putTexts(json, "cmd", entry.command);
+        Json.putTexts(json, "failed_nodes", entry.failedNodes);
+        Json.putText(json, "maintenance_node", entry.maintenanceNode);
+        if (entry.running) {
+            json.put("running", 1);
+        }
+        Json.putText(json, "quorate", entry.custody == Custody.UNKNOWN ? null : entry.custody.word());
+    }
+}

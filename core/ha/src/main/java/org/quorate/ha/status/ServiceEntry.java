@@ -1,0 +1,47 @@
+package org.quorate.ha.status;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The entry of one service in manager_status. The master changes it in place. */
+public final class ServiceEntry {
+    public ServiceState state;
+    public String node;
+
+    /** Identifies the present instruction to the LRM, which reports its result under this id. It is empty if there is none. */
+    public String uid;
+
+    /** The node to which the service moves. */
+    public @Nullable String target;
+
+    /** The seconds that a stop may take before it is forced. */
+    public @Nullable String timeout;
+
+    /** The operator's pending command, such as {@code [migrate, NODE]}, or empty. */
+    public List<String> command = List.of();
+
+    /** The nodes on which the present series of starts has failed. */
+    public List<String> failedNodes = List.of();
+
+    /** The node to which the service returns after its maintenance. */
+    public @Nullable String maintenanceNode;
+
+    /** Whether the LRM has reported a successful start. */
+    public boolean running;
+
+    public Custody custody = Custody.UNKNOWN;
+
+    public ServiceEntry(ServiceState state, String node, String uid) {
+        this.state = state;
+        this.node = node;
+        this.uid = uid;
+    }
+
+    /** Drops everything that belongs to one state only. */
+    public void clearParameters() {
+        target = null;
+        timeout = null;
+        command = List.of();
+        running = false;
+    }
+}

@@ -1,0 +1,301 @@
+package org.quorate.ha.store;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.quorate.ha.HaException;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.Groups;
+import org.quorate.ha.config.HaSettings;
+import org.quorate.ha.config.Resources;
+import org.quorate.ha.config.SectionFile;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.spi.ClusterFileSystem;
+import org.quorate.ha.spi.HaClock;
+import org.quorate.ha.spi.HaStore;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.LrmStatusJson;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.status.OffConfirmation;
+import org.quorate.ha.status.OffConfirmationsJson;
+
+/** Keeps the files of the HA manager where Proxmox has them (spec 75 §2). Every method throws {@link HaException} if it fails. */
+public final class PveStore implements HaStore {
+    public static final String MANAGER_STATUS = "ha/manager_status";
+    public static final String COMMANDS = "ha/crm_commands";
+    public static final String CONFIRMATIONS = "ha/confirmed_off";
+
+    private static final String LOCK = "domain-ha";
+    private static final long LOCK_TIMEOUT_MILLIS = 10_000;
+    private static final long LOCK_RETRY_MILLIS = 200;
+
+    private record Parsed(String text, SectionFile file) {}
+
+    private final ClusterFileSystem files;
+    private final Supplier<Map<String, String>> guestHomes;
+    private final HaClock clock;
+    private final Consumer<String> warnings;
+    private final Map<SectionFormat, Parsed> parsed = new HashMap<>();
+    private boolean locked;
+
+    /**
+     * Creates a store for one thread.
+     *
+     * @param guestHomes supplies the node of each guest, by service id
+     * @param warnings receives what is ignored in a configuration file, once for each content of the file
+     */
+    public PveStore(
+            ClusterFileSystem files,
+            Supplier<Map<String, String>> guestHomes,
+            HaClock clock,
+            Consumer<String> warnings) {
+        this.files = files;
+        this.guestHomes = guestHomes;
+        this.clock = clock;
+        this.warnings = warnings;
+    }
+
+    public static String lrmStatusPath(String node) {
+        return "nodes/" + node + "/lrm_status";
+    }
+
+    public static String guestPath(String sid, String node) {
+        return guestDirectory(sid, node) + "/" + ServiceIds.name(sid) + ".conf";
+    }
+
+    private static String guestDirectory(String sid, String node) {
+        return "nodes/" + node + (ServiceIds.type(sid).equals("ct") ? "/lxc" : "/qemu-server");
+    }
+
+    private String text(String path) {
+        return files.read(path).orElse("");
+    }
+
+    private void put(String path, String content) {
+        createDirectories(path.substring(0, path.lastIndexOf('/')));
+        files.write(path, content);
+    }
+
+    private void createDirectories(String path) {
+        if (files.modificationTime(path).isEmpty()) {
+            if (path.contains("/")) {
+                createDirectories(path.substring(0, path.lastIndexOf('/')));
+            }
+            files.createDirectory(path);
+        }
+    }
+
+    /** Does the work under the lock that guards the configuration files and the commands. It waits up to 10 s. Calls may be nested. */
+    public void locked(Runnable work) {
+        if (locked) {
+            work.run();
+            return;
+        }
+        long deadline = clock.monotonicMillis() + LOCK_TIMEOUT_MILLIS;
+        while (!PveLocks.tryCreate(files, LOCK)) {
+            if (clock.monotonicMillis() >= deadline) {
+                throw new HaException("cfs-lock '" + LOCK + "' error: got lock request timeout");
+            }
+            clock.sleep(LOCK_RETRY_MILLIS);
+        }
+        locked = true;
+        try {
+            work.run();
+        } finally {
+            locked = false;
+            unlock();
+        }
+    }
+
+    private void unlock() {
+        try {
+            files.delete(PveLocks.path(LOCK));
+        } catch (HaException failure) {
+            warnings.accept("unable to release the lock '" + LOCK + "', which expires in two minutes - "
+                    + failure.getMessage());
+        }
+    }
+
+    public SectionFile read(SectionFormat format) {
+        String text = text(format.path());
+        Parsed last = parsed.get(format);
+        if (last == null || !last.text().equals(text)) {
+            last = new Parsed(text, format.parse(text, warnings));
+            parsed.put(format, last);
+        }
+        return last.file();
+    }
+
+    /** Writes a configuration file. The caller must have read it within the same {@link #locked}. */
+    public void write(SectionFile file) {
+        if (file.hasIncompleteSection()) {
+            // Proxmox refuses with these words, after a warning that names the section.
+            throw new HaException("unknown section type ''");
+        }
+        put(file.format().path(), file.text());
+    }
+
+    /** Appends a line for the master to crm_commands. */
+    public void queueCommand(String command) {
+        if (command.chars().anyMatch(Character::isISOControl)) {
+            throw new HaException("a CRM command cannot contain control characters");
+        }
+        locked(() -> put(COMMANDS, text(COMMANDS) + command + "\n"));
+    }
+
+    /** Records the operator's word that the node is powered off. The caller checks that the node is absent. */
+    public void confirmOff(String node, String user) {
+        locked(() -> {
+            SortedMap<String, OffConfirmation> confirmations = readConfirmations();
+            confirmations.put(
+                    node,
+                    new OffConfirmation(
+                            clock.epochSeconds(), readLrmStatus(node).timestamp(), user));
+            put(CONFIRMATIONS, OffConfirmationsJson.format(confirmations));
+        });
+    }
+
+    @Override
+    public ManagerStatus readManagerStatus() {
+        return ManagerStatusJson.parse(text(MANAGER_STATUS));
+    }
+
+    @Override
+    public void writeManagerStatus(ManagerStatus status) {
+        put(MANAGER_STATUS, ManagerStatusJson.format(status));
+    }
+
+    @Override
+    public LrmStatus readLrmStatus(String node) {
+        return files.read(lrmStatusPath(node)).map(LrmStatusJson::parse).orElse(LrmStatus.MISSING);
+    }
+
+    @Override
+    public void writeLrmStatus(String node, LrmStatus status) {
+        put(lrmStatusPath(node), LrmStatusJson.format(status));
+    }
+
+    @Override
+    public Resources readResources() {
+        return Resources.of(read(SectionFormat.RESOURCES), read(SectionFormat.UNITS), guestHomes.get());
+    }
+
+    @Override
+    public SectionFile readRules() {
+        return read(SectionFormat.RULES);
+    }
+
+    @Override
+    public Groups readGroups() {
+        return new Groups(read(SectionFormat.GROUPS));
+    }
+
+    @Override
+    public HaSettings readSettings() {
+        return HaSettings.parse(text("datacenter.cfg"));
+    }
+
+    @Override
+    public List<String> takeCommands() {
+        List<String> commands = new ArrayList<>();
+        // Most rounds have no command, and then need no lock and no write.
+        if (hasCommands()) {
+            locked(() -> {
+                text(COMMANDS).lines().filter(line -> !line.isBlank()).forEach(commands::add);
+                put(COMMANDS, "");
+            });
+        }
+        return commands;
+    }
+
+    @Override
+    public boolean hasCommands() {
+        return !text(COMMANDS).isEmpty();
+    }
+
+    @Override
+    public void requestStopped(String sid) {
+        locked(() -> {
+            SectionFile file = read(SectionFormat.ofService(sid));
+            file.get(sid).ifPresent(resource -> write(file.with(resource.with("state", "stopped"))));
+        });
+    }
+
+    @Override
+    public void addRulesOf(Groups groups) {
+        locked(() ->
+                write(groups.permanentRules(readRules(), readResources().bySid().values())));
+    }
+
+    @Override
+    public void ungroupResources(Groups groups) {
+        locked(() -> {
+            SectionFile file = read(SectionFormat.RESOURCES);
+            write(file.withSections(
+                    file.sections().stream().map(groups::ungrouped).toList()));
+        });
+    }
+
+    @Override
+    public void deleteGroups() {
+        files.delete(SectionFormat.GROUPS.path());
+    }
+
+    @Override
+    public Optional<String> removeGuestLock(String sid, String node, Set<String> kinds) {
+        List<String> lines = new ArrayList<>(List.of(text(guestPath(sid, node)).split("\n", -1)));
+        // The sections of snapshots follow the main part, and have locks of their own.
+        for (int i = 0; i < lines.size() && !lines.get(i).startsWith("["); i++) {
+            String kind = lines.get(i).startsWith("lock:")
+                    ? lines.get(i).substring("lock:".length()).strip()
+                    : "";
+            if (kinds.contains(kind)) {
+                files.write(
+                        guestPath(sid, node),
+                        String.join(
+                                "\n",
+                                Stream.concat(
+                                                lines.stream().limit(i),
+                                                lines.stream().skip(i + 1L))
+                                        .toList()));
+                return Optional.of(kind);
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void moveGuest(String sid, String from, String to) {
+        createDirectories(guestDirectory(sid, to));
+        try {
+            files.rename(guestPath(sid, from), guestPath(sid, to));
+        } catch (HaException failure) {
+            throw new HaException(
+                    "rename '" + guestPath(sid, from) + "' to '" + guestPath(sid, to) + "' failed - "
+                            + failure.getMessage(),
+                    failure);
+        }
+    }
+
+    @Override
+    public SortedMap<String, OffConfirmation> readConfirmations() {
+        return OffConfirmationsJson.parse(text(CONFIRMATIONS));
+    }
+
+    @Override
+    public void removeConfirmations(Set<String> nodes) {
+        locked(() -> {
+            SortedMap<String, OffConfirmation> confirmations = readConfirmations();
+            confirmations.keySet().removeAll(nodes);
+            put(CONFIRMATIONS, OffConfirmationsJson.format(confirmations));
+        });
+    }
+}
