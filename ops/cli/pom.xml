@@ -16,6 +16,7 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-daemon</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-qdevice-daemons</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-ha</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-ha-daemons</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-engine</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-simulation</artifactId></dependency>

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.fuse.FuseMount;
 import org.quorate.pmxcfs.fuse.MountException;
@@ -135,6 +136,11 @@ public final class LocalPmxcfsProcess {
     /** Connects to the control socket. */
     public FileSystemClient connect() throws IOException {
         return FileSystemClient.connect(socket());
+    }
+
+    /** Returns the files as the HA manager uses them. That needs no mount. */
+    public ClusterFileSystem clusterFileSystem() {
+        return new ControlSocketFileSystem(socket());
     }
 
     /** Removes the stale mount that a killed process has left behind. */
