@@ -13,6 +13,7 @@
   <name>Quorate ha-daemons</name>
   <description>The processes of the HA manager and of the watchdog multiplexer, and the resource drivers.</description>
   <dependencies>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-ha</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-ipc</artifactId></dependency>

@@ -6,6 +6,7 @@ module org.quorate.ha {
 
     exports org.quorate.ha;
     exports org.quorate.ha.config;
+    exports org.quorate.ha.history;
     exports org.quorate.ha.spi;
     exports org.quorate.ha.status;
     exports org.quorate.ha.store;

@@ -1,8 +1,11 @@
 /** Runs the HA manager and the watchdog multiplexer on a real machine. */
 module org.quorate.ha.daemons {
     requires org.quorate.client;
+    requires transitive org.quorate.ha;
     requires org.quorate.host;
     requires org.quorate.ipc;
     requires org.quorate.posix;
     requires static transitive org.jspecify;
+
+    exports org.quorate.ha.daemons.history;
 }

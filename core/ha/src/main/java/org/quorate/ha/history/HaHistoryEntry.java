@@ -1,0 +1,82 @@
+package org.quorate.ha.history;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.quorate.ha.spi.HaEvent;
+
+/**
+ * An entry of a node's HA event log. It is stored as one line: the version of the format, and then the components in their order,
+ * separated by spaces.
+ *
+ * @param atMs the wall clock time, in ms since the epoch
+ * @param boot the id of the boot in which it was recorded
+ * @param source {@code crm}, {@code lrm} or {@code mux}; {@code boot} or {@code history} for what the recording itself reports
+ * @param kind the type of the event. It is stored, so it never changes. A reader must accept kinds that it does not know.
+ * @param level {@code info}, {@code warning} or {@code error}
+ * @param text what happened; control characters are replaced, and it is cut at {@link #MAX_TEXT} characters
+ */
+public record HaHistoryEntry(long atMs, String boot, String source, String kind, String level, String text) {
+    /** The files of the log in the HA state directory. Each process has its own, and renames it when it is full. */
+    public static final List<String> FILES =
+            List.of("manager-events.1", "manager-events", "watchdog-events.1", "watchdog-events");
+
+    public static final int MAX_TEXT = 1000;
+
+    public static final String MULTIPLEXER = "mux";
+
+    public static final String INFO = "info";
+    public static final String WARNING = "warning";
+    public static final String ERROR = "error";
+
+    public static final String WATCHDOG_ARMED = kindOf(HaEvent.Kind.WATCHDOG_ARMED);
+    public static final String WATCHDOG_RELEASED = kindOf(HaEvent.Kind.WATCHDOG_RELEASED);
+    /** The multiplexer has decided to let the device expire. */
+    public static final String FEEDING_STOPPED = "feeding-stopped";
+
+    public static final String RESET = "reset";
+    public static final String UNEXPLAINED_STOP = "unexplained-stop";
+
+    private static final String VERSION = "1";
+    private static final Pattern LINE =
+            Pattern.compile(VERSION + " (\\d{1,18}) (\\S+) ([a-z]+) ([a-z-]+) ([a-z]+) (.*)");
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
+
+    public HaHistoryEntry {
+        text = CONTROL.matcher(text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) : text)
+                .replaceAll(" ")
+                .strip();
+    }
+
+    public static String kindOf(HaEvent.Kind kind) {
+        return kind.word().replace('_', '-');
+    }
+
+    public static String levelOf(HaEvent.Kind kind) {
+        return switch (kind) {
+            case SERVICE_FAILED, AGENT_LOCK_LOST -> ERROR;
+            case FENCE_REQUESTED, FENCE_WAITING, FENCED, SERVICE_RECOVERED -> WARNING;
+            default -> INFO;
+        };
+    }
+
+    /** Returns the stored form, with its newline. */
+    public String line() {
+        return String.join(" ", VERSION, Long.toString(atMs), boot, source, kind, level, text) + '\n';
+    }
+
+    /** Parses a file. It skips lines of another version, and lines that a reset has damaged. */
+    public static List<HaHistoryEntry> parse(String file) {
+        return file.lines()
+                .map(LINE::matcher)
+                .filter(Matcher::matches)
+                .map(line -> new HaHistoryEntry(
+                        Long.parseLong(line.group(1)),
+                        line.group(2),
+                        line.group(3),
+                        line.group(4),
+                        line.group(5),
+                        line.group(6)))
+                .toList();
+    }
+}
