@@ -18,5 +18,6 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-ipc</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

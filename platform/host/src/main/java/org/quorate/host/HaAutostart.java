@@ -8,7 +8,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Starts the HA manager on this node when there is work for it. The kernel does not report changes that other nodes make
@@ -20,9 +19,6 @@ public final class HaAutostart {
 
     /** The directory of the HA manager's state on this node. */
     public static final Path STATE = Path.of("/var/lib/quorate/ha");
-
-    /** The directory that has a file for each unit that is blocked on this node. */
-    public static final Path BLOCKED_UNITS = STATE.resolve("blocked");
 
     /**
      * The file that the unit creates when it starts, and that the manager deletes when it exits for lack of work. While
@@ -41,14 +37,14 @@ public final class HaAutostart {
      * @throws IOException if a file cannot be read, or systemd refuses
      */
     public static void startIfNeeded() throws IOException {
-        boolean isInstalled = Files.isRegularFile(Path.of("/etc/systemd/system", UNIT))
-                || (!Files.isSymbolicLink(Path.of("/etc/systemd/system", UNIT))
-                        && Files.isRegularFile(Path.of("/lib/systemd/system", UNIT)));
+        // A unit that the operator has masked is a link to /dev/null.
+        Path local = BlockedUnits.UNIT_DIRECTORY.resolve(UNIT);
+        boolean isInstalled = Files.isRegularFile(Files.exists(local) ? local : Path.of("/lib/systemd/system", UNIT));
         if (!isInstalled
                 || Files.exists(STARTED_MARKER)
                 || !Files.isDirectory(StandardPaths.SYSTEMD_MARKER)
                 || !Files.isSymbolicLink(StandardPaths.ETC_PVE.resolve("local"))
-                || !isNeeded(StandardPaths.ETC_PVE, BLOCKED_UNITS)) {
+                || !isNeeded(StandardPaths.ETC_PVE, BlockedUnits.UNIT_DIRECTORY)) {
             return;
         }
         // The mode "fail" keeps this from canceling a stop that is under way.
@@ -64,19 +60,15 @@ public final class HaAutostart {
      * Returns whether the cluster has an HA resource, or this node still blocks the unit of a former one.
      *
      * @param mount the mount point of the cluster file system
-     * @param blockedUnits the directory {@link #BLOCKED_UNITS}, which need not exist
+     * @param unitDirectory the directory of the drop-ins; see {@link BlockedUnits}
      */
-    public static boolean isNeeded(Path mount, Path blockedUnits) throws IOException {
+    public static boolean isNeeded(Path mount, Path unitDirectory) throws IOException {
         for (String name : RESOURCE_FILES) {
             if (hasContent(mount.resolve(name))) {
                 return true;
             }
         }
-        try (Stream<Path> units = Files.list(blockedUnits)) {
-            return units.findAny().isPresent();
-        } catch (NoSuchFileException none) {
-            return false;
-        }
+        return !BlockedUnits.list(unitDirectory).isEmpty();
     }
 
     private static boolean hasContent(Path file) throws IOException {

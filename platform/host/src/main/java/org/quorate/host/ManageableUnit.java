@@ -37,21 +37,20 @@ public final class ManageableUnit {
     /**
      * Returns why the HA manager cannot manage a unit, or nothing if it can.
      *
-     * @param unit the unit's name; without a type, it means a service, as it does for systemctl
+     * @param unit the unit's full name, such as {@code nginx.service}
      */
     public static Optional<String> problem(String unit) {
-        String name = fullName(unit);
-        if (name.length() > MAX_LENGTH) {
+        if (unit.length() > MAX_LENGTH) {
             return Optional.of("the name of a unit may have at most " + MAX_LENGTH + " characters");
         }
-        if (!NAME.matcher(name).matches()) {
+        if (!NAME.matcher(unit).matches()) {
             return Optional.of("'" + unit + "' is not the name of a unit; a name begins with a letter, a digit or '_',"
                     + " and may also contain ':', '.', '-', '\\' and '@'");
         }
-        if (!name.endsWith(SUFFIX)) {
-            return Optional.of("'" + unit + "' is not a service, and only services can be HA resources");
+        if (!unit.endsWith(SUFFIX)) {
+            return Optional.of("'" + unit + "' does not end in .service, and only services can be HA resources");
         }
-        String stem = name.substring(0, name.length() - SUFFIX.length());
+        String stem = unit.substring(0, unit.length() - SUFFIX.length());
         if (stem.indexOf('@') == stem.length() - 1) {
             return Optional.of("'" + unit + "' is a template; name an instance, such as '" + stem + "main.service'");
         }
@@ -60,12 +59,5 @@ public final class ManageableUnit {
                     "'" + unit + "' cannot be an HA resource, because the HA manager needs it on every node");
         }
         return Optional.empty();
-    }
-
-    /** Returns the name with its type, as systemctl completes it: {@code nginx} becomes {@code nginx.service}. */
-    public static String fullName(String unit) {
-        return unit.matches("(?s).*\\.(service|socket|target|device|mount|automount|swap|timer|path|slice|scope)")
-                ? unit
-                : unit + SUFFIX;
     }
 }

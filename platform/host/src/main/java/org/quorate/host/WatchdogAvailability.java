@@ -56,13 +56,22 @@ public final class WatchdogAvailability {
         return ofThisMachine().unstoppable();
     }
 
+    /** Returns whether a multiplexer listens on the socket with this absolute path. */
+    public static boolean isServed(Path socket) throws IOException {
+        return Files.exists(socket) && ofThisMachine().hasListener(socket);
+    }
+
+    private boolean hasListener(Path socket) throws IOException {
+        return read(Path.of("/proc/net/unix")).lines().anyMatch(line -> line.endsWith(" " + socket));
+    }
+
     private static WatchdogAvailability ofThisMachine() {
         return new WatchdogAvailability(Path.of("/"), WatchdogAvailability::modprobeFinds);
     }
 
     Optional<String> examine() {
         try {
-            if (read(Path.of("/proc/net/unix")).lines().anyMatch(line -> line.endsWith(" " + SOCKET))) {
+            if (hasListener(SOCKET)) {
                 return Optional.empty();
             }
             if (!Files.exists(resolve(DEVICE))) {

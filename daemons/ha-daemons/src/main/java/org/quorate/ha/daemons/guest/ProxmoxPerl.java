@@ -1,0 +1,120 @@
+package org.quorate.ha.daemons.guest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.quorate.host.Subprocess;
+
+/** Runs the script {@code proxmox.pl}, whose head lists its commands. Any thread may call it. */
+public final class ProxmoxPerl {
+    /** The directory below which Proxmox VE installs its modules. */
+    public static final Path MODULES = Path.of("/usr/share/perl5");
+
+    private static final Duration NOTIFY_TIME = Duration.ofSeconds(60);
+
+    /** This is short, because the LRM may be waiting, and has a watchdog to update. */
+    private static final Duration STATUS_TIME = Duration.ofSeconds(10);
+
+    /** How long the last output is awaited. A guest that has inherited the pipe can keep it open forever. */
+    private static final Duration DRAIN_TIME = Duration.ofSeconds(2);
+
+    private final Path modules;
+
+    /** The script is read at once, because an upgrade may replace the jar. */
+    private final String script;
+
+    public ProxmoxPerl(Path modules) {
+        this.modules = modules;
+        try (InputStream in = Objects.requireNonNull(ProxmoxPerl.class.getResourceAsStream("proxmox.pl"))) {
+            // Only ASCII is certain to survive as an argument in every locale, and only a comment has anything else.
+            script = new String(in.readAllBytes(), UTF_8).replaceAll("\\P{ASCII}", "");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns whether Proxmox's notification system is installed. */
+    public boolean canNotify() {
+        return has("PVE/Notify.pm");
+    }
+
+    boolean has(String moduleFile) {
+        return Files.exists(modules.resolve(moduleFile));
+    }
+
+    /** Returns QEMU's own status of a VM, such as {@code running}. */
+    String qemuStatus(String id) throws IOException {
+        return query(List.of("state", id), "", STATUS_TIME);
+    }
+
+    /**
+     * Sends a notification with the template {@code fencing} (spec 75 §12), and waits for at most 60 s.
+     *
+     * @param templateData the variables of the template, as a JSON object
+     */
+    public void notifyOfFencing(String failedNode, String templateData) throws IOException {
+        query(List.of("notify", failedNode), templateData, NOTIFY_TIME);
+    }
+
+    /** Runs a command, and returns what it prints. */
+    private String query(List<String> arguments, String input, Duration limit) throws IOException {
+        Subprocess.ProcessResult result;
+        try {
+            result = Subprocess.run(builder(arguments), input.getBytes(UTF_8), limit);
+        } catch (Subprocess.TimedOutException e) {
+            throw new IOException("Proxmox VE did not answer within " + limit.toSeconds() + " s", e);
+        }
+        if (result.status() != 0) {
+            throw new IOException(result.errors());
+        }
+        return new String(result.output(), UTF_8).strip();
+    }
+
+    /** Runs a guest's task without a time limit, because a migration can take hours, and passes on each line of output. */
+    void runTask(List<String> arguments, Consumer<String> progress) throws IOException {
+        Process process = builder(arguments).redirectErrorStream(true).start();
+        process.getOutputStream().close();
+        AtomicReference<String> lastLine = new AtomicReference<>("no output");
+        Thread reader = Thread.ofPlatform().daemon().name("guest-task").start(() -> {
+            try (BufferedReader output = process.inputReader(UTF_8)) {
+                for (String line = output.readLine(); line != null; line = output.readLine()) {
+                    lastLine.set(line);
+                    progress.accept(line);
+                }
+            } catch (IOException e) {
+                progress.accept("cannot read the output of the task: " + e.getMessage());
+            }
+        });
+        try {
+            int status = process.waitFor();
+            reader.join(DRAIN_TIME);
+            if (status != 0) {
+                throw new IOException("the task failed with status " + status + ": " + lastLine.get());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the wait for the task was interrupted");
+        }
+    }
+
+    private ProcessBuilder builder(List<String> arguments) {
+        List<String> words = new ArrayList<>(List.of("/usr/bin/perl", "-I", modules.toString(), "-e", script, "--"));
+        words.addAll(arguments);
+        ProcessBuilder builder = Subprocess.builder(words);
+        builder.environment().put("PATH", "/sbin:/bin:/usr/sbin:/usr/bin");
+        builder.environment().remove("MALLOC_ARENA_MAX");
+        return builder;
+    }
+}

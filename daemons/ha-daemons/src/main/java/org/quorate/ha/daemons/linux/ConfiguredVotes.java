@@ -1,0 +1,116 @@
+package org.quorate.ha.daemons.linux;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.client.VoteInfo;
+import org.quorate.config.file.ConfDocument;
+import org.quorate.config.file.ConfSyntaxException;
+import org.quorate.ha.HaException;
+import org.quorate.ha.spi.VoteStatus;
+import org.quorate.ha.status.QuorumRelaxation;
+
+/** The votes as they are configured. Unlike votequorum's own numbers, no command changes these at run time. */
+final class ConfiguredVotes {
+    private static final String NODE = "nodelist.node.";
+
+    private final Map<String, String> keys;
+
+    /**
+     * Takes the votes from a configuration.
+     *
+     * @param keys the values by their names in cmap
+     */
+    ConfiguredVotes(Map<String, String> keys) {
+        this.keys = keys;
+    }
+
+    static ConfiguredVotes parse(String corosyncConf) {
+        ConfDocument.Section root;
+        try {
+            root = ConfDocument.parse("corosync.conf", SurrogateEscape.encode(corosyncConf))
+                    .root();
+        } catch (ConfSyntaxException e) {
+            throw new HaException(e.text(), e);
+        }
+        Map<String, String> keys = new HashMap<>();
+        root.sections("quorum").forEach(section -> flatten(section, "quorum.", keys));
+        List<ConfDocument.Section> nodes = root.sections("nodelist").stream()
+                .flatMap(list -> list.sections("node").stream())
+                .toList();
+        for (int i = 0; i < nodes.size(); i++) {
+            flatten(nodes.get(i), NODE + i + '.', keys);
+        }
+        return new ConfiguredVotes(keys);
+    }
+
+    private static void flatten(ConfDocument.Section section, String prefix, Map<String, String> keys) {
+        for (ConfDocument.Item item : section.items()) {
+            if (item instanceof ConfDocument.Entry entry) {
+                keys.put(prefix + entry.key(), entry.value());
+            } else if (item instanceof ConfDocument.Section inner) {
+                flatten(inner, prefix + inner.name() + '.', keys);
+            }
+        }
+    }
+
+    /**
+     * Compares what votequorum reports with the configuration.
+     *
+     * @param members the ids of the nodes in the ring
+     */
+    VoteStatus judge(Collection<Integer> members, VoteInfo reported) {
+        long configured = 0;
+        long present = 0;
+        List<String> nodes = keys.keySet().stream()
+                .filter(key -> key.startsWith(NODE) && key.endsWith(".nodeid"))
+                .map(key -> key.substring(0, key.length() - "nodeid".length()))
+                .toList();
+        if (nodes.isEmpty()) {
+            throw new HaException("corosync.conf lists no node with a nodeid");
+        }
+        for (String node : nodes) {
+            long votes = number(node + "quorum_votes", 1);
+            configured += votes;
+            present += members.contains((int) number(node + "nodeid", 0)) ? votes : 0;
+        }
+        if (keys.containsKey("quorum.device.model")) {
+            boolean isLastManStanding = "lms".equals(keys.get("quorum.device.net.algorithm"));
+            long usual = Math.max(reported.deviceVotes(), isLastManStanding ? nodes.size() - 1 : 1);
+            long votes = number("quorum.device.votes", usual);
+            configured += votes;
+            present += reported.flags().contains(VoteInfo.Flag.DEVICE_CAST_VOTE) ? votes : 0;
+        }
+        // Raising a member's votes at run time lowers the quorum just as 'pvecm expected' does.
+        long surplus = Math.max(0, reported.totalVotes() - present);
+        boolean isLowered = 2 * (reported.quorum() - surplus) <= configured;
+        return new VoteStatus(
+                configured, Math.min(present, reported.totalVotes()), relaxation(reported.flags(), isLowered));
+    }
+
+    /** An option counts if it is in the file or in force, because the two differ until corosync has restarted. */
+    private QuorumRelaxation relaxation(Set<VoteInfo.Flag> flags, boolean isLowered) {
+        if (flags.contains(VoteInfo.Flag.TWO_NODE) || number("quorum.two_node", 0) != 0) {
+            return QuorumRelaxation.TWO_NODE;
+        }
+        if (flags.contains(VoteInfo.Flag.LAST_MAN_STANDING) || number("quorum.last_man_standing", 0) != 0) {
+            return QuorumRelaxation.LAST_MAN_STANDING;
+        }
+        if (flags.contains(VoteInfo.Flag.ALLOW_DOWNSCALE) || number("quorum.allow_downscale", 0) != 0) {
+            return QuorumRelaxation.ALLOW_DOWNSCALE;
+        }
+        return isLowered ? QuorumRelaxation.LOWERED_EXPECTED_VOTES : QuorumRelaxation.NONE;
+    }
+
+    private long number(String key, long absent) {
+        String value = keys.get(key);
+        try {
+            return value == null ? absent : Integer.toUnsignedLong(Integer.parseUnsignedInt(value));
+        } catch (NumberFormatException e) {
+            throw new HaException("corosync.conf: " + key + " is '" + value + "', which is not a number", e);
+        }
+    }
+}

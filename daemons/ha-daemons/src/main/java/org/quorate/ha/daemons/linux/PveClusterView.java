@@ -1,0 +1,144 @@
+package org.quorate.ha.daemons.linux;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.quorate.client.Cluster;
+import org.quorate.ha.HaException;
+import org.quorate.ha.spi.ClusterFileSystem;
+import org.quorate.ha.spi.ClusterView;
+import org.quorate.ha.spi.LoadFigures;
+import org.quorate.ha.spi.VoteStatus;
+import org.quorate.ha.status.QuorumRelaxation;
+
+/** The cluster as the generated files of pmxcfs and votequorum show it. It needs nothing that only Quorate's daemons offer. */
+public final class PveClusterView implements ClusterView {
+    private static final String COROSYNC_CONF = "corosync.conf";
+
+    private final String node;
+    private final ClusterFileSystem files;
+    private final BooleanSupplier quorate;
+    private final Supplier<Cluster> connector;
+    private final StatusService status;
+
+    // The LRM's workers read these too.
+    private volatile SortedMap<String, Boolean> members = Collections.emptySortedMap();
+    private volatile Map<String, String> guestHomes = Map.of();
+
+    /**
+     * Creates a view that knows no node until it is refreshed.
+     *
+     * @param quorate tells whether the file system has quorum
+     * @param connector opens a new connection to the cluster daemon
+     */
+    public PveClusterView(
+            String node,
+            ClusterFileSystem files,
+            BooleanSupplier quorate,
+            Supplier<Cluster> connector,
+            StatusService status) {
+        this.node = node;
+        this.files = files;
+        this.quorate = quorate;
+        this.connector = connector;
+        this.status = status;
+    }
+
+    @Override
+    public String localNode() {
+        return node;
+    }
+
+    @Override
+    public void refresh() {
+        SortedMap<String, Boolean> nodes = new TreeMap<>();
+        nodeList()
+                .properties()
+                .forEach(entry -> nodes.put(
+                        entry.getKey(), entry.getValue().path("online").asInt() != 0));
+        if (nodes.isEmpty()) {
+            nodes.put(node, true);
+        }
+        SortedMap<String, String> homes = new TreeMap<>();
+        for (Map.Entry<String, JsonNode> guest :
+                generated(".vmlist").path("ids").properties()) {
+            String type = guest.getValue().path("type").asText().equals("qemu") ? "vm:" : "ct:";
+            homes.put(type + guest.getKey(), guest.getValue().path("node").asText());
+        }
+        members = Collections.unmodifiableSortedMap(nodes);
+        guestHomes = Collections.unmodifiableMap(homes);
+    }
+
+    /** Returns the nodes of the cluster, which are none on a machine that is in no cluster. */
+    private JsonNode nodeList() {
+        JsonNode document = generated(".members");
+        String name = document.path("nodename").asText();
+        if (!name.equals(node)) {
+            throw new HaException("the cluster file system calls this node '" + name + "' and not '" + node
+                    + "'; restart pve-cluster and quorate-ha after a change of the host name");
+        }
+        JsonNode list = document.path("nodelist");
+        // In local mode the file system is writable, but its locks mean nothing to the other nodes.
+        if (list.isEmpty() && files.modificationTime(COROSYNC_CONF).isPresent()) {
+            throw new HaException("the cluster file system is in local mode, or has not reached corosync yet");
+        }
+        return list;
+    }
+
+    private JsonNode generated(String name) {
+        return JsonDocuments.object(name, files.read(name).orElseThrow(() -> new HaException(name + " is missing")));
+    }
+
+    @Override
+    public boolean isQuorate() {
+        try {
+            // This fails in local mode, where the file system claims to have quorum.
+            JsonNode _ = nodeList();
+            return quorate.getAsBoolean();
+        } catch (HaException unknown) {
+            return false;
+        }
+    }
+
+    @Override
+    public SortedMap<String, Boolean> members() {
+        return members;
+    }
+
+    @Override
+    public Map<String, String> guestHomes() {
+        return guestHomes;
+    }
+
+    @Override
+    public VoteStatus votes() {
+        if (nodeList().isEmpty()) {
+            return new VoteStatus(1, 1, QuorumRelaxation.NONE);
+        }
+        return VoteQuery.run(connector, files.read(COROSYNC_CONF));
+    }
+
+    @Override
+    public Optional<String> version(String of) {
+        return status.nodeValue(of, "kv/version-info")
+                .map(text -> JsonDocuments.object("version-info of " + of, text)
+                        .path("version")
+                        .asText())
+                .filter(version -> !version.isEmpty());
+    }
+
+    @Override
+    public LoadFigures loadFigures(String scheduler) {
+        LoadReader reader = new LoadReader(files.read(".rrd").orElse(""), members.keySet(), guestHomes);
+        return switch (scheduler) {
+            case "static" -> reader.configured(status);
+            case "dynamic" -> reader.measured();
+            default -> new LoadFigures(Map.of(), Map.of(), reader.runningGuests());
+        };
+    }
+}

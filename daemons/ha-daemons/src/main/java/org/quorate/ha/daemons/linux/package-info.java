@@ -1,0 +1,5 @@
+/** Connects the HA manager to the cluster file system, the votes, the clocks and the watchdog multiplexer of a real node. */
+@NullMarked
+package org.quorate.ha.daemons.linux;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,87 @@
+# Calls the Perl interface of Proxmox VE for the HA manager (spec 75 §11). 'qm' and 'pct' would only call the manager back.
+#   start   TYPE NODE ID
+#   stop    TYPE NODE ID SECONDS          0 seconds means a hard stop
+#   migrate TYPE NODE ID TARGET ONLINE
+#   state   ID                            prints QEMU's own status of a VM
+#   notify  HOST                          reads the data of the template 'fencing' from standard input, as JSON
+use strict;
+use warnings;
+use POSIX qw(WNOHANG);
+
+$| = 1;
+
+sub load {
+    my ($module) = @_;
+    (my $file = "$module.pm") =~ s{::}{/}g;
+    eval { require $file } or do {
+        die "the Perl module $module is not installed; vm: and ct: resources need Proxmox VE\n" if $@ =~ /^Can't locate \Q$file\E /;
+        die $@;
+    };
+    return $module;
+}
+
+# The guests' code acts, instead of asking the manager, only in an environment of the type 'ha'.
+sub enter_environment {
+    my $environment = load('PVE::RPCEnvironment')->init('ha');
+    $environment->init_request();
+    $environment->set_user('root@pam');
+    load('PVE::Cluster');
+    PVE::Cluster::cfs_update();
+}
+
+# The start time tells the task from a later process with the same pid.
+sub task_runs {
+    my ($pid, $started) = @_;
+    waitpid($pid, WNOHANG);
+    open(my $file, '<', "/proc/$pid/stat") or return 0;
+    my $line = <$file> // return 0;
+    my @fields = split ' ', $line =~ s/.*\) //sr;
+    return $fields[0] ne 'Z' && $fields[19] == $started;
+}
+
+# The task's outcome is not read, because the manager judges by what runs afterwards.
+sub await_task {
+    my ($upid) = @_;
+    my ($pid, $started) = ($upid // '') =~ /^UPID:[^:]+:([0-9A-Fa-f]+):([0-9A-Fa-f]+):/
+        or die "Proxmox VE returned no task id, but '" . ($upid // '') . "'\n";
+    for (my $tenths = 1; task_runs(hex $pid, hex $started); $tenths++) {
+        print "Task '$upid' still active, waiting\n" if $tenths % 50 == 0;
+        select(undef, undef, undef, 0.1);
+    }
+}
+
+sub guest_task {
+    my ($operation, $type, $node, $id, @rest) = @_;
+    my $is_vm = $type eq 'vm';
+    my %parameters = (node => $node, vmid => $id);
+    my ($module, $handler) = ($is_vm ? 'PVE::API2::Qemu' : 'PVE::API2::LXC::Status', 'vm_start');
+    if ($operation eq 'stop') {
+        my ($seconds) = @rest;
+        $handler = $seconds ? 'vm_shutdown' : 'vm_stop';
+        $parameters{timeout} = $seconds if $seconds;
+        $parameters{forceStop} = 1 if $seconds && $is_vm;
+    } elsif ($operation eq 'migrate') {
+        my ($target, $online) = @rest;
+        $handler = 'migrate_vm';
+        $module = 'PVE::API2::LXC' if !$is_vm;
+        %parameters = (%parameters, target => $target, $is_vm ? (online => $online, force => 1, 'with-local-disks' => 1) : (online => 0));
+    }
+    load($module);
+    enter_environment();
+    await_task($module->$handler(\%parameters));
+}
+
+my ($operation, @arguments) = @ARGV;
+if ($operation eq 'state') {
+    load('PVE::QemuServer::Monitor');
+    print PVE::QemuServer::Monitor::mon_cmd($arguments[0], 'query-status')->{status}, "\n";
+} elsif ($operation eq 'notify') {
+    load($_) for qw(JSON::PP PVE::Cluster PVE::Notify);
+    my $data = JSON::PP::decode_json(do { local $/; <STDIN> });
+    PVE::Cluster::cfs_update();
+    my $common = PVE::Notify->can('common_template_data');
+    PVE::Notify::error('fencing', { $common ? %{ $common->() } : (), %$data }, { type => 'fencing', hostname => $arguments[0] });
+} else {
+    guest_task($operation, @arguments);
+}
+exit 0;

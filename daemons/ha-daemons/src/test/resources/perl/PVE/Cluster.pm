@@ -1,0 +1,3 @@
+package PVE::Cluster;
+sub cfs_update { }
+1;
