@@ -12,6 +12,7 @@ import org.quorate.diagnosis.gather.NodeFactsCollector;
 import org.quorate.diagnosis.gather.NodePaths;
 import org.quorate.diagnosis.gather.RealClusterFactsCollector;
 import org.quorate.host.ApiSettings;
+import org.quorate.host.HaAutostart;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.api.NodeReconciler;
@@ -61,7 +62,9 @@ public final class ApiService {
                 listeners::whenResponsive, failure -> log.warn("cannot notify the watchdog: " + failure.getMessage()));
         // This runs in its own thread, because it hangs when /etc/pve hangs, and the listeners must keep working.
         Thread chores = Thread.ofPlatform().daemon().name("upkeep").start(() -> keepUp(nodeReconciler, log));
-        while (chores.isAlive()) {
+        // This has its own thread too, because other background work can take minutes.
+        Thread haStart = Thread.ofPlatform().daemon().name("ha-autostart").start(() -> startHaWhenNeeded(log));
+        while (chores.isAlive() && haStart.isAlive()) {
             listeners.update(settings.get());
             LinuxManagedHost.INSTANCE.time().pause(PAUSE);
         }
@@ -79,6 +82,26 @@ public final class ApiService {
         ClusterFactsCollector forViewers =
                 new RealClusterFactsCollector(collector, RealClusterFactsCollector.Reach.HTTPS);
         return new HttpsListeners(log, nodes, RouteTables.withApi(machine, forViewers, own));
+    }
+
+    private static void startHaWhenNeeded(OperatorConsole log) {
+        String reported = "";
+        while (true) {
+            try {
+                LinuxManagedHost.INSTANCE.time().pause(PAUSE);
+                HaAutostart.startIfNeeded();
+                reported = "";
+            } catch (InterruptedIOException e) {
+                log.warn("the wait for HA resources was interrupted; the service exits");
+                return;
+            } catch (IOException e) {
+                String text = "starting " + HaAutostart.UNIT + " failed and will be retried: " + e.getMessage();
+                if (!text.equals(reported)) {
+                    log.warn(text);
+                }
+                reported = text;
+            }
+        }
     }
 
     private static void keepUp(NodeReconciler nodeReconciler, OperatorConsole log) {
