@@ -6,7 +6,11 @@ module org.quorate.ha {
 
     exports org.quorate.ha;
     exports org.quorate.ha.config;
+    exports org.quorate.ha.crm;
     exports org.quorate.ha.history;
+    exports org.quorate.ha.lrm;
+    exports org.quorate.ha.placement;
+    exports org.quorate.ha.plan;
     exports org.quorate.ha.spi;
     exports org.quorate.ha.status;
     exports org.quorate.ha.store;

@@ -274,6 +274,9 @@ public final class PveStore implements HaStore {
 
     @Override
     public void moveGuest(String sid, String from, String to) {
+        if (from.equals(to)) {
+            return;
+        }
         createDirectories(guestDirectory(sid, to));
         try {
             files.rename(guestPath(sid, from), guestPath(sid, to));

@@ -1,0 +1,292 @@
+package org.quorate.ha.crm;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.quorate.ha.HaException;
+import org.quorate.ha.HaTimes;
+import org.quorate.ha.Keyword;
+import org.quorate.ha.fencing.LockWatch;
+import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.HaEvent;
+import org.quorate.ha.spi.HaLog;
+import org.quorate.ha.spi.Locks;
+import org.quorate.ha.status.Disarm;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.NodeState;
+
+/**
+ * The cluster resource manager of one node (spec 75 §3). Every node has one, and the one with the manager lock is the master. All methods
+ * must be called on one thread.
+ */
+public final class Crm {
+    private static final int MAX_IDLE_ROUNDS = 90;
+
+    private enum State implements Keyword {
+        STARTUP,
+        WAIT_FOR_QUORUM,
+        SLAVE,
+        MASTER,
+        LOST_MANAGER_LOCK
+    }
+
+    /** What the files say at the start of a round. */
+    private enum Demand {
+        UNHEALTHY,
+        /** There is nothing to manage or to clean up. */
+        NONE,
+        /** There is no resource and no service, but something is left to clean up. */
+        CLEANUP,
+        /** There is no resource, and the master that is recorded will remove the rest. */
+        OTHER_MASTER,
+        WORK
+    }
+
+    private final HaEnvironment env;
+    private final HaLog log;
+    private final LockWatch lockWatch;
+    private final PartitionAuthority authority;
+    private final ManagerLock lock;
+    private State state = State.STARTUP;
+    private Demand demand = Demand.UNHEALTHY;
+    private @Nullable Master master;
+    private int idleRounds;
+    private boolean disarmed;
+    private boolean exitRequested;
+    private boolean ended;
+
+    public Crm(HaEnvironment env) {
+        this.env = env;
+        log = env.log();
+        lockWatch = new LockWatch(env);
+        authority = new PartitionAuthority(env);
+        lock = new ManagerLock(env, lockWatch);
+        enter(State.WAIT_FOR_QUORUM);
+    }
+
+    /** Asks the CRM to end in its next round. */
+    public void requestExit() {
+        if (!exitRequested) {
+            log.info("server received shutdown request");
+        }
+        exitRequested = true;
+    }
+
+    /** Returns whether the CRM has ended. It then gets no further round. */
+    public boolean hasEnded() {
+        return ended;
+    }
+
+    /** Returns whether the last round found a working cluster that needs no CRM on this node. */
+    public boolean isIdle() {
+        return state == State.WAIT_FOR_QUORUM && (demand == Demand.NONE || demand == Demand.OTHER_MASTER);
+    }
+
+    /** Does one round, and returns the milliseconds to wait before the next one. */
+    public long round() {
+        long start = env.clock().monotonicMillis();
+        boolean refreshed = env.refresh();
+        if (refreshed && env.isSafe()) {
+            observe();
+        }
+        demand = readDemand(refreshed);
+        changeState();
+        work(refreshed);
+        long elapsed = env.clock().monotonicMillis() - start;
+        if (elapsed > 3 * HaTimes.ROUND) {
+            log.warn("loop took too long (" + elapsed / 1000 + " seconds)");
+        }
+        return Math.max(0, (state == State.MASTER ? HaTimes.ROUND : HaTimes.IDLE_ROUND) - elapsed);
+    }
+
+    /** Every CRM times the locks, so that a new master need not start from zero. */
+    private void observe() {
+        authority.notePresentNodes();
+        SortedMap<String, Boolean> members = env.view().members();
+        try {
+            lockWatch.observe(Locks.MASTER);
+            members.keySet().forEach(node -> lockWatch.observe(Locks.agent(node)));
+            if (state == State.MASTER) {
+                SortedSet<String> returned =
+                        new TreeSet<>(env.store().readConfirmations().keySet());
+                returned.removeIf(node -> !members.getOrDefault(node, false));
+                if (!returned.isEmpty() && env.view().isQuorate()) {
+                    env.store().removeConfirmations(returned);
+                }
+            }
+        } catch (HaException failure) {
+            log.warn("unable to check the locks and the confirmations of other nodes - " + failure.getMessage());
+        }
+    }
+
+    private Demand readDemand(boolean refreshed) {
+        String reading = "manager status";
+        try {
+            ManagerStatus status = env.store().readManagerStatus();
+            if (!env.view().isQuorate() || !refreshed || (status.hasServiceInFence(env.node()) && expectsReset())) {
+                return Demand.UNHEALTHY;
+            }
+            reading = "service config";
+            return env.store().readResources().bySid().isEmpty() ? demandWithoutResources(status) : Demand.WORK;
+        } catch (HaException failure) {
+            log.error("could not read " + reading + ": " + failure.getMessage());
+            return Demand.UNHEALTHY;
+        }
+    }
+
+    private boolean expectsReset() {
+        GuardReport guard = env.isSafe() ? env.store().readLrmStatus(env.node()).guard() : null;
+        return guard == null || guard.state() != GuardState.RELEASED;
+    }
+
+    private Demand demandWithoutResources(ManagerStatus status) {
+        String recorded = status.masterNode;
+        if (state != State.MASTER && recorded != null && !recorded.equals(env.node()) && status.isOnline(recorded)) {
+            return Demand.OTHER_MASTER;
+        }
+        if (!status.services.isEmpty() || status.disarm != null) {
+            return Demand.WORK;
+        }
+        boolean staleMaintenance = status.nodes.keySet().stream()
+                .anyMatch(
+                        node -> status.stateOf(node) == NodeState.MAINTENANCE && !status.isMaintenanceRequested(node));
+        return staleMaintenance || env.store().hasCommands() ? Demand.CLEANUP : Demand.NONE;
+    }
+
+    private void changeState() {
+        if (state == State.MASTER) {
+            stayMaster();
+        } else if (demand != Demand.WORK && demand != Demand.CLEANUP) {
+            enter(State.WAIT_FOR_QUORUM);
+        } else if (env.isSafe() && (exitRequested || !env.watchdog().isAvailable())) {
+            enter(State.SLAVE);
+        } else if (lock.take() != Locks.Outcome.REFUSED) {
+            becomeMaster();
+        } else {
+            enter(State.SLAVE);
+        }
+    }
+
+    private void becomeMaster() {
+        try {
+            guardUnlessDisarmed();
+            enter(State.MASTER);
+            master = new Master(env, lockWatch, authority);
+            env.event(HaEvent.Kind.BECAME_MASTER, "", env.node(), "Node " + env.node() + " is now the HA master.");
+        } catch (HaException failure) {
+            log.error("unable to become master - " + failure.getMessage());
+            lock.release();
+            lock.unguard();
+            enter(State.SLAVE);
+        }
+    }
+
+    private void stayMaster() {
+        Locks.Outcome outcome = lock.take();
+        // If the lock was free in between, another master may have outdated what this one remembers.
+        if (outcome == Locks.Outcome.REFUSED || (outcome == Locks.Outcome.ACQUIRED && env.isSafe())) {
+            enter(State.LOST_MANAGER_LOCK);
+            return;
+        }
+        try {
+            guardUnlessDisarmed();
+        } catch (HaException failure) {
+            log.error("unable to open the watchdog - " + failure.getMessage());
+            lock.release();
+            enter(State.LOST_MANAGER_LOCK);
+            return;
+        }
+        idleRounds = demand == Demand.NONE || demand == Demand.CLEANUP ? idleRounds + 1 : 0;
+        if (idleRounds > MAX_IDLE_ROUNDS) {
+            idleRounds = 0;
+            log.info("cluster had no service configured for " + MAX_IDLE_ROUNDS + " rounds, going idle.");
+            lock.release();
+            lock.unguard();
+            enter(State.WAIT_FOR_QUORUM);
+        }
+    }
+
+    private void guardUnlessDisarmed() {
+        if (lock.isGuarded()) {
+            return;
+        }
+        if (!disarmed && isRecordedAsDisarmed()) {
+            log.info("taking over as disarmed master, skipping watchdog");
+            disarmed = true;
+        }
+        // Under the safe policy, no round that can assign services runs without the watchdog, not even the one that
+        // arms HA again.
+        if (!disarmed || (env.isSafe() && (env.store().hasCommands() || !isRecordedAsDisarmed()))) {
+            lock.guard();
+        }
+    }
+
+    private boolean isRecordedAsDisarmed() {
+        try {
+            Disarm disarm = env.store().readManagerStatus().disarm;
+            return disarm != null && disarm.complete();
+        } catch (HaException unreadable) {
+            // The round has reported this already. In doubt the watchdog is opened.
+            return false;
+        }
+    }
+
+    private void work(boolean refreshed) {
+        if (state == State.LOST_MANAGER_LOCK) {
+            lock.unguard();
+            env.event(
+                    HaEvent.Kind.LOST_MASTER,
+                    "",
+                    env.node(),
+                    "Node " + env.node() + " has lost the manager lock, and is no longer the HA master.");
+            if (!exitRequested) {
+                enter(State.WAIT_FOR_QUORUM);
+            }
+        } else if (state == State.MASTER && exitRequested) {
+            lock.unguard();
+            log.info("voluntary release CRM lock");
+            if (!lock.release()) {
+                log.notice("CRM lock release failed, let the lock timeout");
+            }
+        } else if (state == State.MASTER && !refreshed) {
+            log.notice("temporary inconsistent cluster state (cfs restart?), skip round");
+        } else if (state == State.MASTER) {
+            manage(requireNonNull(master));
+        }
+        ended = exitRequested;
+    }
+
+    private void manage(Master present) {
+        try {
+            if (env.isSafe()) {
+                // Taking the lock may have waited for a new membership, or for the files of other nodes.
+                env.view().refresh();
+            }
+            present.round(lock.renewedAtMillis(), lock.isGuarded() || !env.isSafe());
+        } catch (HaException failure) {
+            log.error("got unexpected error - " + failure.getMessage());
+            return;
+        }
+        if (present.isFullyDisarmed() != disarmed) {
+            disarmed = present.isFullyDisarmed();
+            log.info(disarmed ? "HA stack fully disarmed, releasing CRM watchdog" : "re-arming HA stack");
+        }
+        if (disarmed) {
+            lock.unguard();
+        }
+    }
+
+    private void enter(State next) {
+        if (next != state) {
+            log.info("status change " + state.word() + " => " + next.word());
+            state = next;
+            master = null;
+        }
+    }
+}

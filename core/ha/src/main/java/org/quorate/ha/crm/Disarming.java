@@ -1,0 +1,125 @@
+package org.quorate.ha.crm;
+
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.quorate.base.log.Level;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.spi.HaEvent;
+import org.quorate.ha.spi.HaLog;
+import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.Disarm;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+
+/** Takes the cluster into and out of the state in which no watchdog is open (spec 75 §4.4). */
+final class Disarming {
+    private final Round round;
+    private final ManagerStatus status;
+    private final HaLog log;
+
+    Disarming(Round round) {
+        this.round = round;
+        status = round.status;
+        log = round.log;
+    }
+
+    void disarm(String line, String mode) {
+        if (status.disarm != null) {
+            log.notice("ignoring disarm-ha command - already in disarm state (" + status.disarm.state() + ")");
+            return;
+        }
+        log.info("got crm command: " + line);
+        status.disarm = new Disarm(mode, false);
+        if (status.disarm.ignoresServices()) {
+            status.services
+                    .keySet()
+                    .forEach(sid -> log.info("disarm: suspending HA tracking for service '" + sid + "'"));
+        }
+        round.env.event(
+                HaEvent.Kind.DISARM,
+                "",
+                round.env.node(),
+                "HA is being disarmed, with the resource mode " + mode + ".");
+    }
+
+    void arm(String line) {
+        Disarm disarm = status.disarm;
+        if (disarm == null) {
+            log.notice("ignoring arm-ha command - HA stack is not disarmed");
+            return;
+        }
+        log.info("got crm command: " + line);
+        if (disarm.ignoresServices()) {
+            // A unit may now run anywhere, so it is probed again like a new one.
+            status.services.keySet().removeIf(ServiceIds::isUnit);
+            status.services.forEach(this::resume);
+        }
+        status.disarm = null;
+        round.env.event(HaEvent.Kind.DISARM, "", round.env.node(), "HA is armed again.");
+    }
+
+    private void resume(String sid, ServiceEntry entry) {
+        String home = round.resource(sid).home();
+        if (home != null && !home.equals(entry.node)) {
+            log.info("service '" + sid + "': updating node '" + entry.node + "' => '" + home
+                    + "' (changed while disarmed)");
+            entry.node = home;
+        }
+        if (round.env.isSafe()) {
+            // Nothing that an LRM reported before says anything about what the operator did meanwhile.
+            entry.custody = Custody.UNKNOWN;
+            entry.running = false;
+            entry.uid = Round.newUid(round.env);
+        }
+    }
+
+    /** Returns the services that must settle before the cluster is disarmed. */
+    SortedSet<String> deferringServices() {
+        SortedSet<String> deferring = new TreeSet<>();
+        status.services.forEach((sid, entry) -> {
+            boolean fenced = entry.state == ServiceState.FENCE || entry.state == ServiceState.RECOVERY;
+            // A move for a start must end too: its LRM may be carrying it out, and the result would be lost.
+            boolean moving =
+                    entry.state.isMove() && (entry.state != ServiceState.REQUEST_START_BALANCE || round.env.isSafe());
+            if (fenced || moving) {
+                log.log(
+                        fenced ? Level.WARNING : Level.INFO,
+                        "deferring disarm - service '" + sid + "' is in '" + entry.state.word() + "' state");
+                deferring.add(sid);
+            }
+        });
+        return deferring;
+    }
+
+    /** Suspends all services, and returns whether all LRMs have released their watchdogs. */
+    boolean advance(Disarm disarm) {
+        status.services.values().removeIf(entry -> entry.custody == Custody.PROBING);
+        status.services.forEach((sid, entry) -> {
+            if (disarm.ignoresServices()) {
+                strip(entry);
+                entry.custody = Custody.UNKNOWN;
+            } else if (entry.state != ServiceState.FREEZE && entry.state != ServiceState.ERROR) {
+                log.info("disarm: freezing service '" + sid + "' (was '" + entry.state.word() + "')");
+                strip(entry);
+                entry.state = ServiceState.FREEZE;
+                entry.uid = Round.newUid(round.env);
+            }
+        });
+        boolean allReleased = status.nodes.keySet().stream()
+                .filter(status::isOnline)
+                .allMatch(node -> round.reports.modeOf(node) == LrmMode.DISARM);
+        if (allReleased && !disarm.complete()) {
+            log.info("all LRMs disarmed, HA stack is now fully disarmed");
+            status.disarm = new Disarm(disarm.mode(), true);
+        }
+        return allReleased || disarm.complete();
+    }
+
+    private static void strip(ServiceEntry entry) {
+        entry.clearParameters();
+        entry.failedNodes = List.of();
+    }
+}

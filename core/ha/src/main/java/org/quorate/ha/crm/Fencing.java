@@ -1,0 +1,151 @@
+package org.quorate.ha.crm;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.ha.HaException;
+import org.quorate.ha.fencing.TakeoverJudge;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.HaEvent;
+import org.quorate.ha.spi.Locks;
+import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.FenceWait;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+
+/** Fences lost nodes, and hands their services over to recovery (spec 75 §4.2). Only the safe policy asks the judge. */
+final class Fencing {
+    /** The file system removes an expired lock just after it has refused a try. */
+    private static final long LOCK_REMOVAL_MILLIS = 200;
+
+    private final HaEnvironment env;
+    private final ManagerStatus status;
+    private final TakeoverJudge judge;
+    private final SortedMap<String, FenceWait> waiting = new TreeMap<>();
+
+    Fencing(HaEnvironment env, ManagerStatus status, TakeoverJudge judge) {
+        this.env = env;
+        this.status = status;
+        this.judge = judge;
+    }
+
+    SortedMap<String, FenceWait> waiting() {
+        return new TreeMap<>(waiting);
+    }
+
+    /**
+     * Tries each node that is to be fenced once, and returns whether anything has changed.
+     *
+     * @param asOfMillis when the master began its last renewal of its lock
+     */
+    boolean pass(Round round, long asOfMillis) {
+        boolean changed = false;
+        Map<String, Boolean> fenced = new HashMap<>();
+        for (Map.Entry<String, ServiceEntry> service : status.services.entrySet()) {
+            ServiceEntry entry = service.getValue();
+            if (entry.state == ServiceState.FENCE) {
+                if (fenced.computeIfAbsent(entry.node, node -> fence(round, node, asOfMillis))) {
+                    round.setCustody(entry, Custody.STOPPED);
+                    round.change(service.getKey(), entry, ServiceState.RECOVERY);
+                }
+                changed |= entry.state != ServiceState.FENCE;
+            }
+        }
+        for (String node : List.copyOf(status.nodes.keySet())) {
+            if (status.stateOf(node) == NodeState.FENCE && !fenced.containsKey(node)) {
+                env.log().notice("node '" + node + "' in fence state but no services to-fence! admin interference?!");
+                changed |= fence(round, node, asOfMillis);
+            }
+        }
+        return changed;
+    }
+
+    private boolean fence(Round round, String node, long asOfMillis) {
+        if (status.stateOf(node) != NodeState.FENCE) {
+            round.nodes.set(node, NodeState.FENCE);
+            env.log().notifyFencing(node, false, "Try to fence node '" + node + "'");
+            env.event(
+                    HaEvent.Kind.FENCE_REQUESTED,
+                    "",
+                    node,
+                    "Node " + node + " has been absent for a minute, and is being fenced.");
+        }
+        if (env.isSafe() && !isProven(round, node, asOfMillis)) {
+            return false;
+        }
+        if (!takeLock(node)) {
+            return false;
+        }
+        String success = "fencing: acknowledged - got agent lock for node '" + node + "'";
+        env.log().info(success);
+        end(round, node, NodeState.UNKNOWN);
+        env.log().notifyFencing(node, true, success);
+        env.event(HaEvent.Kind.FENCED, "", node, "Node " + node + " is fenced, so its services are recovered.");
+        return true;
+    }
+
+    private boolean takeLock(String node) {
+        if (env.locks().take(Locks.agent(node)) != Locks.Outcome.REFUSED) {
+            return true;
+        }
+        if (!env.isSafe()) {
+            return false;
+        }
+        env.clock().sleep(LOCK_REMOVAL_MILLIS);
+        return env.locks().take(Locks.agent(node)) != Locks.Outcome.REFUSED;
+    }
+
+    /** The lock is not touched without a proof, because a later master would take a held lock for a sign of a watchdog. */
+    private boolean isProven(Round round, String node, long asOfMillis) {
+        SortedMap<String, ServiceEntry> services = status.servicesOn(node);
+        services.values().removeIf(entry -> entry.state != ServiceState.FENCE);
+        Optional<FenceWait> obstacle;
+        try {
+            obstacle = judge.obstacle(node, services, asOfMillis);
+        } catch (HaException failure) {
+            env.log().error("unable to decide whether node '" + node + "' is fenced - " + failure.getMessage());
+            return false;
+        }
+        FenceWait wait = obstacle.orElse(FenceWait.TIMEOUT);
+        if (wait.needsProof() && env.view().members().getOrDefault(node, false)) {
+            withdraw(round, node, services);
+        } else if (waiting.put(node, wait) != wait && wait.needsProof()) {
+            String text = "The services of node " + node + " are not recovered, because " + wait.reason()
+                    + ". Bring the node back, or power it off and run 'ha-manager confirm-off " + node + "'.";
+            env.log().warn(text);
+            env.event(HaEvent.Kind.FENCE_WAITING, "", node, text);
+        }
+        return obstacle.isEmpty();
+    }
+
+    /** Leaves the services with a node that has come back. That is always safe, because no other node has been given them. */
+    private void withdraw(Round round, String node, SortedMap<String, ServiceEntry> services) {
+        env.log().notice("node '" + node + "' is back before it could be fenced, and keeps its services");
+        end(round, node, NodeState.ONLINE);
+        services.forEach((sid, entry) -> {
+            // A migration may have ended without the master learning of it.
+            String home = Objects.requireNonNullElse(round.resource(sid).home(), node);
+            if (!home.equals(node)) {
+                entry.custody = Custody.UNKNOWN;
+            }
+            round.changeOn(sid, entry, round.onward(sid), home);
+        });
+        env.event(
+                HaEvent.Kind.FENCE_WITHDRAWN,
+                "",
+                node,
+                "Node " + node + " came back before it could be fenced, and keeps its services.");
+    }
+
+    private void end(Round round, String node, NodeState state) {
+        round.nodes.set(node, state);
+        judge.requestEnded(node);
+        waiting.remove(node);
+    }
+}

@@ -1,0 +1,88 @@
+package org.quorate.ha.crm;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.quorate.ha.HaException;
+import org.quorate.ha.HaTimes;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.ServiceEntry;
+
+/** What the LRMs have written, as the master read it at the start of its round. */
+final class LrmReports {
+    private record Report(LrmStatus status, long changedAtMillis) {}
+
+    private final HaEnvironment env;
+    private final Map<String, Report> reports = new HashMap<>();
+    private final Map<String, Integer> exitCodes = new HashMap<>();
+    private long readAtMillis;
+
+    LrmReports(HaEnvironment env) {
+        this.env = env;
+    }
+
+    void read(Set<String> nodes) {
+        readAtMillis = env.clock().monotonicMillis();
+        reports.keySet().retainAll(nodes);
+        exitCodes.clear();
+        for (String node : nodes) {
+            LrmStatus status = readOne(node);
+            Report former = reports.get(node);
+            if (status.equals(LrmStatus.MISSING)
+                    && (former == null || !former.status().equals(status))) {
+                env.log().warn("unable to read file '/etc/pve/nodes/" + node + "/lrm_status'");
+            }
+            boolean unchanged = former != null && former.status().timestamp() == status.timestamp();
+            reports.put(
+                    node, new Report(status, former != null && unchanged ? former.changedAtMillis() : readAtMillis));
+            status.results().forEach((uid, result) -> exitCodes.put(uid, result.exitCode()));
+        }
+    }
+
+    private LrmStatus readOne(String node) {
+        try {
+            return env.store().readLrmStatus(node);
+        } catch (HaException failure) {
+            if (!env.isSafe()) {
+                throw failure;
+            }
+            // One damaged file must not stop the management of all other nodes.
+            env.log().warn("unable to read the status of the LRM of node '" + node + "' - " + failure.getMessage());
+            return LrmStatus.MISSING;
+        }
+    }
+
+    LrmStatus of(String node) {
+        Report report = reports.get(node);
+        return report == null ? LrmStatus.MISSING : report.status();
+    }
+
+    LrmMode modeOf(String node) {
+        return of(node).effectiveMode();
+    }
+
+    OptionalInt resultOf(ServiceEntry entry) {
+        Integer exitCode = exitCodes.get(entry.uid);
+        return exitCode == null ? OptionalInt.empty() : OptionalInt.of(exitCode);
+    }
+
+    /** Returns whether the node's LRM would start the service. Proxmox's master does not ask, and may strand a service there. */
+    boolean canHost(String sid, String node) {
+        if (!env.isSafe()) {
+            return true;
+        }
+        Report report = reports.get(node);
+        if (report == null
+                || report.status().effectiveMode() != LrmMode.ACTIVE
+                || readAtMillis - report.changedAtMillis() > HaTimes.FENCE_DELAY) {
+            return false;
+        }
+        GuardReport guard = report.status().guard();
+        return guard == null ? !ServiceIds.isUnit(sid) : guard.hasWatchdog();
+    }
+}

@@ -1,0 +1,105 @@
+package org.quorate.ha.crm;
+
+import java.util.OptionalLong;
+import org.quorate.ha.HaException;
+import org.quorate.ha.HaTimes;
+import org.quorate.ha.fencing.LockWatch;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.HaEvent;
+import org.quorate.ha.spi.Locks;
+
+/** The CRM's hold on the manager lock, and the watchdog that resets a master which hangs while it has the lock (spec 75 §3.1). */
+final class ManagerLock {
+    private static final int TRIES = 6;
+
+    private final HaEnvironment env;
+    private final LockWatch watch;
+    private OptionalLong ownStamp = OptionalLong.empty();
+    private long renewedAtMillis;
+    private boolean watchdogOpen;
+
+    ManagerLock(HaEnvironment env, LockWatch watch) {
+        this.env = env;
+        this.watch = watch;
+    }
+
+    /** Returns when the last successful try began. */
+    long renewedAtMillis() {
+        return renewedAtMillis;
+    }
+
+    boolean isGuarded() {
+        return watchdogOpen;
+    }
+
+    /** Tries for up to five seconds, and updates an open watchdog on success. */
+    Locks.Outcome take() {
+        for (int attempt = 0; attempt < TRIES; attempt++) {
+            if (attempt > 0) {
+                env.clock().sleep(1000);
+            }
+            long start = env.clock().monotonicMillis();
+            try {
+                if (env.isSafe() && isAnotherMasterAlive(start)) {
+                    return Locks.Outcome.REFUSED;
+                }
+                Locks.Outcome outcome = env.locks().take(Locks.MASTER);
+                if (outcome != Locks.Outcome.REFUSED) {
+                    renewedAtMillis = start;
+                    ownStamp = env.isSafe() ? env.locks().stamp(Locks.MASTER) : ownStamp;
+                    updateWatchdog();
+                    return outcome;
+                }
+            } catch (HaException failure) {
+                env.log().warn("unable to read the manager lock - " + failure.getMessage());
+            }
+        }
+        return Locks.Outcome.REFUSED;
+    }
+
+    /** Asking for the lock sooner could free it after a step of the clock, while its holder still acts as master. */
+    private boolean isAnotherMasterAlive(long now) {
+        LockWatch.Sighting lock = watch.observe(Locks.MASTER);
+        return lock.stamp().isPresent()
+                && !lock.stamp().equals(ownStamp)
+                && now - lock.sinceMillis() < HaTimes.RESET_BOUND;
+    }
+
+    private void updateWatchdog() {
+        try {
+            if (watchdogOpen) {
+                env.watchdog().update(renewedAtMillis);
+            }
+        } catch (HaException failure) {
+            env.log().error("watchdog update failed - " + failure.getMessage());
+        }
+    }
+
+    /**
+     * Opens the watchdog.
+     *
+     * @throws HaException if there is none
+     */
+    void guard() {
+        env.watchdog().open();
+        watchdogOpen = true;
+        updateWatchdog();
+        env.event(HaEvent.Kind.WATCHDOG_ARMED, "", env.node(), "The CRM has opened its watchdog.");
+    }
+
+    void unguard() {
+        if (watchdogOpen) {
+            watchdogOpen = false;
+            try {
+                env.watchdog().close();
+                env.event(HaEvent.Kind.WATCHDOG_RELEASED, "", env.node(), "The CRM has closed its watchdog.");
+            } catch (HaException failure) {
+                env.log().error("watchdog close failed - " + failure.getMessage());
+            }
+        }
+    }
+
+    boolean release() {
+        return env.locks().release(Locks.MASTER);
+    }
+}

@@ -1,0 +1,272 @@
+package org.quorate.ha.crm;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.ha.HaException;
+import org.quorate.ha.HaTimes;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.Groups;
+import org.quorate.ha.config.HaSettings;
+import org.quorate.ha.config.RequestedState;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.Resources;
+import org.quorate.ha.config.Rule;
+import org.quorate.ha.config.SectionFile;
+import org.quorate.ha.fencing.LockWatch;
+import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.fencing.TakeoverJudge;
+import org.quorate.ha.placement.Balancer;
+import org.quorate.ha.placement.CompiledRules;
+import org.quorate.ha.placement.NodeSelector;
+import org.quorate.ha.placement.Usage;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.Disarm;
+import org.quorate.ha.status.FencingReport;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+
+/** The work of the CRM that holds the manager lock (spec 75 §4). It works from memory, and overwrites manager_status in each round. */
+final class Master {
+    private final HaEnvironment env;
+    private final PartitionAuthority authority;
+    private final ManagerStatus status;
+    private final NodeStates nodes;
+    private final LrmReports reports;
+    private final GroupMigration groupMigration;
+    private final TakeoverJudge judge;
+    private final Fencing fencing;
+    private final Balancer balancer;
+    private String scheduler;
+    private CompiledRules rules = CompiledRules.of(List.of(), 0);
+    private String compiledDigests = "";
+    private SortedSet<String> unprobed = new TreeSet<>();
+    private QuorumRelaxation relaxation = QuorumRelaxation.NONE;
+    private boolean fullyDisarmed;
+
+    Master(HaEnvironment env, LockWatch locks, PartitionAuthority authority) {
+        this.env = env;
+        this.authority = authority;
+        status = env.store().readManagerStatus();
+        status.fencing = null;
+        nodes = new NodeStates(env, status);
+        reports = new LrmReports(env);
+        groupMigration = new GroupMigration(env, status);
+        judge = new TakeoverJudge(env, locks, authority);
+        fencing = new Fencing(env, status, judge);
+        balancer = new Balancer(env.log());
+        scheduler = env.settings().scheduler();
+        if (!scheduler.equals("basic")) {
+            env.log().info("using scheduler mode '" + scheduler + "'");
+        }
+    }
+
+    boolean isFullyDisarmed() {
+        return fullyDisarmed;
+    }
+
+    /**
+     * Does one round.
+     *
+     * @param renewedAtMillis when the last renewal of the manager lock began
+     * @param takesCommands false to leave the commands for a later round
+     * @throws HaException if the round fails; what it has changed in memory stays
+     */
+    void round(long renewedAtMillis, boolean takesCommands) {
+        SortedMap<String, Boolean> members = env.view().members();
+        boolean membersChanged = !members.keySet().equals(status.nodes.keySet());
+        reports.read(env.isSafe() ? union(status.nodes.keySet(), members.keySet()) : status.nodes.keySet());
+        nodes.update(members, reports);
+        NodeState own = status.stateOf(env.node());
+        // Under the safe policy a node can wait in the state fence without being reset, and may be the only one left to
+        // end that.
+        if (own != NodeState.ONLINE && own != NodeState.MAINTENANCE && !(own == NodeState.FENCE && env.isSafe())) {
+            env.log().info("master seems offline");
+            return;
+        }
+        Round round = prepare(membersChanged);
+        CrmCommands commands = new CrmCommands(round);
+        if (takesCommands) {
+            takeCommands().forEach(commands::execute);
+        }
+        Disarm disarm = status.disarm;
+        if (disarm == null) {
+            balancer.balance(round.selector, round.settings)
+                    .ifPresent(move -> commands.requestMove(
+                            move.task() + " " + move.sid() + " " + move.target(),
+                            move.task(),
+                            move.sid(),
+                            move.target()));
+            unprobed = UnitAdoption.adopt(round, this::isConfirmedOff);
+            settle(round, status.services.keySet(), renewedAtMillis);
+        } else {
+            Disarming disarming = new Disarming(round);
+            SortedSet<String> deferring = disarming.deferringServices();
+            if (!deferring.isEmpty()) {
+                settle(round, deferring, renewedAtMillis);
+            } else if (disarm.ignoresServices() || disarm.mode().equals("freeze")) {
+                fullyDisarmed = disarming.advance(disarm);
+            } else {
+                env.log().error("unknown disarm-mode '" + disarm.mode() + "', ignoring");
+                return;
+            }
+        }
+        write(renewedAtMillis);
+    }
+
+    private static SortedSet<String> union(Set<String> some, Set<String> others) {
+        SortedSet<String> all = new TreeSet<>(some);
+        all.addAll(others);
+        return all;
+    }
+
+    private Round prepare(boolean membersChanged) {
+        HaSettings settings = env.settings();
+        if (!settings.scheduler().equals(scheduler)) {
+            env.log().info("switching scheduler mode from '" + scheduler + "' to '" + settings.scheduler() + "'");
+            scheduler = settings.scheduler();
+        }
+        groupMigration.round();
+        Resources configured = env.store().readResources();
+        Groups groups = env.store().readGroups();
+        SortedMap<String, Resource> resources = new TreeMap<>(configured.bySid());
+        if (status.disarm == null) {
+            updateEntries(resources);
+        }
+        Usage usage = new Usage(status, scheduler, () -> env.view().loadFigures(scheduler), env.log());
+        resources.replaceAll((_, resource) -> groups.apply(resource));
+        SectionFile rulesFile = env.store().readRules();
+        String digests = rulesFile.digest() + groups.file().digest() + configured.digest();
+        if (membersChanged || !digests.equals(compiledDigests)) {
+            rules = CompiledRules.of(
+                    Rule.enabledIn(groups.impliedRules(rulesFile, resources.values())), status.nodes.size());
+            rules.dropped()
+                    .forEach((rule, reasons) -> reasons.forEach(
+                            reason -> env.log().info("Drop rule '" + rule + "', because " + reason + ".")));
+            compiledDigests = digests;
+        }
+        return new Round(
+                env, nodes, reports, settings, resources, new NodeSelector(status, rules, usage, reports::canHost));
+    }
+
+    private void updateEntries(SortedMap<String, Resource> resources) {
+        resources.forEach((sid, resource) -> {
+            if (resource.isManaged() && !status.services.containsKey(sid)) {
+                add(sid, resource);
+            }
+        });
+        for (String sid : List.copyOf(status.services.keySet())) {
+            Resource resource = resources.get(sid);
+            if (resource == null || !resource.isManaged()) {
+                env.log()
+                        .info("removing stale service '" + sid + "' ("
+                                + (resource == null ? "no config" : "ignored state requested") + ")");
+                status.services.remove(sid);
+            }
+        }
+    }
+
+    private void add(String sid, Resource resource) {
+        String home = resource.home();
+        if (ServiceIds.isUnit(sid)) {
+            env.log().info("adding new service '" + sid + "', asking all nodes whether they run it");
+            ServiceEntry entry = new ServiceEntry(ServiceState.REQUEST_START, env.node(), Round.newUid(env));
+            entry.custody = Custody.PROBING;
+            status.services.put(sid, entry);
+        } else if (home != null) {
+            env.log().info("adding new service '" + sid + "' on node '" + home + "'");
+            ServiceState state =
+                    resource.state() == RequestedState.STARTED ? ServiceState.REQUEST_START : ServiceState.REQUEST_STOP;
+            status.services.put(sid, new ServiceEntry(state, home, Round.newUid(env)));
+        }
+    }
+
+    private List<String> takeCommands() {
+        try {
+            return env.store().takeCommands();
+        } catch (HaException failure) {
+            if (!env.isSafe()) {
+                throw failure;
+            }
+            // A node that died with the lock of the commands must not delay its own recovery.
+            env.log().warn("unable to take the CRM commands, trying again in the next round - " + failure.getMessage());
+            return List.of();
+        }
+    }
+
+    private boolean isConfirmedOff(String node) {
+        try {
+            return env.isSafe() && !env.view().members().getOrDefault(node, false) && authority.isConfirmedOff(node);
+        } catch (HaException failure) {
+            env.log()
+                    .warn("unable to read whether node '" + node + "' is confirmed to be off - "
+                            + failure.getMessage());
+            return false;
+        }
+    }
+
+    /** Makes passes over these services until nothing changes any more. */
+    private void settle(Round round, Set<String> sids, long renewedAtMillis) {
+        fullyDisarmed = false;
+        if (status.disarm == null) {
+            fenceFrozenOfNodesThatAreOff(round);
+        }
+        boolean changed = true;
+        while (changed) {
+            changed = false;
+            for (String sid : sids) {
+                changed |= ServiceSteps.step(round, sid, requireNonNull(status.services.get(sid)));
+            }
+            changed |= fencing.pass(round, renewedAtMillis);
+        }
+    }
+
+    /** A frozen service waits for its node without a limit, unless the operator says that the node will not come back. */
+    private void fenceFrozenOfNodesThatAreOff(Round round) {
+        Map<String, Boolean> off = new HashMap<>();
+        status.services.forEach((sid, entry) -> {
+            if (entry.state == ServiceState.FREEZE && off.computeIfAbsent(entry.node, this::isConfirmedOff)) {
+                round.change(sid, entry, ServiceState.FENCE);
+            }
+        });
+    }
+
+    private void write(long renewedAtMillis) {
+        status.masterNode = env.node();
+        status.timestamp = env.clock().epochSeconds();
+        if (env.isSafe()) {
+            updateRelaxation();
+            status.fencing = new FencingReport(relaxation, fencing.waiting(), unprobed);
+            if (env.clock().monotonicMillis() - renewedAtMillis > HaTimes.CLIENT_TIMEOUT) {
+                throw new HaException("the round took so long that another node may be master by now");
+            }
+        }
+        env.store().writeManagerStatus(status);
+        if (env.isSafe()) {
+            judge.statusWritten(status);
+        }
+    }
+
+    private void updateRelaxation() {
+        try {
+            QuorumRelaxation present = env.view().votes().relaxation();
+            if (present != relaxation && present != QuorumRelaxation.NONE) {
+                env.log().warn("there is no takeover by watchdog, because " + present.reason());
+            }
+            relaxation = present;
+        } catch (HaException failure) {
+            env.log().warn("unable to read the votes - " + failure.getMessage());
+        }
+    }
+}

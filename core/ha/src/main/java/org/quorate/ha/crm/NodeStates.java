@@ -1,0 +1,90 @@
+package org.quorate.ha.crm;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import org.quorate.ha.HaTimes;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.HaEvent;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.NodeState;
+
+/** Keeps the states of the nodes in manager_status, and remembers when each was last present (spec 75 §4.5). */
+final class NodeStates {
+    private static final long GONE_LIFETIME_MILLIS = 3_600_000;
+
+    private final HaEnvironment env;
+    private final ManagerStatus status;
+    private final Map<String, Long> lastPresent = new HashMap<>();
+
+    NodeStates(HaEnvironment env, ManagerStatus status) {
+        this.env = env;
+        this.status = status;
+    }
+
+    void update(SortedMap<String, Boolean> members, LrmReports reports) {
+        members.forEach((node, present) -> {
+            if (present) {
+                lastPresent.put(node, env.clock().monotonicMillis());
+                boolean drained = reports.modeOf(node) == LrmMode.MAINTENANCE;
+                set(
+                        node,
+                        switch (status.stateOf(node)) {
+                            case ONLINE, MAINTENANCE -> drained ? NodeState.MAINTENANCE : NodeState.ONLINE;
+                            case UNKNOWN, GONE -> NodeState.ONLINE;
+                            case FENCE -> NodeState.FENCE;
+                        });
+            }
+        });
+        for (String node : List.copyOf(status.nodes.keySet())) {
+            if (!members.getOrDefault(node, false)) {
+                updateAbsent(node, members.containsKey(node), reports.modeOf(node));
+            }
+        }
+    }
+
+    private void updateAbsent(String node, boolean member, LrmMode mode) {
+        if (status.stateOf(node) == NodeState.GONE && isAbsentFor(node, GONE_LIFETIME_MILLIS)) {
+            env.log().notice("deleting gone node '" + node + "', not a cluster member anymore.");
+            status.nodes.remove(node);
+            lastPresent.remove(node);
+            return;
+        }
+        set(
+                node,
+                switch (status.stateOf(node)) {
+                    case ONLINE -> NodeState.UNKNOWN;
+                    case MAINTENANCE -> mode == LrmMode.MAINTENANCE ? NodeState.MAINTENANCE : NodeState.UNKNOWN;
+                    case UNKNOWN -> member ? NodeState.UNKNOWN : NodeState.GONE;
+                    case FENCE, GONE -> status.stateOf(node);
+                });
+    }
+
+    void set(String node, NodeState state) {
+        NodeState former = status.stateOf(node);
+        if (state != former) {
+            status.nodes.put(node, state);
+            env.log().info("node '" + node + "': state changed from '" + former.word() + "' => '" + state.word() + "'");
+            if (state == NodeState.MAINTENANCE || (former == NodeState.MAINTENANCE && state == NodeState.ONLINE)) {
+                env.event(
+                        HaEvent.Kind.MAINTENANCE,
+                        "",
+                        node,
+                        "Node " + node + (state == NodeState.ONLINE ? " left" : " entered") + " maintenance.");
+            }
+        }
+    }
+
+    /** Returns whether the node has been away for so long that its services are to be fenced. */
+    boolean isLost(String node) {
+        return isAbsentFor(node, HaTimes.FENCE_DELAY);
+    }
+
+    private boolean isAbsentFor(String node, long millis) {
+        long now = env.clock().monotonicMillis();
+        // A new master counts from when it first asks.
+        return !status.isOnline(node) && now - lastPresent.computeIfAbsent(node, _ -> now) >= millis;
+    }
+}

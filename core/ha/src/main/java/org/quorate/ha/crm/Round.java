@@ -1,0 +1,123 @@
+package org.quorate.ha.crm;
+
+import java.util.Base64;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.quorate.ha.config.HaSettings;
+import org.quorate.ha.config.RequestedState;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.placement.NodeSelector;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.HaEvent;
+import org.quorate.ha.spi.HaLog;
+import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+
+/** What the parts of one master's round share. Every change of a service's state goes through here. */
+final class Round {
+    final HaEnvironment env;
+    final HaLog log;
+    final ManagerStatus status;
+    final NodeStates nodes;
+    final LrmReports reports;
+    final HaSettings settings;
+    final SortedMap<String, Resource> resources;
+    final NodeSelector selector;
+
+    Round(
+            HaEnvironment env,
+            NodeStates nodes,
+            LrmReports reports,
+            HaSettings settings,
+            SortedMap<String, Resource> resources,
+            NodeSelector selector) {
+        this.env = env;
+        this.nodes = nodes;
+        this.reports = reports;
+        this.settings = settings;
+        this.resources = resources;
+        this.selector = selector;
+        log = env.log();
+        status = selector.status();
+    }
+
+    static String newUid(HaEnvironment env) {
+        byte[] bytes = new byte[16];
+        env.random().nextBytes(bytes, 0, bytes.length);
+        return Base64.getEncoder().withoutPadding().encodeToString(bytes);
+    }
+
+    /** Returns the resource. A service without one, which happens only while disarming, counts as disabled. */
+    Resource resource(String sid) {
+        Resource resource = resources.get(sid);
+        return resource != null ? resource : new Resource(sid, RequestedState.DISABLED, true, 1, 1, null, null);
+    }
+
+    Optional<String> select(String sid, ServiceEntry entry, NodeSelector.Preference preference) {
+        return selector.select(sid, entry, resource(sid).failback(), preference);
+    }
+
+    /** Returns the state in which a service goes on after a move, a recovery or a freeze. */
+    ServiceState onward(String sid) {
+        return resource(sid).state() == RequestedState.STARTED ? ServiceState.STARTED : ServiceState.REQUEST_STOP;
+    }
+
+    void setCustody(ServiceEntry entry, Custody custody) {
+        if (env.isSafe()) {
+            entry.custody = custody;
+        }
+    }
+
+    void change(String sid, ServiceEntry entry, ServiceState state) {
+        apply(sid, entry, state, "", () -> {});
+    }
+
+    void changeOn(String sid, ServiceEntry entry, ServiceState state, String node) {
+        apply(sid, entry, state, "node = " + node, () -> entry.node = node);
+    }
+
+    void move(String sid, ServiceEntry entry, ServiceState state, String target, String reason) {
+        apply(sid, entry, state, "node = " + entry.node + ", target = " + target, () -> entry.target = target);
+        env.event(
+                HaEvent.Kind.SERVICE_MOVING,
+                sid,
+                target,
+                sid + " moves from " + entry.node + " to " + target + ", because " + reason + ".");
+    }
+
+    void stopWithin(String sid, ServiceEntry entry, String timeoutSeconds) {
+        apply(
+                sid,
+                entry,
+                ServiceState.REQUEST_STOP,
+                "timeout = " + timeoutSeconds,
+                () -> entry.timeout = timeoutSeconds);
+    }
+
+    /** Logs the error, and puts the service into the state that only the operator ends. */
+    void fail(String sid, ServiceEntry entry, String message) {
+        log.error(message);
+        change(sid, entry, ServiceState.ERROR);
+        env.event(
+                HaEvent.Kind.SERVICE_FAILED,
+                sid,
+                entry.node,
+                sid + " is in the error state on " + entry.node + ": " + message);
+    }
+
+    private void apply(String sid, ServiceEntry entry, ServiceState state, String parameters, Runnable setParameters) {
+        ServiceState former = entry.state;
+        entry.clearParameters();
+        entry.state = state;
+        entry.uid = newUid(env);
+        setParameters.run();
+        if (state == ServiceState.STARTED && entry.custody == Custody.STOPPED) {
+            entry.custody = Custody.LRM;
+        }
+        selector.usage().recount(sid, entry);
+        log.info("service '" + sid + "': state changed from '" + former.word() + "' to '" + state.word() + "'"
+                + (parameters.isEmpty() ? "" : "  (" + parameters + ")"));
+    }
+}

@@ -1,0 +1,382 @@
+package org.quorate.ha.crm;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.RequestedState;
+import org.quorate.ha.placement.NodeSelector;
+import org.quorate.ha.spi.HaEvent;
+import org.quorate.ha.spi.HaLog;
+import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.JobResult;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+
+/** The state machine of a service (spec 75 §5). */
+final class ServiceSteps {
+    /** The locks of guests that only an operation on the failed node can have left behind. */
+    private static final Set<String> LEFTOVER_LOCKS = Set.of(
+            "backup",
+            "mounted",
+            "migrate",
+            "clone",
+            "rollback",
+            "snapshot",
+            "snapshot-delete",
+            "suspending",
+            "suspended");
+
+    private final Round round;
+    private final HaLog log;
+    private final String sid;
+    private final ServiceEntry entry;
+    private final RequestedState wanted;
+    private final OptionalInt result;
+
+    private ServiceSteps(Round round, String sid, ServiceEntry entry) {
+        this.round = round;
+        this.sid = sid;
+        this.entry = entry;
+        log = round.log;
+        wanted = round.resource(sid).state();
+        result = round.reports.resultOf(entry);
+    }
+
+    /** Makes one step, and returns whether the service's state has changed. */
+    static boolean step(Round round, String sid, ServiceEntry entry) {
+        ServiceState before = entry.state;
+        if (entry.custody != Custody.PROBING) {
+            new ServiceSteps(round, sid, entry).run();
+        }
+        return entry.state != before;
+    }
+
+    private void run() {
+        if (entry.custody == Custody.UNKNOWN && (result.isPresent() || entry.running)) {
+            round.setCustody(entry, Custody.LRM);
+        }
+        switch (entry.state) {
+            case REQUEST_START -> requestStart();
+            case REQUEST_STOP -> requestStop();
+            case MIGRATE, RELOCATE, REQUEST_START_BALANCE -> moving();
+            case STOPPED -> stopped();
+            case STARTED -> started();
+            case FREEZE -> frozen();
+            case ERROR -> stopIfDisabled();
+            case RECOVERY -> recovery();
+            case FENCE -> {}
+        }
+        boolean settled = entry.state == ServiceState.STARTED
+                || entry.state == ServiceState.STOPPED
+                || entry.state == ServiceState.REQUEST_STOP;
+        if (settled && round.reports.modeOf(entry.node) == LrmMode.RESTART) {
+            round.change(sid, entry, ServiceState.FREEZE);
+        }
+    }
+
+    private void fenceIfLost() {
+        if (round.nodes.isLost(entry.node)) {
+            round.change(sid, entry, ServiceState.FENCE);
+        }
+    }
+
+    private void requestStart() {
+        if (round.settings.rebalanceOnStart()) {
+            // Proxmox moves the service to a node without a name if it finds none (spec 75 §16).
+            String node =
+                    round.select(sid, entry, NodeSelector.Preference.BEST).orElse(round.env.isSafe() ? entry.node : "");
+            boolean stays = node.equals(entry.node);
+            log.info("service " + sid + ": re-balance selected " + (stays ? "current" : "new") + " node " + node
+                    + " for startup");
+            if (!stays) {
+                round.move(
+                        sid, entry, ServiceState.REQUEST_START_BALANCE, node, "that is the best node to start it on");
+                return;
+            }
+        }
+        round.changeOn(sid, entry, ServiceState.STARTED, entry.node);
+    }
+
+    private void requestStop() {
+        if (result.isEmpty()) {
+            fenceIfLost();
+        } else if (result.getAsInt() == JobResult.SUCCESS) {
+            round.setCustody(entry, Custody.STOPPED);
+            round.change(sid, entry, ServiceState.STOPPED);
+            round.env.event(HaEvent.Kind.SERVICE_STOPPED, sid, entry.node, sid + " is stopped on " + entry.node + ".");
+        } else {
+            round.fail(sid, entry, "service '" + sid + "' stop failed (exit code " + result.getAsInt() + ")");
+        }
+    }
+
+    private void moving() {
+        if (result.isPresent()) {
+            switch (result.getAsInt()) {
+                case JobResult.SUCCESS -> {
+                    // A guest that was migrated live runs on its target before the LRM there knows of it.
+                    boolean mayRun = entry.state == ServiceState.MIGRATE
+                            && ServiceIds.migratesLive(sid)
+                            && entry.custody != Custody.STOPPED;
+                    round.setCustody(entry, mayRun ? Custody.UNKNOWN : Custody.STOPPED);
+                    round.changeOn(sid, entry, round.onward(sid), Objects.requireNonNullElse(entry.target, entry.node));
+                    return;
+                }
+                case JobResult.WRONG_NODE ->
+                    round.fail(
+                            sid, entry, "service '" + sid + "' - migration failed: service registered on wrong node!");
+                case JobResult.IGNORED -> {
+                    log.info("service '" + sid + "' - rebalance-on-start request ignored - service already running");
+                    round.changeOn(sid, entry, round.onward(sid), entry.node);
+                }
+                default -> {
+                    log.error("service '" + sid + "' - migration failed (exit code " + result.getAsInt() + ")");
+                    round.changeOn(sid, entry, round.onward(sid), entry.node);
+                    return;
+                }
+            }
+        }
+        fenceIfLost();
+    }
+
+    private void stopped() {
+        String home = round.resource(sid).home();
+        if (home != null && !home.equals(entry.node)) {
+            log.info("fixup service '" + sid + "' location (" + entry.node + " => " + home + ")");
+            entry.node = home;
+            round.setCustody(entry, Custody.UNKNOWN);
+        }
+        if (!entry.command.isEmpty()) {
+            obey(false);
+            if (entry.state != ServiceState.STOPPED) {
+                return;
+            }
+        }
+        if (wanted == RequestedState.DISABLED) {
+            return;
+        }
+        if (round.nodes.isLost(entry.node) && round.status.stateOf(entry.node) != NodeState.MAINTENANCE) {
+            round.change(sid, entry, ServiceState.FENCE);
+        } else if (wanted == RequestedState.STARTED) {
+            round.changeOn(sid, entry, ServiceState.REQUEST_START, entry.node);
+        } else if (wanted == RequestedState.IGNORED) {
+            reportIgnored();
+        }
+    }
+
+    private void reportIgnored() {
+        log.error("service '" + sid + "' - unknown state '" + wanted.word() + "' in service configuration");
+    }
+
+    /** Uses up the operator's command. */
+    private void obey(boolean running) {
+        String task = entry.command.getFirst();
+        String argument = entry.command.size() > 1 ? entry.command.get(1) : "";
+        entry.command = List.of();
+        String ignoring = "ignore service '" + sid + "' " + task + " request - ";
+        if (task.equals("stop")) {
+            if (running) {
+                stopOnCommand(argument);
+            } else {
+                log.info(ignoring + "service already stopped");
+            }
+        } else if (!task.equals("migrate") && !task.equals("relocate")) {
+            log.error("unknown command '" + task + "' for service '" + sid + "'");
+        } else if (!round.status.isOnline(argument)) {
+            log.error(ignoring + "node '" + argument + "' not online");
+        } else if (argument.equals(entry.node)) {
+            log.info(ignoring + "service already on node '" + argument + "'");
+        } else {
+            if (running) {
+                log.info(task + " service '" + sid + "' to node '" + argument + "'");
+            }
+            round.move(
+                    sid,
+                    entry,
+                    task.equals("migrate") ? ServiceState.MIGRATE : ServiceState.RELOCATE,
+                    argument,
+                    "a command asked for it");
+        }
+    }
+
+    private void stopOnCommand(String timeout) {
+        log.info(
+                timeout.matches("0+")
+                        ? "request immediate service hard-stop for service '" + sid + "'"
+                        : "request graceful stop with timeout '" + timeout + "' for service '" + sid + "'");
+        round.stopWithin(sid, entry, timeout);
+        round.env.store().requestStopped(sid);
+    }
+
+    private void started() {
+        NodeState nodeState = round.status.stateOf(entry.node);
+        if (nodeState != NodeState.ONLINE) {
+            fenceIfLost();
+            // Proxmox goes on even from the state fence, and so orders a lost node to move the service.
+            if (nodeState != NodeState.MAINTENANCE || (entry.state == ServiceState.FENCE && round.env.isSafe())) {
+                return;
+            }
+            entry.maintenanceNode = entry.node;
+        }
+        if (wanted == RequestedState.STOPPED || wanted == RequestedState.DISABLED) {
+            round.change(sid, entry, ServiceState.REQUEST_STOP);
+        } else if (wanted == RequestedState.IGNORED) {
+            reportIgnored();
+        } else if (!entry.command.isEmpty()) {
+            obey(true);
+        } else if (result.isEmpty() || result.getAsInt() == JobResult.SUCCESS) {
+            result.ifPresent(_ -> noteRunning());
+            place(NodeSelector.Preference.STAY);
+        } else {
+            startFailed(result.getAsInt());
+        }
+    }
+
+    private void noteRunning() {
+        if (!entry.failedNodes.isEmpty()) {
+            log.info("relocation policy successful for '" + sid + "' on node '" + entry.node + "', failed nodes: "
+                    + failedNodes());
+            entry.failedNodes = List.of();
+        }
+        if (!entry.running) {
+            round.env.event(HaEvent.Kind.SERVICE_STARTED, sid, entry.node, sid + " runs on " + entry.node + ".");
+        }
+        entry.running = true;
+    }
+
+    private String failedNodes() {
+        return String.join(", ", entry.failedNodes);
+    }
+
+    private void startFailed(int exitCode) {
+        entry.running = false;
+        entry.failedNodes =
+                Stream.concat(entry.failedNodes.stream(), Stream.of(entry.node)).toList();
+        if (exitCode != JobResult.FAILURE && exitCode != JobResult.WRONG_NODE) {
+            round.fail(sid, entry, "service '" + sid + "' got unrecoverable error (exit code " + exitCode + ")");
+        } else if (entry.failedNodes.size() > round.resource(sid).maxRelocate()) {
+            round.fail(
+                    sid,
+                    entry,
+                    "recovery policy for service " + sid + " failed, entering error state. Failed nodes: "
+                            + failedNodes());
+        } else {
+            log.warn("starting service " + sid + " on node '" + entry.node + "' failed, relocating service.");
+            place(NodeSelector.Preference.NEXT);
+        }
+    }
+
+    private void place(NodeSelector.Preference preference) {
+        Optional<String> selected = round.select(sid, entry, preference);
+        if (selected.isPresent() && !selected.get().equals(entry.node)) {
+            moveTo(selected.get(), preference);
+            return;
+        }
+        if (preference == NodeSelector.Preference.NEXT && selected.isEmpty()) {
+            log.warn("Start Error Recovery: Tried all available nodes for service '" + sid
+                    + "', retry start on current node. Tried nodes: " + failedNodes());
+        }
+        if (entry.node.equals(entry.maintenanceNode) && round.status.isOnline(entry.node)) {
+            log.info("service '" + sid + "': clearing stale maintenance node '" + entry.node
+                    + "' setting (is current node)");
+            entry.maintenanceNode = null;
+        }
+        if (result.isPresent()) {
+            // A new uid makes the LRM check the service again.
+            entry.uid = Round.newUid(round.env);
+        }
+    }
+
+    private void moveTo(String node, NodeSelector.Preference preference) {
+        String reason = preference == NodeSelector.Preference.NEXT
+                ? "it failed to start"
+                : !round.status.isOnline(entry.node)
+                        ? "its node is in maintenance"
+                        : node.equals(entry.maintenanceNode)
+                                ? "that node is back from maintenance"
+                                : "a rule demands it";
+        if (node.equals(entry.maintenanceNode)) {
+            log.info("moving service '" + sid + "' back to '" + node + "', node came back from maintenance.");
+            entry.maintenanceNode = null;
+        } else if (entry.maintenanceNode != null && !entry.maintenanceNode.equals(entry.node)) {
+            log.info("dropping maintenance fallback node '" + entry.maintenanceNode + "' for '" + sid + "'");
+            entry.maintenanceNode = null;
+        }
+        boolean live = ServiceIds.migratesLive(sid);
+        log.info(
+                live
+                        ? "migrate service '" + sid + "' to node '" + node + "' (running)"
+                        : "relocate service '" + sid + "' to node '" + node + "'");
+        round.move(sid, entry, live ? ServiceState.MIGRATE : ServiceState.RELOCATE, node, reason);
+    }
+
+    private void frozen() {
+        if (round.reports.modeOf(entry.node) == LrmMode.ACTIVE) {
+            round.change(sid, entry, round.onward(sid));
+        }
+    }
+
+    private void stopIfDisabled() {
+        if (wanted == RequestedState.DISABLED) {
+            entry.failedNodes = List.of();
+            round.change(sid, entry, ServiceState.STOPPED);
+        }
+    }
+
+    private void recovery() {
+        if (round.env.isSafe()
+                && !ServiceIds.isUnit(sid)
+                && !entry.node.equals(round.resource(sid).home())) {
+            followGuest();
+            return;
+        }
+        Optional<String> selected = round.select(sid, entry, NodeSelector.Preference.BEST);
+        if (selected.isEmpty()) {
+            log.error("recovering service '" + sid + "' from fenced node '" + entry.node
+                    + "' failed, no recovery node found");
+            stopIfDisabled();
+            return;
+        }
+        String from = entry.node;
+        String to = selected.get();
+        log.info(
+                from.equals(to)
+                        ? "recover service '" + sid + "' to previous failed and fenced node '" + to + "' again"
+                        : "recover service '" + sid + "' from fenced node '" + from + "' to node '" + to + "'");
+        if (!ServiceIds.isUnit(sid)) {
+            round.env
+                    .store()
+                    .removeGuestLock(sid, from, LEFTOVER_LOCKS)
+                    .ifPresent(lock -> log.warn("removed leftover lock '" + lock + "' from recovered service '" + sid
+                            + "' to allow its start."));
+            round.env.store().moveGuest(sid, from, to);
+            round.resources.computeIfPresent(sid, (_, resource) -> resource.withHome(to));
+        }
+        round.changeOn(sid, entry, round.onward(sid), to);
+        round.env.event(
+                HaEvent.Kind.SERVICE_RECOVERED,
+                sid,
+                to,
+                sid + " was recovered from the fenced node " + from + " to " + to + ".");
+    }
+
+    /**
+     * Handles a guest whose file has left the fenced node, because a migration or an earlier recovery got that far. It may run on its new
+     * node, so it stays there. Proxmox fails the whole round instead, again and again.
+     */
+    private void followGuest() {
+        String home = round.resource(sid).home();
+        if (home == null) {
+            round.fail(sid, entry, "service '" + sid + "' cannot be recovered, because its guest no longer exists");
+        } else {
+            log.info("fixup service '" + sid + "' location (" + entry.node + " => " + home + ")");
+            round.setCustody(entry, Custody.UNKNOWN);
+            round.changeOn(sid, entry, round.onward(sid), home);
+        }
+    }
+}

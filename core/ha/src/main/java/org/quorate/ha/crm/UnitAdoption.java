@@ -1,0 +1,67 @@
+package org.quorate.ha.crm;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.quorate.ha.placement.NodeSelector;
+import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.ServiceEntry;
+
+/**
+ * Finds the first node of new units. Nothing ties a unit to one node, so the master starts it only after every member has blocked it and
+ * said that it does not run there. A unit that runs already is adopted without an interruption.
+ */
+final class UnitAdoption {
+    private UnitAdoption() {}
+
+    /** Places the units for which all answers are there, and returns the nodes whose answers are missing. */
+    static SortedSet<String> adopt(Round round, Predicate<String> isConfirmedOff) {
+        SortedSet<String> missing = new TreeSet<>();
+        if (round.status.services.values().stream().noneMatch(entry -> entry.custody == Custody.PROBING)) {
+            return missing;
+        }
+        List<String> asked = round.env.view().members().keySet().stream()
+                .filter(isConfirmedOff.negate())
+                .toList();
+        round.status.services.forEach((sid, entry) -> {
+            if (entry.custody == Custody.PROBING) {
+                List<String> silent = asked.stream()
+                        .filter(node -> answer(round, node, entry).isEmpty())
+                        .toList();
+                missing.addAll(silent);
+                if (silent.isEmpty()) {
+                    place(
+                            round,
+                            sid,
+                            entry,
+                            asked.stream()
+                                    .filter(node -> answer(round, node, entry).orElseThrow())
+                                    .toList());
+                }
+            }
+        });
+        return missing;
+    }
+
+    private static Optional<Boolean> answer(Round round, String node, ServiceEntry entry) {
+        return Optional.ofNullable(round.reports.of(node).guard())
+                .map(guard -> guard.probes().get(entry.uid));
+    }
+
+    private static void place(Round round, String sid, ServiceEntry entry, List<String> runningOn) {
+        Optional<String> node =
+                runningOn.stream().findFirst().or(() -> round.select(sid, entry, NodeSelector.Preference.BEST));
+        if (node.isEmpty()) {
+            round.log.error("placing service '" + sid + "' failed, no node found");
+            return;
+        }
+        if (runningOn.size() > 1) {
+            round.log.warn("service '" + sid + "' runs on " + String.join(", ", runningOn)
+                    + "; it is stopped on all but the first");
+        }
+        entry.custody = runningOn.isEmpty() ? Custody.STOPPED : Custody.UNKNOWN;
+        round.changeOn(sid, entry, round.onward(sid), node.get());
+    }
+}

@@ -1,0 +1,80 @@
+package org.quorate.ha.fencing;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.VoteStatus;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.OffConfirmation;
+
+/**
+ * Decides whether this partition is the only one that may start and recover services. Quorum alone does not prove that, because
+ * {@code two_node} and lowered expected votes can give quorum to both sides. Each daemon has its own instance.
+ */
+public final class PartitionAuthority {
+    private final HaEnvironment env;
+
+    /** A node's report of a clean shutdown counts only if this process saw the node before. Else both sides could trust old reports. */
+    private final Set<String> seen = new HashSet<>();
+
+    public PartitionAuthority(HaEnvironment env) {
+        this.env = env;
+    }
+
+    /** Notes who is present. The daemon calls this after each refresh. */
+    public void notePresentNodes() {
+        env.view().members().forEach((node, present) -> {
+            if (present) {
+                seen.add(node);
+            }
+        });
+    }
+
+    /**
+     * Returns whether the partition has a true majority, or all other nodes are known to be off.
+     *
+     * @throws HaException if a file cannot be read
+     */
+    public boolean isHeld(VoteStatus votes) {
+        if (votes.isExclusive()) {
+            return env.view().isQuorate();
+        }
+        // The members must not be older than the votes, or a node that has just left would not count as absent.
+        env.view().refresh();
+        List<String> absent = env.view().members().entrySet().stream()
+                .filter(member -> !member.getValue())
+                .map(Map.Entry::getKey)
+                .toList();
+        boolean othersLackMajority = 2 * votes.presentVotes() >= votes.configuredVotes();
+        return env.view().isQuorate()
+                && (!absent.isEmpty() || env.view().members().size() == 1)
+                && absent.stream().allMatch(node -> isConfirmedOff(node) || (othersLackMajority && hasShutDown(node)));
+    }
+
+    /**
+     * Returns whether the operator has confirmed that the node is off, and it has given no sign of life since.
+     *
+     * @throws HaException if a file cannot be read
+     */
+    public boolean isConfirmedOff(String node) {
+        OffConfirmation confirmation = env.store().readConfirmations().get(node);
+        return confirmation != null
+                && !env.view().members().getOrDefault(node, false)
+                && confirmation.holdsFor(env.store().readLrmStatus(node));
+    }
+
+    private boolean hasShutDown(String node) {
+        LrmStatus status = env.store().readLrmStatus(node);
+        GuardReport guard = status.guard();
+        return seen.contains(node)
+                && status.mode() == LrmMode.SHUTDOWN
+                && guard != null
+                && guard.state() == GuardState.RELEASED
+                && guard.running().isEmpty();
+    }
+}

@@ -1,0 +1,119 @@
+package org.quorate.ha.fencing;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.ha.HaTimes;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.Locks;
+import org.quorate.ha.spi.VoteStatus;
+import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.FenceWait;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.LrmState;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.status.ServiceEntry;
+
+/**
+ * Decides whether the services of a node in the state {@code fence} are proven not to run. docs/operating/ha-fencing.md has the argument.
+ * One master has one judge.
+ */
+public final class TakeoverJudge {
+    private final HaEnvironment env;
+    private final LockWatch locks;
+    private final PartitionAuthority authority;
+
+    /**
+     * The first look at each node's agent lock after the request to fence the node was written. An LRM that renews its lock later reads the
+     * request, and does not update its watchdog, so later renewals do not matter.
+     */
+    private final Map<String, LockWatch.Sighting> lockAtRequest = new HashMap<>();
+
+    public TakeoverJudge(HaEnvironment env, LockWatch locks, PartitionAuthority authority) {
+        this.env = env;
+        this.locks = locks;
+        this.authority = authority;
+    }
+
+    /** Takes note that every node of the partition can now read this status. */
+    public void statusWritten(ManagerStatus status) {
+        status.nodes.forEach((node, state) -> {
+            if (state == NodeState.FENCE) {
+                lockAtRequest.computeIfAbsent(node, _ -> locks.observe(Locks.agent(node)));
+            }
+        });
+    }
+
+    /** Takes note that the request to fence the node has ended. */
+    public void requestEnded(String node) {
+        lockAtRequest.remove(node);
+    }
+
+    /**
+     * Returns what keeps the services from being recovered, or nothing if only the node's agent lock is still needed.
+     *
+     * @param services the node's entries in the state {@code fence}
+     * @param asOfMillis when the master began its last renewal of its own lock; its files are at least as new as that
+     * @throws HaException if a file or the votes cannot be read
+     */
+    public Optional<FenceWait> obstacle(String node, Map<String, ServiceEntry> services, long asOfMillis) {
+        LockWatch.Sighting lock = lockAtRequest.get(node);
+        if (lock == null) {
+            return Optional.of(FenceWait.TIMEOUT);
+        }
+        VoteStatus votes = env.view().votes();
+        if (!authority.isHeld(votes)) {
+            return Optional.of(votes.relaxation().isConfigured() ? FenceWait.NO_TAKEOVER : FenceWait.NO_MAJORITY);
+        }
+        if (authority.isConfirmedOff(node)) {
+            return Optional.empty();
+        }
+        LrmStatus status = env.store().readLrmStatus(node);
+        if (services.entrySet().stream()
+                .allMatch(each -> isStopped(each.getKey(), each.getValue().custody, status, lock))) {
+            return Optional.empty();
+        }
+        GuardReport guard = status.guard();
+        if (votes.relaxation() != QuorumRelaxation.NONE
+                || (guard != null && guard.state() == GuardState.ARMED_WITHOUT_MAJORITY)) {
+            return Optional.of(FenceWait.NO_TAKEOVER);
+        }
+        // A report may date from before the node's last boot. It covers a service only if the LRM has answered for it
+        // since it arrived.
+        if (!isGuarded(status, lock)
+                || services.values().stream().anyMatch(entry -> entry.custody == Custody.UNKNOWN)) {
+            return Optional.of(FenceWait.UNGUARDED);
+        }
+        return asOfMillis - lock.sinceMillis() >= HaTimes.RESET_BOUND
+                ? Optional.empty()
+                : Optional.of(FenceWait.TIMEOUT);
+    }
+
+    private static boolean isStopped(String sid, Custody custody, LrmStatus status, LockWatch.Sighting lock) {
+        if (custody != Custody.LRM) {
+            return custody == Custody.STOPPED;
+        }
+        GuardReport guard = status.guard();
+        if (guard != null) {
+            return guard.state() == GuardState.RELEASED && !guard.running().contains(sid);
+        }
+        // Proxmox's LRM releases its lock during a shutdown only if it has stopped every service.
+        return status.state() == LrmState.ACTIVE
+                && status.mode() == LrmMode.SHUTDOWN
+                && lock.stamp().isEmpty();
+    }
+
+    private static boolean isGuarded(LrmStatus status, LockWatch.Sighting lock) {
+        GuardReport guard = status.guard();
+        // Proxmox's LRM reports nothing before it closes its watchdog, but it releases its lock first.
+        return guard != null
+                ? guard.state() == GuardState.ARMED
+                : lock.stamp().isPresent()
+                        && (status.state() == LrmState.ACTIVE || status.state() == LrmState.MAINTENANCE);
+    }
+}

@@ -1,0 +1,367 @@
+package org.quorate.ha.lrm;
+
+import org.jspecify.annotations.Nullable;
+import org.quorate.ha.HaException;
+import org.quorate.ha.HaTimes;
+import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.HaEvent;
+import org.quorate.ha.spi.HaLog;
+import org.quorate.ha.spi.ResourceDriver;
+import org.quorate.ha.spi.Workers;
+import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.LrmState;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.ManagerStatus;
+
+/**
+ * The local resource manager, which starts, stops and moves the services of one node while it holds that node's agent lock (spec 75 §7).
+ * All methods must be called on one thread.
+ */
+public final class Lrm {
+    private static final int MAX_IDLE_ROUNDS = 60;
+    private static final long RESTART_PATIENCE_MILLIS = 90_000;
+
+    private final HaEnvironment env;
+    private final HaLog log;
+    private final String node;
+    private final JobQueue queue;
+    private final LocalServices services;
+    private final PartitionAuthority authority;
+    private final Guard guard;
+    private ManagerStatus status = new ManagerStatus();
+    private LrmState state = LrmState.WAIT_FOR_AGENT_LOCK;
+    private LrmMode mode = LrmMode.ACTIVE;
+    private long stateSinceMillis;
+    private int idleRounds;
+    private boolean hasWritten;
+    private boolean needed = true;
+    private boolean exitRequested;
+    private boolean ended;
+
+    public Lrm(HaEnvironment env, ResourceDriver driver, Workers workers) {
+        this.env = env;
+        log = env.log();
+        node = env.node();
+        queue = new JobQueue(env, driver, workers);
+        services = new LocalServices(env, driver, queue);
+        authority = new PartitionAuthority(env);
+        guard = env.isSafe()
+                ? new SafeGuard(env, authority, services, this::statusWith)
+                : new ProxmoxGuard(env, this::statusWith);
+        log.info("status change startup => " + state.word());
+    }
+
+    private LrmStatus statusWith(@Nullable GuardReport report) {
+        return new LrmStatus(state, mode, env.clock().epochSeconds(), queue.results(), report);
+    }
+
+    /** Returns whether the LRM has ended. It then gets no further round. */
+    public boolean hasEnded() {
+        return ended;
+    }
+
+    /** Returns whether the last round found a working cluster without any resource, and the LRM holds nothing. */
+    public boolean isIdle() {
+        return !needed && state == LrmState.WAIT_FOR_AGENT_LOCK && queue.isEmpty();
+    }
+
+    /** Returns whether the LRM has got past the write with which it begins. */
+    public boolean hasWrittenFirstStatus() {
+        return hasWritten;
+    }
+
+    /** Skips that write. In Proxmox's simulator, only the first LRM of all makes it (spec 75 §8.3). */
+    public void skipFirstStatus() {
+        hasWritten = true;
+    }
+
+    /** Asks the LRM to end once it has dealt with its services as the shutdown policy says (spec 75 §7.4). Only the first request counts. */
+    public void requestExit(ExitReason reason) {
+        if (exitRequested) {
+            return;
+        }
+        exitRequested = true;
+        ExitPlan plan = ExitPlan.of(reason, mode, env);
+        if (plan.stopsServices()) {
+            queue.forgetFailedStops();
+            status.servicesOn(node).forEach((sid, entry) -> {
+                if (entry.custody != Custody.PROBING) {
+                    queue.add(Job.stop(sid));
+                }
+            });
+        }
+        mode = plan.mode();
+        if (!write()) {
+            log.error("unable to update lrm status file - not quorate?");
+        }
+    }
+
+    /**
+     * Does one round, and returns the milliseconds to wait before the next one.
+     *
+     * @throws HaException only under Proxmox's policy, whose LRM ends with its watchdog open after some errors (spec 75 §16)
+     */
+    public long round() {
+        long start = env.clock().monotonicMillis();
+        boolean refreshed = env.refresh();
+        hasWritten = hasWritten || write();
+        if (!hasWritten) {
+            ended = exitRequested;
+            return HaTimes.IDLE_ROUND;
+        }
+        boolean current = read();
+        if (env.isSafe()) {
+            authority.notePresentNodes();
+            confineUnits(refreshed && current);
+        }
+        changeState();
+        switch (state) {
+            case WAIT_FOR_AGENT_LOCK -> workWaiting();
+            case ACTIVE -> workActive(refreshed);
+            case MAINTENANCE -> workInMaintenance();
+            case LOST_AGENT_LOCK -> workWithoutLock();
+        }
+        long elapsed = env.clock().monotonicMillis() - start;
+        if (elapsed > 3 * HaTimes.ROUND) {
+            log.warn("loop took too long (" + elapsed / 1000 + " seconds)");
+        }
+        boolean hurried = exitRequested && env.isSafe();
+        return Math.max(0, (state == LrmState.ACTIVE && !hurried ? HaTimes.ROUND : HaTimes.IDLE_ROUND) - elapsed);
+    }
+
+    private boolean read() {
+        try {
+            status = env.store().readManagerStatus();
+        } catch (HaException failure) {
+            log.error("updating service status from manager failed: " + failure.getMessage());
+            return false;
+        }
+        if (!exitRequested) {
+            // The master waits for moves before it disarms. Proxmox's LRM does not, so that neither ever ends (spec 75
+            // §16).
+            boolean disarms = status.disarm != null
+                    && !(env.isSafe()
+                            && status.servicesOn(node).values().stream().anyMatch(entry -> entry.state.isMove()));
+            mode = status.isMaintenanceRequested(node)
+                    ? LrmMode.MAINTENANCE
+                    : disarms ? LrmMode.DISARM : LrmMode.ACTIVE;
+        }
+        return true;
+    }
+
+    private boolean write() {
+        if (!env.view().isQuorate()) {
+            return false;
+        }
+        try {
+            guard.writeStatus();
+            return true;
+        } catch (HaException failure) {
+            log.error("unable to write lrm status file - " + failure.getMessage());
+            return false;
+        }
+    }
+
+    private void confineUnits(boolean filesAreCurrent) {
+        needed = true;
+        try {
+            if (filesAreCurrent && env.view().isQuorate()) {
+                needed = services.confineUnits(status);
+            }
+        } catch (HaException failure) {
+            log.error("unable to check the managed units - " + failure.getMessage());
+        }
+    }
+
+    /** Runs the queue, and returns whether it is done. */
+    private boolean runQueue() {
+        if (!env.isSafe()) {
+            return queue.run(status, job -> guard.permits(job, status));
+        }
+        if (queue.isEmpty()) {
+            return true;
+        }
+        try {
+            // Jobs begin on a status that was read after the guard was published, and on homes that are at least as
+            // new.
+            if (!read()) {
+                return false;
+            }
+            env.view().refresh();
+            return queue.run(status, job -> guard.permits(job, status));
+        } catch (HaException failure) {
+            log.error("got unexpected error - " + failure.getMessage());
+            return false;
+        }
+    }
+
+    private int activeServices() {
+        return status.activeServicesOf(node);
+    }
+
+    private void changeState() {
+        boolean fenceRequested = status.requestsFencingOf(node);
+        switch (state) {
+            case WAIT_FOR_AGENT_LOCK, LOST_AGENT_LOCK -> {
+                boolean wanted = state == LrmState.LOST_AGENT_LOCK || (mode != LrmMode.DISARM && activeServices() > 0);
+                if (wanted && !fenceRequested && env.view().isQuorate() && guard.renew()) {
+                    enter(LrmState.ACTIVE);
+                }
+            }
+            case ACTIVE, MAINTENANCE -> {
+                if (fenceRequested) {
+                    log.error("node needs to be fenced"
+                            + (state == LrmState.MAINTENANCE ? " during maintenance mode" : "")
+                            + " - releasing agent_lock");
+                    env.event(
+                            HaEvent.Kind.AGENT_LOCK_LOST,
+                            "",
+                            node,
+                            "The LRM no longer updates its watchdog: the master has asked to fence the node.");
+                    enter(LrmState.LOST_AGENT_LOCK);
+                } else if (state == LrmState.ACTIVE) {
+                    changeFromActive();
+                } else {
+                    changeFromMaintenance();
+                }
+            }
+        }
+    }
+
+    private void changeFromActive() {
+        if (!guard.renew()) {
+            enter(LrmState.LOST_AGENT_LOCK);
+        } else if (mode == LrmMode.MAINTENANCE) {
+            enter(LrmState.MAINTENANCE);
+        } else if (mode == LrmMode.DISARM) {
+            if (runQueue()) {
+                goIdle("HA disarm requested, releasing agent lock and watchdog");
+            }
+        } else if (status.servicesOn(node).isEmpty() && runQueue()) {
+            if (++idleRounds > MAX_IDLE_ROUNDS) {
+                goIdle("node had no service configured for " + MAX_IDLE_ROUNDS + " rounds, going idle.");
+                idleRounds = 0;
+            }
+        } else {
+            idleRounds = 0;
+        }
+    }
+
+    private void changeFromMaintenance() {
+        if (mode == LrmMode.DISARM && activeServices() == 0 && runQueue()) {
+            goIdle("HA disarm requested during maintenance, releasing agent lock and watchdog");
+        } else if (activeServices() > 0 || !runQueue()) {
+            if (!guard.renew()) {
+                enter(LrmState.LOST_AGENT_LOCK);
+            } else if (mode != LrmMode.MAINTENANCE && env.isSafe()) {
+                // Proxmox's LRM stays in this state while it has services, and then never stops them for a shutdown.
+                enter(LrmState.ACTIVE);
+            }
+        } else if (mode != LrmMode.MAINTENANCE) {
+            enter(guard.renew() ? LrmState.ACTIVE : LrmState.LOST_AGENT_LOCK);
+        }
+    }
+
+    private void goIdle(String message) {
+        log.info(message);
+        if (guard.letGo()) {
+            enter(LrmState.WAIT_FOR_AGENT_LOCK);
+        }
+    }
+
+    private void workWaiting() {
+        if (env.isSafe()) {
+            // Stops need no lock. The write tells the master what they achieved, and a failed renewal may have left the
+            // watchdog open.
+            boolean done = runQueue() && guard.letGo();
+            write();
+            ended = exitRequested && done;
+        } else if (exitRequested) {
+            ended = true;
+        } else {
+            write();
+        }
+    }
+
+    private void workActive(boolean refreshed) {
+        try {
+            if (read()) {
+                if (exitRequested) {
+                    finishForExit();
+                } else if (!refreshed) {
+                    log.notice("temporary inconsistent cluster state (cfs restart?), skip round");
+                } else {
+                    queue.fill(status);
+                    runQueue();
+                }
+            }
+        } catch (HaException failure) {
+            log.error("got unexpected error - " + failure.getMessage());
+        }
+        write();
+    }
+
+    private void finishForExit() {
+        if (mode == LrmMode.RESTART && env.isSafe()) {
+            // The master freezes no service that moves, so the LRM would wait forever if it did not finish the move.
+            status.servicesOn(node).forEach((sid, entry) -> {
+                if (entry.state.isMove() && !queue.results().containsKey(entry.uid)) {
+                    queue.add(Job.of(sid, entry));
+                }
+            });
+        }
+        if (!runQueue()) {
+            return;
+        }
+        if (mode == LrmMode.RESTART) {
+            ended = activeServices() == 0 && guard.letGo();
+        } else {
+            // After a failed stop, the watchdog stays open and resets the node.
+            ended = queue.hasFailedStop() || guard.letGo();
+        }
+    }
+
+    private void workInMaintenance() {
+        if (!read()) {
+            if (env.isSafe()) {
+                return;
+            }
+            throw new HaException("the LRM cannot go on without the manager's status");
+        }
+        if (activeServices() == 0 && runQueue() && guard.letGo() && exitRequested) {
+            ended = true;
+        } else {
+            queue.fill(status);
+            runQueue();
+        }
+        write();
+    }
+
+    private void workWithoutLock() {
+        if (env.isSafe()) {
+            write();
+        }
+        if (!exitRequested) {
+            return;
+        }
+        if (activeServices() == 0 && guard.abandon()) {
+            ended = true;
+            return;
+        }
+        log.error(
+                "got shutdown request in state 'lost_agent_lock' - detected " + activeServices() + " running services");
+        if (mode == LrmMode.RESTART && env.clock().monotonicMillis() - stateSinceMillis > RESTART_PATIENCE_MILLIS) {
+            log.error("lost agent lock and restart request for over 90 seconds - giving up!");
+            ended = true;
+        }
+    }
+
+    private void enter(LrmState next) {
+        log.info("status change " + state.word() + " => " + next.word());
+        state = next;
+        stateSinceMillis = env.clock().monotonicMillis();
+    }
+}

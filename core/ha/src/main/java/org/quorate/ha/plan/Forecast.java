@@ -1,0 +1,128 @@
+package org.quorate.ha.plan;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.quorate.base.RandomSource;
+import org.quorate.ha.HaPolicy;
+import org.quorate.ha.crm.DryRun;
+import org.quorate.ha.spi.ClusterView;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.JobResult;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.LrmState;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.store.PveStore;
+
+/** Predicts where services would end up after a change, by running the real master on a copy with LRMs that always succeed. */
+public final class Forecast {
+    /** A move takes two rounds, and can make a partner move. */
+    private static final int ROUNDS = 12;
+
+    /**
+     * What would happen to one service.
+     *
+     * @param fromNode empty for a service that is not managed yet, as is {@code fromState}
+     * @param toNode empty for a service that would no longer be managed, as is {@code toState}
+     */
+    public record Change(String sid, String fromNode, String toNode, String fromState, String toState) {}
+
+    private Forecast() {}
+
+    /**
+     * Returns the services whose node or state the change would affect, sorted. It assumes that no node fails, that a new unit runs
+     * nowhere yet, and that there is no automatic balancing.
+     *
+     * @param readFile reads a file of the cluster, by its path below {@code /etc/pve}
+     * @param changedFiles the new contents by path; a command is a new content of {@code ha/crm_commands}
+     * @throws HaException if a file cannot be read or is damaged
+     */
+    public static List<Change> of(
+            Function<String, Optional<String>> readFile, Map<String, String> changedFiles, ClusterView view) {
+        Map<String, Optional<String>> snapshot = new HashMap<>();
+        Function<String, Optional<String>> stable = path -> snapshot.computeIfAbsent(path, readFile);
+        SortedMap<String, ServiceEntry> now =
+                ManagerStatusJson.parse(stable.apply(PveStore.MANAGER_STATUS).orElse("")).services;
+        SortedMap<String, ServiceEntry> without = outcome(stable, Map.of(), view);
+        SortedMap<String, ServiceEntry> with = outcome(stable, changedFiles, view);
+        SortedSet<String> sids = new TreeSet<>(without.keySet());
+        sids.addAll(with.keySet());
+        return sids.stream()
+                .filter(sid -> !node(with, sid).equals(node(without, sid))
+                        || !state(with, sid).equals(state(without, sid)))
+                .map(sid -> new Change(sid, node(now, sid), node(with, sid), state(now, sid), state(with, sid)))
+                .toList();
+    }
+
+    private static String node(Map<String, ServiceEntry> services, String sid) {
+        ServiceEntry entry = services.get(sid);
+        return entry == null || entry.custody == Custody.PROBING ? "" : entry.node;
+    }
+
+    private static String state(Map<String, ServiceEntry> services, String sid) {
+        ServiceEntry entry = services.get(sid);
+        return entry == null ? "" : entry.state.word();
+    }
+
+    private static SortedMap<String, ServiceEntry> outcome(
+            Function<String, Optional<String>> readFile, Map<String, String> changedFiles, ClusterView view) {
+        ClusterCopy copy = new ClusterCopy(readFile, view);
+        changedFiles.forEach(copy::write);
+        copy.write(
+                "datacenter.cfg",
+                copy.read("datacenter.cfg").orElse("").replace("ha-auto-rebalance=", "ha-auto-rebalance-unused="));
+        PveStore store = new PveStore(copy, copy::guestHomes, copy, _ -> {});
+        DryRun master = new DryRun(
+                new HaEnvironment(HaPolicy.SAFE, copy, store, copy, copy, copy, copy, RandomSource.seeded(0)));
+        for (int round = 0; round < ROUNDS; round++) {
+            master.round();
+            ManagerStatus status = store.readManagerStatus();
+            view.members().forEach((node, present) -> {
+                if (present) {
+                    store.writeLrmStatus(node, obey(node, store.readLrmStatus(node), status, copy));
+                }
+            });
+        }
+        return store.readManagerStatus().services;
+    }
+
+    private static LrmStatus obey(String node, LrmStatus former, ManagerStatus status, ClusterCopy copy) {
+        SortedMap<String, JobResult> results = new TreeMap<>();
+        SortedMap<String, Boolean> probes = new TreeMap<>();
+        status.services.forEach((sid, entry) -> {
+            if (entry.custody == Custody.PROBING) {
+                probes.put(entry.uid, false);
+            } else if (entry.node.equals(node)) {
+                results.put(entry.uid, new JobResult(sid, entry.state.word(), JobResult.SUCCESS));
+                if (entry.target != null) {
+                    copy.moveHome(sid, entry.target);
+                }
+            }
+        });
+        // Before the first service is added, no LRM has run.
+        boolean unused = former.equals(LrmStatus.MISSING) || status.services.size() == probes.size();
+        boolean ending = !unused && (former.mode() == LrmMode.RESTART || former.mode() == LrmMode.SHUTDOWN);
+        LrmMode mode = ending
+                ? former.effectiveMode()
+                : status.isMaintenanceRequested(node)
+                        ? LrmMode.MAINTENANCE
+                        : status.disarm != null ? LrmMode.DISARM : LrmMode.ACTIVE;
+        GuardReport guard = former.guard();
+        GuardReport report = guard == null && !former.equals(LrmStatus.MISSING)
+                ? null
+                : new GuardReport(GuardState.ARMED, guard == null || guard.hasWatchdog(), new TreeSet<>(), probes);
+        return new LrmStatus(LrmState.ACTIVE, mode, former.timestamp() + 1, results, report);
+    }
+}
