@@ -1,0 +1,53 @@
+package org.quorate.ha.replay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+class HaCasesTest {
+    private static final Path VECTORS = Path.of("src/test/resources/vectors");
+
+    @TestFactory
+    Stream<DynamicTest> eachRecordedCaseGivesItsLogAndItsEndState() throws IOException {
+        List<Path> cases = HaCases.casesIn(VECTORS);
+        assertThat(cases).hasSize(46);
+        return cases.stream()
+                .map(each -> DynamicTest.dynamicTest(
+                        String.valueOf(each.getFileName()),
+                        () -> assertThat(HaCases.differences(each)).isEmpty()));
+    }
+
+    @Test
+    void theCommandReportsDifferencesAndSkipsWhatIsNoCase(@TempDir Path folder) throws IOException {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, UTF_8);
+        Files.createDirectory(folder.resolve("notes"));
+        Files.writeString(folder.resolve("README"), "no case");
+        assertThat(HaCases.replayAll(folder, out)).isEqualTo(65);
+
+        Path copy = Files.createDirectory(folder.resolve("copy"));
+        for (String file : List.of("cmdlist", "hardware_status", "service_config", "log.expect")) {
+            Files.copy(VECTORS.resolve("ha-powerloss").resolve(file), copy.resolve(file));
+        }
+        assertThat(HaCases.replayAll(folder, out)).isZero();
+
+        Files.writeString(
+                copy.resolve("log.expect"),
+                Files.readString(copy.resolve("log.expect")).replace("=> master", "=> slave"));
+        Files.writeString(copy.resolve("final_cluster_locks.json"), "{}");
+        assertThat(HaCases.replayAll(folder, out)).isEqualTo(1);
+        assertThat(output.toString(UTF_8))
+                .contains("DIFFERS  copy", "=> slave", "final_cluster_locks.json differs", "0 of 1 cases passed.");
+    }
+}

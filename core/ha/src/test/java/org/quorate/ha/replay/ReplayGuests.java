@@ -1,0 +1,103 @@
+package org.quorate.ha.replay;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.spi.HaLog;
+import org.quorate.ha.spi.ResourceDriver;
+
+/** The guests of one node in Proxmox's simulator, with the faults of the type {@code fa} (spec 75 §8.5). */
+record ReplayGuests(Hardware hardware, Hardware.Machine machine, HaLog log) implements ResourceDriver {
+    private static final int FAILING_STARTS = 1;
+    private static final int FAILING_MOVES = 2;
+    private static final int UNSTOPPABLE = 3;
+    private static final int FAULTY_NODE = 5;
+
+    private static boolean isFaulty(String sid) {
+        return ServiceIds.type(sid).equals("fa");
+    }
+
+    private static int digit(String sid, int position) {
+        String digits = ServiceIds.name(sid);
+        return isFaulty(sid) && digits.length() >= 3 && position < digits.length() ? digits.charAt(position) - '0' : 0;
+    }
+
+    private boolean failsHere(String sid) {
+        return digit(sid, FAULTY_NODE) == 0 || machine.name.equals("node" + digit(sid, FAULTY_NODE));
+    }
+
+    private boolean isLocked(String sid, String task) {
+        String lock = hardware.service(sid).get("lock");
+        if (lock != null) {
+            log.error("service '" + sid + "' locked (" + lock + "), unable to " + task + "!");
+        }
+        return lock != null;
+    }
+
+    @Override
+    public boolean supports(String type) {
+        return List.of("vm", "ct", "fa").contains(type);
+    }
+
+    @Override
+    public Set<String> running(Collection<String> sids) {
+        return sids.stream().filter(machine.running::contains).collect(Collectors.toSet());
+    }
+
+    @Override
+    public void start(String sid) {
+        if (isFaulty(sid)) {
+            if (failsHere(sid) && hardware.faultyStarts.merge(sid, 1, Integer::sum) <= digit(sid, FAILING_STARTS)) {
+                return;
+            }
+            hardware.faultyStarts.remove(sid);
+        }
+        if (!isLocked(sid, "start")) {
+            machine.running.add(sid);
+        }
+    }
+
+    @Override
+    public void stop(String sid, OptionalInt timeoutSeconds) {
+        if (digit(sid, UNSTOPPABLE) == 0 && !isLocked(sid, "shutdown")) {
+            machine.running.remove(sid);
+        }
+    }
+
+    @Override
+    public boolean move(String sid, String target, boolean live) {
+        if (isFaulty(sid)) {
+            if (failsHere(sid) && hardware.faultyMoves.merge(sid, 1, Integer::sum) <= digit(sid, FAILING_MOVES)) {
+                return false;
+            }
+            hardware.faultyMoves.remove(sid);
+        }
+        boolean runs = machine.running.contains(sid);
+        boolean fallsBack = live && runs && ServiceIds.type(sid).equals("ct");
+        if (fallsBack) {
+            log.warn("unable to live migrate running container, fallback to relocate");
+        }
+        String task = live && !fallsBack ? "migrate" : "relocate";
+        log.info("service " + sid + " - start " + task + " to node '" + target + "'");
+        if (isLocked(sid, task)) {
+            return false;
+        }
+        if (runs && task.equals("relocate")) {
+            log.info("stopping service " + sid + " (relocate)");
+            stop(sid, OptionalInt.empty());
+            log.info("service status " + sid + " stopped");
+        }
+        hardware.service(sid).put("node", target);
+        log.info("service " + sid + " - end " + task + " to node '" + target + "'");
+        machine.running.remove(sid);
+        return true;
+    }
+
+    @Override
+    public void block(Set<String> unitSids) {
+        throw new UnsupportedOperationException("Proxmox has no units");
+    }
+}
