@@ -205,7 +205,7 @@ public final class Usage {
             alternatives.add(Topsis.criteria(alternative));
         }
         double[] closeness = Topsis.scores(alternatives);
-        nodes.keySet().forEach(node -> scores.put(node, 1 - closeness[scores.size()]));
+        nodes.keySet().forEach(node -> scores.put(node, -closeness[scores.size()]));
         return scores;
     }
 }
