@@ -1,5 +1,6 @@
 /** The {@code quorate} and {@code pvecm} command lines. */
 module org.quorate.cli {
+    requires org.quorate.ha.daemons;
     requires org.quorate.host;
     requires org.quorate.daemon;
     requires org.quorate.simulation;

@@ -20,6 +20,8 @@ final class CommandGroups {
                     new Entry("daemon", "Run the cluster daemon (corosync)"),
                     new Entry("pmxcfs", "Run the cluster file system (/etc/pve)"),
                     new Entry("api", "Run the HTTPS service (quorate-api, port 8006)"),
+                    new Entry("ha", "Run the HA manager (quorate-ha)"),
+                    new Entry("watchdog-mux", "Run the watchdog multiplexer of the HA manager"),
                     new Entry("quorumtool", "* Show quorum, or set votes"),
                     new Entry("cfgtool", "* Show links, or reload or stop corosync"),
                     new Entry("cmapctl", "* Read and change the configuration map"),

@@ -35,6 +35,8 @@ import org.quorate.cli.status.LinksCommand;
 import org.quorate.cli.status.StatusCommand;
 import org.quorate.daemon.DaemonOptions;
 import org.quorate.daemon.control.ControlClient;
+import org.quorate.ha.daemons.HaMain;
+import org.quorate.ha.daemons.mux.WatchdogMuxMain;
 import org.quorate.host.ProductVersion;
 import org.quorate.host.RawFileNames;
 import org.quorate.pmxcfs.Pmxcfs;
@@ -89,6 +91,8 @@ public final class Main implements Runnable, ToolCatalog {
             "pmxcfs",
             "pvecm",
             "api",
+            "ha",
+            "watchdog-mux",
             "package",
             "build",
             "train");
@@ -188,6 +192,10 @@ public final class Main implements Runnable, ToolCatalog {
             }
             case "pmxcfs" -> {
                 System.out.print(Pmxcfs.HELP);
+                yield ExitCode.OK;
+            }
+            case "ha", "watchdog-mux" -> {
+                System.out.print(name.equals("ha") ? HaMain.USAGE : WatchdogMuxMain.USAGE);
                 yield ExitCode.OK;
             }
             case "notifyd" -> {

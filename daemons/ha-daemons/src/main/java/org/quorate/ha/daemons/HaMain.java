@@ -1,0 +1,195 @@
+package org.quorate.ha.daemons;
+
+import static org.quorate.host.StandardPaths.ETC_PVE;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import org.quorate.base.RandomSource;
+import org.quorate.base.log.Level;
+import org.quorate.client.Cluster;
+import org.quorate.client.ConnectOptions;
+import org.quorate.client.ReconnectPolicy;
+import org.quorate.ha.HaPolicy;
+import org.quorate.ha.daemons.guest.GuestDriver;
+import org.quorate.ha.daemons.guest.ProxmoxPerl;
+import org.quorate.ha.daemons.history.HaHistory;
+import org.quorate.ha.daemons.linux.MountedFileSystem;
+import org.quorate.ha.daemons.linux.Pve2StatusService;
+import org.quorate.ha.daemons.linux.PveClusterView;
+import org.quorate.ha.daemons.linux.SocketWatchdog;
+import org.quorate.ha.daemons.linux.SystemHaClock;
+import org.quorate.ha.daemons.log.DaemonLog;
+import org.quorate.ha.daemons.log.FencingNotifier;
+import org.quorate.ha.daemons.log.JournalWriter;
+import org.quorate.ha.daemons.systemd.SystemTransition;
+import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.ha.daemons.systemd.SystemdDriver;
+import org.quorate.ha.lrm.ExitReason;
+import org.quorate.ha.spi.ClusterView;
+import org.quorate.ha.spi.HaClock;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.HaLog;
+import org.quorate.ha.store.PveLocks;
+import org.quorate.ha.store.PveStore;
+import org.quorate.host.BlockedUnits;
+import org.quorate.host.HaAutostart;
+import org.quorate.host.HostName;
+import org.quorate.host.WatchdogAvailability;
+import org.quorate.posix.PosixException;
+import org.quorate.posix.event.Epoll;
+import org.quorate.posix.event.Poll;
+import org.quorate.posix.event.ProcessSignal;
+import org.quorate.posix.event.SignalReceiver;
+import org.quorate.posix.local.SystemdNotify;
+
+/** The process {@code quorate ha}: the CRM and the LRM of this machine. */
+public final class HaMain {
+    /** The text of {@code --help}. */
+    public static final String USAGE = """
+            Usage: quorate ha
+            The process of quorate-ha.service: the cluster resource manager (CRM) and the local resource manager (LRM). It has no
+            options, and starts by itself when the first resource is added with 'ha-manager add'.
+            """;
+
+    /** The unit's RuntimeDirectory=, which systemd deletes when this process ends. */
+    private static final Path RUN = Path.of("/run/quorate-ha");
+
+    /** The package creates this file before it stops the manager for good. */
+    private static final Path LEAVING = RUN.resolve("leaving");
+
+    /** The timeouts are short, because a daemon that waits for corosync does not update its watchdog. */
+    private static final ConnectOptions COROSYNC = ConnectOptions.DEFAULT
+            .withReconnect(ReconnectPolicy.NEVER)
+            .withConnectTimeout(Duration.ofSeconds(3))
+            .withCallTimeout(Duration.ofSeconds(3));
+
+    private final JournalWriter journal = new JournalWriter(System.out, _ -> {});
+    private final MountedFileSystem files = new MountedFileSystem(ETC_PVE);
+    private final HaClock clock = new SystemHaClock();
+
+    private HaMain() {}
+
+    public static void main(String[] arguments) throws InterruptedException {
+        System.setProperty("slf4j.internal.verbosity", "ERROR");
+        if (arguments.length > 0) {
+            boolean isHelp = List.of("-h", "--help").contains(arguments[0]);
+            (isHelp ? System.out : System.err).print(USAGE);
+            System.exit(isHelp ? 0 : 64);
+        }
+        // Only systemd ensures that there is one manager, and that no permit outlives it.
+        if (!RUN.toString().equals(System.getenv("RUNTIME_DIRECTORY"))) {
+            System.err.println("quorate: the HA manager runs only as a unit; use 'systemctl start quorate-ha'");
+            System.exit(1);
+        }
+        System.exit(new HaMain().run() ? 0 : 1);
+    }
+
+    private boolean run() throws InterruptedException {
+        try (journal;
+                HaHistory history = HaHistory.start(
+                        HaHistory.DIRECTORY, HaHistory.Writer.MANAGER, line -> journal.log(Level.WARNING, line))) {
+            try {
+                return serve(daemon(HostName.shortName(), history));
+            } catch (IOException e) {
+                journal.log(Level.ERROR, "ERROR: " + e.getMessage());
+                return false;
+            }
+        }
+    }
+
+    private boolean serve(HaDaemon daemon) throws IOException, InterruptedException {
+        SignalReceiver signals =
+                new SignalReceiver(EnumSet.of(ProcessSignal.TERMINATE, ProcessSignal.INTERRUPT, ProcessSignal.HANGUP));
+        Thread.ofPlatform().daemon().name("signals").start(() -> {
+            awaitRequestToEnd(signals);
+            daemon.requestExit(exitReason());
+        });
+        SystemdNotify.fromEnvironment().ready();
+        HaDaemon.Outcome outcome = daemon.run(this::isNeeded);
+        if (outcome == HaDaemon.Outcome.IDLE) {
+            journal.log(Level.INFO, "the cluster has no HA resources, so the manager exits until one is added");
+            Files.deleteIfExists(HaAutostart.STARTED_MARKER);
+        }
+        return outcome != HaDaemon.Outcome.FAILED;
+    }
+
+    private HaDaemon daemon(String node, HaHistory history) {
+        ProxmoxPerl perl = new ProxmoxPerl(ProxmoxPerl.MODULES);
+        FencingNotifier notifier = new FencingNotifier(
+                perl,
+                files,
+                Executors.newSingleThreadExecutor(
+                        Thread.ofPlatform().daemon().name("notifications").factory()),
+                journal::log);
+        HaLog crmLog = history.recordingCrm(new DaemonLog("crm", journal, notifier));
+        HaLog lrmLog = history.recordingLrm(new DaemonLog("lrm", journal, notifier));
+        return HaDaemon.of(
+                environment(node, crmLog),
+                environment(node, lrmLog),
+                new NodeResourceDriver(
+                        new SystemdDriver(RUN.resolve("permits")), new GuestDriver(node, files, perl, lrmLog::info)));
+    }
+
+    private HaEnvironment environment(String node, HaLog log) {
+        ClusterView view = new PveClusterView(
+                node, files, files::isQuorate, () -> Cluster.connect(COROSYNC), new Pve2StatusService());
+        return new HaEnvironment(
+                HaPolicy.SAFE,
+                view,
+                new PveStore(files, view::guestHomes, clock, log::warn),
+                new PveLocks(files, clock, log),
+                new SocketWatchdog(WatchdogAvailability.SOCKET),
+                clock,
+                log,
+                RandomSource.seeded(new SecureRandom().nextLong()));
+    }
+
+    /** Without quorum the files may be out of date, so the manager stays. */
+    private boolean isNeeded() {
+        try {
+            return HaAutostart.isNeeded(ETC_PVE, BlockedUnits.UNIT_DIRECTORY) || !files.isQuorate();
+        } catch (IOException unknown) {
+            return true;
+        }
+    }
+
+    private void awaitRequestToEnd(SignalReceiver signals) {
+        try {
+            while (true) {
+                Poll.await(signals.fd(), Epoll.IN, -1);
+                Set<ProcessSignal> received = signals.drain();
+                if (received.contains(ProcessSignal.TERMINATE) || received.contains(ProcessSignal.INTERRUPT)) {
+                    journal.log(
+                            Level.INFO,
+                            "received signal " + (received.contains(ProcessSignal.TERMINATE) ? "TERM" : "INT"));
+                    return;
+                }
+            }
+        } catch (PosixException e) {
+            journal.log(Level.ERROR, "cannot wait for signals, so the manager ends: " + e.getMessage());
+        }
+    }
+
+    private ExitReason exitReason() {
+        if (Files.exists(LEAVING)) {
+            return ExitReason.SHUTDOWN;
+        }
+        try {
+            return switch (SystemTransition.query(Systemctl.LOCAL)) {
+                case NONE -> ExitReason.RESTART;
+                case SHUTDOWN -> ExitReason.SHUTDOWN;
+                case REBOOT -> ExitReason.REBOOT;
+            };
+        } catch (IOException e) {
+            journal.log(Level.WARNING, "assuming that the node stays up, because " + e.getMessage());
+            return ExitReason.RESTART;
+        }
+    }
+}
