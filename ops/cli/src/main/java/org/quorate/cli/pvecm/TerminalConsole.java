@@ -15,11 +15,11 @@ import org.quorate.management.OperatorConsole;
 import org.quorate.management.linux.LinuxProgramRunner;
 
 /** Talks to the operator who ran the command. Without a terminal, answers are read as lines from standard input. */
-final class TerminalConsole implements OperatorConsole {
+public final class TerminalConsole implements OperatorConsole {
     private final boolean wantsClassic;
     private final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
 
-    TerminalConsole(boolean wantsClassic) {
+    public TerminalConsole(boolean wantsClassic) {
         this.wantsClassic = wantsClassic;
     }
 
