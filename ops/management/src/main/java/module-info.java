@@ -7,6 +7,7 @@ module org.quorate.management {
     requires org.quorate.posix;
     requires org.quorate.knet;
     requires org.quorate.clusterfs;
+    requires org.quorate.ha;
     requires org.quorate.ipc;
     requires org.quorate.client;
     requires com.fasterxml.jackson.databind;
@@ -23,6 +24,7 @@ module org.quorate.management {
     exports org.quorate.management.change;
     exports org.quorate.management.conf;
     exports org.quorate.management.firewall;
+    exports org.quorate.management.ha;
     exports org.quorate.management.host;
     exports org.quorate.management.join;
     exports org.quorate.management.keys;

@@ -47,6 +47,7 @@ final class CommandGroups {
                     new Entry("dashboard", "Serve a read-only dashboard and metrics over HTTP"),
                     new Entry("fs", "Read, change, back up and restore /etc/pve"),
                     new Entry("pvecm", "Create a cluster; add and remove nodes and links"),
+                    new Entry("ha-manager", "Manage highly available services"),
                     new Entry("pvesh", "Read the REST API; create and remove API tokens")));
 
     private static final Group LOCAL_CLUSTER = new Group(

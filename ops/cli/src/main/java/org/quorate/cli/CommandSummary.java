@@ -10,9 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.quorate.cli.command.ProxmoxSyntax;
+import org.quorate.cli.ha.HaHelp;
+import org.quorate.cli.ha.HaSubcommand;
 import org.quorate.cli.pvecm.PvecmHelp;
 import org.quorate.cli.pvecm.PvecmSubcommand;
 import picocli.CommandLine;
@@ -75,22 +79,31 @@ record CommandSummary(String words, String help, List<String> next) {
     }
 
     static List<CommandSummary> ofPvecm() {
+        return ofProxmoxTool("pvecm", PvecmHelp.all(), List.of(PvecmSubcommand.values()), PvecmSubcommand::options);
+    }
+
+    static List<CommandSummary> ofHaCommands() {
+        return ofProxmoxTool("ha-manager", HaHelp.all(), List.of(HaSubcommand.values()), HaSubcommand::options);
+    }
+
+    private static <C extends ProxmoxSyntax.Command> List<CommandSummary> ofProxmoxTool(
+            String program, String help, List<C> verbs, Function<C, List<String>> options) {
         Map<String, Set<String>> next = new LinkedHashMap<>();
-        for (PvecmSubcommand verb : PvecmSubcommand.values()) {
-            String words = "pvecm";
+        for (C verb : verbs) {
+            String words = program;
             for (String word : verb.words().split(" ")) {
                 next.computeIfAbsent(words, _ -> new TreeSet<>()).add(word);
                 words += ' ' + word;
             }
             next.put(
                     words,
-                    verb.options().stream().map(name -> "--" + name).collect(Collectors.toCollection(TreeSet::new)));
+                    options.apply(verb).stream()
+                            .map(name -> "--" + name)
+                            .collect(Collectors.toCollection(TreeSet::new)));
         }
         return next.entrySet().stream()
                 .map(each -> new CommandSummary(
-                        each.getKey(),
-                        each.getKey().equals("pvecm") ? PvecmHelp.all() : "",
-                        List.copyOf(each.getValue())))
+                        each.getKey(), each.getKey().equals(program) ? help : "", List.copyOf(each.getValue())))
                 .toList();
     }
 }

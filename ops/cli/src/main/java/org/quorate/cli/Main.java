@@ -21,6 +21,7 @@ import org.quorate.cli.doctor.ExplainCommand;
 import org.quorate.cli.doctor.HistoryCommand;
 import org.quorate.cli.firewall.FirewallCommand;
 import org.quorate.cli.fs.FsCommand;
+import org.quorate.cli.ha.HaTarget;
 import org.quorate.cli.local.ExecCommand;
 import org.quorate.cli.local.LocalNodeCommands;
 import org.quorate.cli.local.PartitionCommands;
@@ -87,6 +88,7 @@ public final class Main implements Runnable, ToolCatalog {
             "qnetd-certutil",
             "version",
             "pvesh",
+            "ha-manager",
             "daemon",
             "pmxcfs",
             "pvecm",
@@ -161,6 +163,7 @@ public final class Main implements Runnable, ToolCatalog {
                 case "keygen" ->
                     new KeygenTool(new DaemonTargetOptions().toolEnvironment()).run(words.subList(1, words.size()));
                 case "pvesh" -> Pvesh.runHere(words.subList(1, words.size()));
+                case "ha-manager" -> HaTarget.runHere(words.subList(1, words.size()));
                 case "version", "--version" -> {
                     System.out.println(ProductVersion.withName());
                     yield ExitCode.OK;

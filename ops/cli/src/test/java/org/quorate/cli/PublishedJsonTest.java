@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.RingId;
+import org.quorate.cli.ha.HaFixture;
 import org.quorate.cli.report.FirewallOutputFormatter;
 import org.quorate.cli.report.TimeoutAdviceFormatter;
 import org.quorate.config.cmap.CmapType;
@@ -57,6 +58,7 @@ final class PublishedJsonTest {
         run("config", "show", "--json", ConfigCommandTest.file(directory, "key: hush"));
         lookAtConfigurations(directory);
         run("simulate", "--json", "--nodes", "3", "--seed", "4", "--duration", "20s", "--faults", "all");
+        askTheHaManager(directory.resolve("pve"));
         addWhatNeedsMoreThanADaemon();
         addWhatNeedsASickCluster();
 
@@ -127,6 +129,23 @@ final class PublishedJsonTest {
                 "--json",
                 "--database",
                 InProcessPmxcfs.database(directory).toString());
+    }
+
+    private void askTheHaManager(Path mount) throws IOException {
+        HaFixture cluster = new HaFixture(mount);
+        add(cluster.run("status --json").out());
+        cluster.runWebAndDatabase();
+        for (String command : List.of(
+                "rules add node-affinity home --resources systemd:web.service --nodes node1",
+                "relocate systemd:db.service node2 --dry-run",
+                "status",
+                "config",
+                "rules list",
+                "explain systemd:web.service")) {
+            add(cluster.run(command + " --json").out());
+        }
+        cluster.write("ha/groups.cfg", "group: old\n\tnodes node1\n");
+        add(cluster.run("groupconfig --json").out());
     }
 
     /** The advice and the firewall state are built directly, because the commands would need a cluster and root. */

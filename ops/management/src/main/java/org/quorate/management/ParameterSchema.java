@@ -63,7 +63,8 @@ public record ParameterSchema(SortedMap<String, ParameterFormat> formats, List<S
         return new ValidatedParameters(values);
     }
 
-    Map<String, String> validate(Map<String, String> values) {
+    /** Returns an error message for each parameter that is missing, unknown or invalid. */
+    public Map<String, String> validate(Map<String, String> values) {
         Map<String, String> objections = new TreeMap<>();
         required.stream()
                 .filter(name -> !values.containsKey(name))

@@ -36,7 +36,7 @@ public final class LocalClusterOption {
     }
 
     /** Selects a directory, as {@code --dir} does. */
-    void choose(Path directory) {
+    public void choose(Path directory) {
         chosen = directory;
     }
 

@@ -54,6 +54,7 @@ public final class ClusterApi {
         addTokens(log);
         new DatacenterRequests(managedHost, views, tasks).addTo(table);
         new NodeRequests(managedHost, views, tasks).addTo(table);
+        new HaRequests(managedHost, log).addTo(table);
         addChanges(tasks, log);
         addOwn(new JoinServer(managedHost, log));
     }

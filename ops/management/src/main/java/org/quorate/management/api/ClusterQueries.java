@@ -11,9 +11,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
 import org.quorate.config.file.ConfDocument;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.store.PveStore;
 import org.quorate.host.ProductVersion;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.ha.HaStates;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.ClusterCertificates;
@@ -132,7 +135,10 @@ final class ClusterQueries {
     }
 
     ClusterResources resources() throws IOException {
-        return new ClusterResources(generated(".members"), generated(".vmlist"), generated(".rrd"));
+        HaStates ha = new HaStates(
+                managedHost.files().text(EtcPve.ROOT.resolve(PveStore.MANAGER_STATUS)),
+                managedHost.files().text(EtcPve.ROOT.resolve(SectionFormat.RESOURCES.path())));
+        return new ClusterResources(generated(".members"), generated(".vmlist"), generated(".rrd"), ha);
     }
 
     /** As on Proxmox VE, an auditor gets only its own entries. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.management.ha.HaStates;
 import org.quorate.management.peer.ApiJson;
 
 /**
@@ -21,8 +22,10 @@ final class ClusterResources {
     private final JsonNode members;
     private final JsonNode guests;
     private final RrdStatistics load;
+    private final HaStates ha;
 
-    ClusterResources(String members, String vmlist, String rrd) throws IOException {
+    ClusterResources(String members, String vmlist, String rrd, HaStates ha) throws IOException {
+        this.ha = ha;
         this.members = ApiJson.MAPPER.readTree(members);
         this.guests = ApiJson.MAPPER.readTree(vmlist).path("ids");
         this.load = new RrdStatistics(rrd);
@@ -62,6 +65,7 @@ final class ClusterResources {
 
     private ObjectNode node(String name, boolean online) {
         ObjectNode node = entry("node", name).put("node", name).put("level", "");
+        ha.ofNode(name).ifPresent(state -> node.put("hastate", state));
         if (!online) {
             return node.put("status", "offline");
         }
@@ -75,11 +79,13 @@ final class ClusterResources {
     }
 
     private ObjectNode guest(String vmid, JsonNode listed) {
-        return entry(listed.path("type").asText(), vmid)
+        ObjectNode guest = entry(listed.path("type").asText(), vmid)
                 .put("vmid", Long.parseLong(vmid))
                 .put("node", listed.path("node").asText())
                 .put("status", "unknown")
                 .setAll(load.guests().getOrDefault(vmid, ApiJson.object()));
+        ha.ofGuest(listed.path("type").asText(), vmid).ifPresent(state -> guest.put("hastate", state));
+        return guest;
     }
 
     private static ObjectNode storage(String id, ObjectNode figures) {

@@ -30,13 +30,11 @@ final class DatacenterRequests {
     private static final int FIRST_GUEST_ID = 100;
     private static final int END_OF_GUEST_IDS = 1_000_000;
 
-    private final ManagedHost managedHost;
     private final FileAccess files;
     private final ClusterQueries cluster;
     private final ApiTaskRunner tasks;
 
     DatacenterRequests(ManagedHost managedHost, ClusterQueries cluster, ApiTaskRunner tasks) {
-        this.managedHost = managedHost;
         this.files = managedHost.files();
         this.cluster = cluster;
         this.tasks = tasks;
@@ -54,20 +52,6 @@ final class DatacenterRequests {
         table.view("/cluster/tasks", (_, _) -> tasks.list());
         table.view("/cluster/options", (_, _) -> PropertyJson.of(options()));
         table.view("/cluster/nextid", (_, _) -> Long.toString(nextGuestId()));
-        table.view(
-                "/cluster/ha/groups",
-                (_, _) -> sections(files, "ha/groups.cfg").stream()
-                        .map(group -> PropertyJson.of(group, "group"))
-                        .toList());
-        table.view(
-                "/cluster/ha/resources",
-                byType,
-                (parameters, _) -> sections(files, "ha/resources.cfg").stream()
-                        .filter(resource -> PropertyJson.passes(parameters, "type", resource.type()))
-                        .map(resource ->
-                                PropertyJson.of(resource, "sid").put("sid", resource.type() + ':' + resource.id()))
-                        .toList());
-        table.view("/cluster/ha/status/current", (_, _) -> haStatus());
         table.view(
                 "/storage",
                 byType,
@@ -163,31 +147,6 @@ final class DatacenterRequests {
     private Map<String, String> options() throws IOException {
         return GuestConfig.parse(files.text(EtcPve.ROOT.resolve("datacenter.cfg")))
                 .current();
-    }
-
-    /** Returns the quorum, and the services as the HA manager has last recorded them. */
-    private List<ObjectNode> haStatus() throws IOException {
-        boolean isQuorate = managedHost.etcPve().isQuorate();
-        List<ObjectNode> status = new ArrayList<>(List.of(ApiJson.object()
-                .put("id", "quorum")
-                .put("type", "quorum")
-                .put("node", managedHost.name())
-                .put("status", isQuorate ? "OK" : "No quorum on node '" + managedHost.name() + "'!")
-                .put("quorate", isQuorate ? 1 : 0)));
-        ApiJson.parse(files.bytes(EtcPve.ROOT.resolve("ha/manager_status")))
-                .path("service_status")
-                .forEachEntry((sid, service) -> status.add(ApiJson.object()
-                        .put("id", "service:" + sid)
-                        .put("type", "service")
-                        .put("sid", sid)
-                        .put("node", service.path("node").asText())
-                        .put("state", service.path("state").asText())
-                        .put("crm_state", service.path("state").asText())
-                        .put(
-                                "status",
-                                sid + " (" + service.path("node").asText() + ", "
-                                        + service.path("state").asText() + ')')));
-        return status;
     }
 
     private static ObjectNode summary(UserConfig.Entry pool) {

@@ -7,6 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import org.quorate.base.RandomSource;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
@@ -128,8 +129,12 @@ public final class EtcPve {
      * the same one.
      */
     private Path temporary(Path file) {
-        return file.resolveSibling(
-                file.getFileName() + TEMPORARY + managedHost.random().nextInt(Integer.MAX_VALUE));
+        return temporary(file, managedHost.random());
+    }
+
+    /** Returns a temporary name beside a file, which {@link #deleteTemporaryFiles} recognizes. */
+    public static Path temporary(Path file, RandomSource random) {
+        return file.resolveSibling(file.getFileName() + TEMPORARY + random.nextInt(Integer.MAX_VALUE));
     }
 
     /**

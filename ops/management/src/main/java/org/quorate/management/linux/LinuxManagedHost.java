@@ -18,7 +18,7 @@ public final class LinuxManagedHost {
             new LinuxRandom(),
             type -> KeyPairSource.of(new SecureRandom()).generate(type),
             new LinuxCorosyncConfReader(),
-            new PmxcfsClusterLogWriter(),
+            new PmxcfsClusterLogWriter(null),
             new NssQdeviceCertificates());
 
     private LinuxManagedHost() {}

@@ -3,6 +3,7 @@ package org.quorate.management.linux;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 import org.quorate.ipc.libqb.IpcClient;
 import org.quorate.ipc.libqb.IpcSettings;
 import org.quorate.ipc.message.IpcMessageHeader;
@@ -10,11 +11,18 @@ import org.quorate.management.spi.ClusterLogWriter;
 import org.quorate.posix.PosixException;
 
 /** Writes to the cluster log through the IPC service of pmxcfs. */
-final class PmxcfsClusterLogWriter implements ClusterLogWriter {
+public final class PmxcfsClusterLogWriter implements ClusterLogWriter {
     private static final int LOG_REQUEST = 7;
     private static final byte NOTICE = 5;
     private static final String USER = "root@pam\0";
     private static final String TAG = "pvecm\0";
+
+    private final @Nullable String sockets;
+
+    /** Creates a writer for the pmxcfs with this socket directory, or for the machine's own if it is null. */
+    public PmxcfsClusterLogWriter(@Nullable String sockets) {
+        this.sockets = sockets;
+    }
 
     @Override
     public void notice(String message) throws PosixException {
@@ -26,7 +34,7 @@ final class PmxcfsClusterLogWriter implements ClusterLogWriter {
                 .put((byte) USER.length())
                 .put((byte) TAG.length())
                 .put(texts);
-        try (IpcClient client = IpcClient.connect("pve2", IpcSettings.CLIENT_BUFFER_BYTES, null)) {
+        try (IpcClient client = IpcClient.connect("pve2", IpcSettings.CLIENT_BUFFER_BYTES, sockets)) {
             int length = client.call(request, request.length, new byte[client.bufferBytes()]);
             if (length < 0) {
                 throw new PosixException("pve2", -length);

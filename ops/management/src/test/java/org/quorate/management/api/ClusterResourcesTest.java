@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.quorate.management.ha.HaStates;
 
 class ClusterResourcesTest {
     private static final String MEMBERS = """
@@ -38,7 +39,7 @@ class ClusterResourcesTest {
             """;
 
     private static JsonNode list(String rrd, String type) throws IOException {
-        return new ClusterResources(MEMBERS, GUESTS, rrd).list(type);
+        return new ClusterResources(MEMBERS, GUESTS, rrd, new HaStates("", "")).list(type);
     }
 
     private static String text(JsonNode json) {
@@ -86,7 +87,12 @@ class ClusterResourcesTest {
 
     @Test
     void aNodeWithoutAClusterIsOnline() throws IOException {
-        assertThat(new ClusterResources("{\"nodename\": \"solo\", \"version\": 0}", "{\"version\": 0}", "").list(""))
+        assertThat(new ClusterResources(
+                                "{\"nodename\": \"solo\", \"version\": 0}",
+                                "{\"version\": 0}",
+                                "",
+                                new HaStates("", ""))
+                        .list(""))
                 .map(ClusterResourcesTest::text)
                 .containsExactly("{id:node/solo,type:node,node:solo,level:,status:online}");
     }

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.cli.Main;
+import org.quorate.cli.ha.HaSubcommand;
 import org.quorate.cli.pvecm.PvecmSubcommand;
 import org.quorate.daemon.DaemonOptions;
 import org.quorate.qdevice.QdeviceAdvancedSettings;
@@ -66,6 +67,7 @@ final class CommandNames {
         CommandNames found = new CommandNames(stored);
         found.addPicocli("quorate", (CommandLine) ReflectiveAccess.call(Main.class, null, "commandLine"));
         found.addPvecm();
+        found.addHaCommands();
         found.addTools();
         found.addDaemons();
         return found.names;
@@ -84,6 +86,13 @@ final class CommandNames {
         for (PvecmSubcommand verb : PvecmSubcommand.values()) {
             names.add("command pvecm " + verb.words());
             verb.options().forEach(option -> names.add("command pvecm " + verb.words() + " --" + option));
+        }
+    }
+
+    private void addHaCommands() {
+        for (HaSubcommand verb : HaSubcommand.values()) {
+            names.add("command ha-manager " + verb.words());
+            verb.options().forEach(option -> names.add("command ha-manager " + verb.words() + " --" + option));
         }
     }
 

@@ -1,0 +1,116 @@
+package org.quorate.cli.ha;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+import org.quorate.ha.HaException;
+import org.quorate.ha.config.RequestedState;
+import org.quorate.ha.plan.Forecast;
+import org.quorate.ha.spi.ClusterView;
+import org.quorate.ha.spi.LoadFigures;
+import org.quorate.ha.spi.VoteStatus;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.ServiceState;
+import org.quorate.management.OperationException;
+import org.quorate.management.ha.ClusterMembers;
+import org.quorate.management.ha.HaSnapshot;
+
+/** Predicts what the master would do with the files of a dry run, and puts that into words. */
+final class DryRunForecast {
+    private DryRunForecast() {}
+
+    /** Returns the services that the command would start, stop or move. */
+    static List<Forecast.Change> of(HaCommandLine.Node node, HaSnapshot snapshot, Map<String, String> changedFiles)
+            throws OperationException {
+        try {
+            return Forecast.of(
+                    node.host().files()::read, changedFiles, new View(snapshot.members(), node.loadFigures()));
+        } catch (HaException e) {
+            throw new OperationException("cannot forecast the effect of this change: " + e.getMessage());
+        }
+    }
+
+    /** Returns manager_status as it is once a node is fenced. No time passes in a forecast, so its master never gets that far. */
+    static String statusAfterFencing(HaSnapshot snapshot, String node) {
+        ManagerStatus status = ManagerStatusJson.parse(ManagerStatusJson.format(snapshot.status()));
+        status.nodes.replace(node, NodeState.FENCE, NodeState.UNKNOWN);
+        status.servicesOn(node).forEach((sid, entry) -> {
+            boolean isDisabled = snapshot.resource(sid)
+                    .filter(resource -> resource.state() == RequestedState.DISABLED)
+                    .isPresent();
+            boolean isLeftAlone = entry.state == ServiceState.FREEZE
+                    || entry.state == ServiceState.ERROR
+                    || (entry.state == ServiceState.STOPPED && isDisabled);
+            if (!isLeftAlone) {
+                entry.state = ServiceState.RECOVERY;
+                entry.clearParameters();
+            }
+        });
+        return ManagerStatusJson.format(status);
+    }
+
+    /** Returns what happens to the service, such as {@code move from a to b}. */
+    static String words(Forecast.Change change) {
+        if (change.toState().isEmpty()) {
+            return "stop managing it, and leave it as it is";
+        }
+        if (change.toNode().isEmpty()) {
+            return "wait until every node has reported whether it runs the unit";
+        }
+        boolean moves = !change.fromNode().isEmpty() && !change.fromNode().equals(change.toNode());
+        String move = "move from " + change.fromNode() + " to " + change.toNode();
+        return switch (change.toState()) {
+            case "started" ->
+                moves ? move : (change.fromState().equals("started") ? "keep on " : "start on ") + change.toNode();
+            case "stopped" -> moves ? move + ", stopped" : "stop on " + change.toNode();
+            case "freeze" -> "freeze on " + change.toNode();
+            case "recovery" -> "find no node on which to recover it";
+            default -> "wait in the state " + change.toState() + " on " + change.toNode();
+        };
+    }
+
+    /** The cluster as the command has read it. A forecast asks for neither the votes nor the versions. */
+    private record View(ClusterMembers cluster, Function<String, LoadFigures> loads) implements ClusterView {
+        @Override
+        public String localNode() {
+            return cluster.localNode();
+        }
+
+        @Override
+        public void refresh() {}
+
+        @Override
+        public boolean isQuorate() {
+            return cluster.isQuorate();
+        }
+
+        @Override
+        public SortedMap<String, Boolean> members() {
+            return cluster.presence();
+        }
+
+        @Override
+        public Map<String, String> guestHomes() {
+            return cluster.guestHomes();
+        }
+
+        @Override
+        public VoteStatus votes() {
+            throw new HaException("a dry run does not query the votes");
+        }
+
+        @Override
+        public Optional<String> version(String node) {
+            return Optional.empty();
+        }
+
+        @Override
+        public LoadFigures loadFigures(String scheduler) {
+            return loads.apply(scheduler);
+        }
+    }
+}

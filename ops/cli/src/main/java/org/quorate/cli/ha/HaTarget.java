@@ -1,0 +1,113 @@
+package org.quorate.cli.ha;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.quorate.cli.command.CommandFailure;
+import org.quorate.cli.command.WatchOption;
+import org.quorate.cli.playground.LocalClusterDaemon;
+import org.quorate.cli.pvecm.TerminalConsole;
+import org.quorate.cli.selection.HostClusterDetector;
+import org.quorate.cli.selection.LocalClusterOption;
+import org.quorate.client.Cluster;
+import org.quorate.ha.daemons.linux.Pve2StatusService;
+import org.quorate.ha.daemons.linux.PveClusterView;
+import org.quorate.ha.spi.ClusterView;
+import org.quorate.ha.spi.LoadFigures;
+import org.quorate.management.OperationException;
+import org.quorate.management.ha.HaHost;
+import org.quorate.management.linux.LinuxManagedHost;
+import org.quorate.management.linux.PmxcfsClusterLogWriter;
+import org.quorate.posix.process.UnixAccounts;
+
+/** Selects the cluster that {@code ha-manager} acts on: the machine's own, or a local cluster of {@code quorate up}. */
+public final class HaTarget {
+    private final LocalClusterOption local = new LocalClusterOption();
+    private @Nullable Integer node;
+
+    private HaTarget() {}
+
+    /** Runs a command line on this machine, and returns its exit status. */
+    public static int runHere(List<String> line) {
+        HaTarget target = new HaTarget();
+        TerminalConsole console = new TerminalConsole(false);
+        try {
+            List<String> command = target.takeOptions(line);
+            return new HaCommandLine(target::open, console, WatchOption.isTerminal(0) && WatchOption.isTerminal(2))
+                    .run(command);
+        } catch (OperationException e) {
+            console.warn(e.text());
+            return HaCommandLine.FAILED;
+        }
+    }
+
+    /** Reads the options before the command. After it, {@code --node} is an abbreviation of {@code --nodes}. */
+    private List<String> takeOptions(List<String> line) throws OperationException {
+        List<String> rest = line;
+        while (!rest.isEmpty() && rest.getFirst().matches("(?s)--(node|dir)(=.*)?")) {
+            String[] parts = rest.getFirst().split("=", 2);
+            if (parts.length == 1 && rest.size() == 1) {
+                throw new OperationException("Option " + parts[0] + " requires an argument");
+            }
+            String value = parts.length == 2 ? parts[1] : rest.get(1);
+            rest = rest.subList(parts.length == 2 ? 1 : 2, rest.size());
+            if (parts[0].equals("--dir")) {
+                local.choose(Path.of(value));
+            } else if (value.matches("[0-9]{1,9}")) {
+                node = Integer.valueOf(value);
+            } else {
+                throw new OperationException(
+                        "--node takes the number of a node of the local test cluster, not '" + value + "'");
+            }
+        }
+        return rest;
+    }
+
+    private HaCommandLine.Node open() throws IOException {
+        try {
+            if (node != null || local.isChosen() || (!HostClusterDetector.here().exists() && local.isRunning())) {
+                LocalClusterDaemon daemon =
+                        node == null ? local.firstRunning() : LocalClusterOption.node(local.playground(), node);
+                return new HaCommandLine.Node(hostOf(daemon), _ -> LoadFigures.NONE);
+            }
+        } catch (CommandFailure failure) {
+            throw new OperationException(String.valueOf(failure.getMessage()));
+        }
+        if (UnixAccounts.effectiveUser() != 0) {
+            throw new OperationException("please run as root");
+        }
+        LinuxManagedHost.INSTANCE.etcPve().requireMount();
+        HaHost host = HaHost.of(LinuxManagedHost.INSTANCE);
+        ClusterView view = new PveClusterView(
+                LinuxManagedHost.INSTANCE.name(), host.files(), () -> true, Cluster::connect, new Pve2StatusService());
+        // A forecast asks in each of its rounds.
+        Map<String, LoadFigures> figures = new HashMap<>();
+        return new HaCommandLine.Node(
+                host,
+                scheduler -> figures.computeIfAbsent(scheduler, _ -> {
+                    view.refresh();
+                    return view.loadFigures(scheduler);
+                }));
+    }
+
+    /** A local cluster emulates its watchdogs, so it needs no device. */
+    private HaHost hostOf(LocalClusterDaemon daemon) throws OperationException {
+        if (!daemon.files().isReady()) {
+            throw new OperationException("the cluster file system of " + daemon.name() + " is not running; "
+                    + (daemon.files().wasStarted()
+                            ? "start the node with " + local.command("start " + daemon.id())
+                            : "create the local cluster with " + local.command("up --ha")));
+        }
+        return new HaHost(
+                daemon.files().clusterFileSystem(),
+                LinuxManagedHost.INSTANCE.time(),
+                ZoneId.systemDefault(),
+                new PmxcfsClusterLogWriter(daemon.clientSockets().toString()),
+                Optional::empty);
+    }
+}

@@ -1,0 +1,73 @@
+package org.quorate.cli.ha;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Replays a session with Proxmox's ha-manager 5.2.0. The session's other commands, which write and print the files, run in a shell. Proxmox
+ * exits with 2 or 17 where an error number is left over, so those two statuses stand for any failure.
+ */
+final class RecordedHaCallsTest {
+    private static final String PROMPT = "[node1]# ";
+
+    @TempDir
+    private Path mount;
+
+    @Test
+    void everyCallHasTheRecordedOutputStatusAndFiles() throws Exception {
+        HaFixture cluster = new HaFixture(mount);
+        SoftAssertions softly = new SoftAssertions();
+        int calls = 0;
+        for (String step : recording().split("\n\n")) {
+            List<String> lines = step.lines().toList();
+            // The last step asks Proxmox's daemon, which is not a part of ha-manager.
+            if (!lines.getFirst().startsWith(PROMPT) || lines.getFirst().endsWith("pve-ha-lrm status")) {
+                continue;
+            }
+            String command = lines.getFirst().substring(PROMPT.length());
+            boolean isCall = command.startsWith("ha-manager");
+            calls += isCall ? 1 : 0;
+            int status = Integer.parseInt(lines.getLast().substring("rc=".length()));
+            softly.assertThat(isCall ? cluster.run(command.substring("ha-manager".length())) : shell(command))
+                    .as(command)
+                    .isEqualTo(new HaFixture.Result(
+                            stream(lines, "1|"), stream(lines, "2|"), status == 2 || status == 17 ? 255 : status));
+        }
+        softly.assertAll();
+        assertThat(calls).isEqualTo(93);
+    }
+
+    private static String recording() throws IOException {
+        try (InputStream file = Objects.requireNonNull(
+                RecordedHaCallsTest.class.getResourceAsStream("/vectors/pvecm/cli-ha-manager.txt"))) {
+            return new String(file.readAllBytes(), UTF_8);
+        }
+    }
+
+    private static String stream(List<String> lines, String prefix) {
+        return lines.stream()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()) + '\n')
+                .collect(Collectors.joining());
+    }
+
+    private HaFixture.Result shell(String command) throws IOException, InterruptedException {
+        String script = command.replace("/etc/pve/", "./").replace("$(date +%s)", Long.toString(HaFixture.NOW));
+        Process shell =
+                new ProcessBuilder("sh", "-c", script).directory(mount.toFile()).start();
+        return new HaFixture.Result(
+                new String(shell.getInputStream().readAllBytes(), UTF_8),
+                new String(shell.getErrorStream().readAllBytes(), UTF_8),
+                shell.waitFor());
+    }
+}

@@ -1,0 +1,102 @@
+package org.quorate.management.ha;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.SortedMap;
+import org.quorate.ha.HaException;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.placement.CompiledRules;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.ValidatedParameters;
+import org.quorate.management.keys.LoginTickets;
+import org.quorate.management.peer.ApiJson;
+
+/** Queues commands for the master, and records confirmations. Nothing here waits for the master, or checks that there is one. */
+record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
+    void queue(String command) {
+        files.change("", () -> files.store.queueCommand(command));
+    }
+
+    /** Queues {@code migrate} or {@code relocate}, and returns the partners that move along or are in the way. */
+    ObjectNode move(String task, ValidatedParameters parameters) {
+        String sid = managedService(parameters);
+        String node = parameters.text("node");
+        SortedMap<String, ServiceEntry> entries = files.store.readManagerStatus().services;
+        CompiledRules rules = files.compiledRules();
+        ObjectNode result = ApiJson.object().put("sid", sid).put("requested-node", node);
+        rules.positivePartners(sid).stream()
+                .filter(entries::containsKey)
+                .forEach(partner ->
+                        result.withArrayProperty("comigrated-resources").add(partner));
+        for (String partner : rules.negativePartners(sid)) {
+            ServiceEntry entry = entries.get(partner);
+            if (entry != null && entry.node.equals(node)) {
+                result.withArrayProperty("blocking-resources")
+                        .addObject()
+                        .put("sid", partner)
+                        .put("cause", "resource-affinity");
+            }
+        }
+        queue(task + ' ' + sid + ' ' + node);
+        return result;
+    }
+
+    void stop(ValidatedParameters parameters) {
+        queue("stop " + managedService(parameters) + ' ' + parameters.number("timeout", 0));
+    }
+
+    private String managedService(ValidatedParameters parameters) {
+        String sid = files.sid(parameters);
+        Resource resource = files.store.readResources().bySid().get(sid);
+        if (resource == null || !resource.isManaged()) {
+            throw new HaException("resource '" + sid + "' is not HA managed");
+        }
+        files.requireNotInError(sid);
+        return sid;
+    }
+
+    void setMaintenance(String node, boolean isOn) {
+        if (!files.members.presence().containsKey(node)) {
+            throw unknown(node);
+        }
+        queue((isOn ? "enable" : "disable") + "-node-maintenance " + node);
+    }
+
+    private static HaException unknown(String node) {
+        return new HaException("no such cluster node '" + node + "'");
+    }
+
+    void confirmOff(String node) {
+        ManagerStatus status = files.store.readManagerStatus();
+        // A node that was removed from the cluster can still have services that wait for it.
+        if (!files.members.presence().containsKey(node)
+                && !status.nodes.containsKey(node)
+                && status.servicesOn(node).isEmpty()) {
+            throw unknown(node);
+        }
+        requireAbsent(files.members, node);
+        if (!files.members.isQuorate()) {
+            throw new HaException("cannot confirm that node '" + node + "' is off, because this node has no quorum;"
+                    + " if all absent nodes are powered off, lower the expected votes with 'pvecm expected' first");
+        }
+        files.change("", () -> {
+            // The wait for the lock can be long enough for the node to return.
+            requireAbsent(ClusterMembers.read(host.files()), node);
+            files.store.confirmOff(node, LoginTickets.ROOT);
+        });
+        try {
+            host.clusterLog().notice("HA: node '" + node + "' was confirmed to be powered off");
+        } catch (IOException e) {
+            console.warn("writing cluster log failed: " + e.getMessage());
+        }
+    }
+
+    private static void requireAbsent(ClusterMembers members, String node) {
+        if (members.presence().getOrDefault(node, false)) {
+            throw new HaException(
+                    "node '" + node + "' is a member of the cluster at this moment, so it is not powered off");
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package org.quorate.management.ha;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.ha.HaException;
+import org.quorate.ha.config.HaSettings;
+import org.quorate.ha.config.Rule;
+import org.quorate.ha.config.SectionFile;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.placement.CompiledRules;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.store.PveStore;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.ValidatedParameters;
+import org.quorate.management.peer.ApiJson;
+
+/** The files of the HA manager as one operation sees them, with the checks that several operations share. */
+final class HaFiles {
+    final PveStore store;
+    final ClusterMembers members;
+
+    private final HaHost host;
+    private final OperatorConsole console;
+
+    HaFiles(HaHost host, OperatorConsole console) {
+        this.host = host;
+        this.console = console;
+        this.members = ClusterMembers.read(host.files());
+        this.store = new PveStore(host.files(), members::guestHomes, host.clock(), console::warn);
+    }
+
+    /** Returns the parameter {@code sid}, in which a bare number stands for the guest that has it. */
+    String sid(ValidatedParameters parameters) {
+        String sid = parameters.text("sid");
+        return sid.contains(":")
+                ? sid
+                : members.guest(sid)
+                        .orElseThrow(() ->
+                                new HaException("unable to detect SID from VMID - VM/CT " + sid + " does not exist"));
+    }
+
+    /** Does the work under the lock {@code domain-ha}, and puts {@code failure} before the message of an error. */
+    void change(String failure, Runnable work) {
+        try {
+            if (!members.isQuorate()) {
+                throw new HaException("cfs-lock 'domain-ha' error: no quorum!");
+            }
+            store.locked(work);
+        } catch (HaException e) {
+            throw new HaException(failure + e.getMessage(), e);
+        }
+    }
+
+    boolean hasGroups() {
+        return !store.readGroups().file().sections().isEmpty();
+    }
+
+    void requireNotInError(String sid) {
+        ServiceEntry entry = store.readManagerStatus().services.get(sid);
+        if (entry != null && entry.state == ServiceState.ERROR) {
+            throw new HaException("service '" + sid + "' in error state, must be disabled and fixed first");
+        }
+    }
+
+    /** Returns the rules of the file, and those that groups imply. */
+    SectionFile effectiveRules() {
+        return store.readGroups()
+                .impliedRules(store.readRules(), store.readResources().bySid().values());
+    }
+
+    /**
+     * Returns the number of nodes against which rules are checked. Proxmox counts those that a master has seen, and so refuses every
+     * negative rule until a master has run. A cluster with units has no Proxmox master, and need not wait for that.
+     */
+    int nodeCount() {
+        int seen = store.readManagerStatus().nodes.size();
+        return seen == 0 && !store.read(SectionFormat.UNITS).sections().isEmpty()
+                ? members.presence().size()
+                : seen;
+    }
+
+    CompiledRules compiledRules() {
+        return CompiledRules.of(Rule.enabledIn(effectiveRules()), nodeCount());
+    }
+
+    HaSnapshot snapshot() {
+        ManagerStatus status = store.readManagerStatus();
+        SortedMap<String, LrmStatus> lrms = new TreeMap<>();
+        status.nodes.keySet().forEach(node -> lrms.put(node, lrmStatus(node)));
+        Map<String, String> comments = new TreeMap<>();
+        for (SectionFormat format : List.of(SectionFormat.RESOURCES, SectionFormat.UNITS)) {
+            store.read(format)
+                    .sections()
+                    .forEach(section ->
+                            section.get("comment").ifPresent(text -> comments.put(format.key(section), text)));
+        }
+        return new HaSnapshot(
+                members,
+                host.time().instant().atZone(host.zone()),
+                status,
+                lrms,
+                store.readResources(),
+                comments,
+                scheduler());
+    }
+
+    /** One node's damaged file must not hide the state of the others. */
+    private LrmStatus lrmStatus(String node) {
+        try {
+            LrmStatus status = store.readLrmStatus(node);
+            if (status.equals(LrmStatus.MISSING)) {
+                console.warn(unreadable(node));
+            }
+            return status;
+        } catch (HaException e) {
+            console.warn(unreadable(node) + ": " + e.getMessage());
+            return LrmStatus.MISSING;
+        }
+    }
+
+    private static String unreadable(String node) {
+        return "unable to read file '/etc/pve/" + PveStore.lrmStatusPath(node) + "'";
+    }
+
+    private String scheduler() {
+        try {
+            return store.readSettings().scheduler();
+        } catch (HaException e) {
+            console.warn("unable to read file '/etc/pve/datacenter.cfg': " + e.getMessage());
+            return HaSettings.DEFAULTS.scheduler();
+        }
+    }
+
+    /** Returns the status files with all their members, including those that this release does not know. */
+    ObjectNode statusFiles() {
+        Set<String> nodes = store.readManagerStatus().nodes.keySet();
+        ObjectNode master = ClusterMembers.json(host.files(), PveStore.MANAGER_STATUS) instanceof ObjectNode file
+                ? file
+                : ApiJson.object();
+        master.putIfAbsent("node_status", ApiJson.object());
+        ObjectNode all = ApiJson.object().set("manager_status", master);
+        all.putObject("quorum").put("node", members.localNode()).put("quorate", members.isQuorate() ? "1" : "0");
+        for (String node : nodes) {
+            JsonNode lrm = ClusterMembers.json(host.files(), PveStore.lrmStatusPath(node));
+            if (!lrm.isObject()) {
+                console.warn(unreadable(node));
+            }
+            all.withObjectProperty("lrm_status")
+                    .set(node, lrm.isObject() ? lrm : ApiJson.object().put("mode", "unknown"));
+        }
+        return all;
+    }
+}

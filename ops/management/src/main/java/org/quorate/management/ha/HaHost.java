@@ -1,0 +1,61 @@
+package org.quorate.management.ha;
+
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.quorate.ha.HaException;
+import org.quorate.ha.spi.ClusterFileSystem;
+import org.quorate.ha.spi.HaClock;
+import org.quorate.host.WatchdogAvailability;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.spi.ClusterLogWriter;
+import org.quorate.management.spi.HostClock;
+
+/**
+ * What the HA operations need from a node.
+ *
+ * @param zone the time zone in which the status shows times
+ * @param watchdogProblem supplies why the node has no usable watchdog and what to do, or nothing if it has one
+ */
+public record HaHost(
+        ClusterFileSystem files,
+        HostClock time,
+        ZoneId zone,
+        ClusterLogWriter clusterLog,
+        Supplier<Optional<String>> watchdogProblem) {
+    /** Returns the host of a real node. */
+    public static HaHost of(ManagedHost machine) {
+        return new HaHost(
+                new MountedFileSystem(machine.files(), EtcPve.ROOT, machine.random()),
+                machine.time(),
+                ZoneId.systemDefault(),
+                machine.clusterLog(),
+                WatchdogAvailability::problem);
+    }
+
+    HaClock clock() {
+        return new HaClock() {
+            @Override
+            public long monotonicMillis() {
+                return Duration.ofNanos(time.nanoTime()).toMillis();
+            }
+
+            @Override
+            public long epochSeconds() {
+                return time.instant().getEpochSecond();
+            }
+
+            @Override
+            public void sleep(long millis) {
+                try {
+                    time.pause(Duration.ofMillis(millis));
+                } catch (InterruptedIOException e) {
+                    throw new HaException("interrupted", e);
+                }
+            }
+        };
+    }
+}

@@ -1,0 +1,115 @@
+package org.quorate.management.ha;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.function.Function;
+import org.quorate.ha.HaException;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.ValidatedParameters;
+import org.quorate.management.peer.ApiJson;
+
+/**
+ * Runs the HA operations for the command line, the REST API and the dashboard. Each call reads the files again, so threads may share an
+ * instance. Every method throws an {@link OperationException} with a message for the operator if it is refused or fails.
+ */
+public final class HaOperations {
+    /** The error of Proxmox's {@code groupconfig} if there are no groups. The route returns an empty list instead. */
+    public static final String NO_GROUPS = GroupOperations.migrated("index groups");
+
+    /**
+     * What an operation would do.
+     *
+     * @param result what the operation would return
+     * @param changedFiles the contents that it would write, by path below {@code /etc/pve}
+     */
+    public record DryRun(JsonNode result, Map<String, String> changedFiles) {}
+
+    private final HaHost host;
+    private final OperatorConsole console;
+
+    /** Creates the operations. The console receives warnings about lines of the files that are ignored. */
+    public HaOperations(HaHost host, OperatorConsole console) {
+        this.host = host;
+        this.console = console;
+    }
+
+    /** Validates the parameters, runs the operation, and returns the data of its answer. That of most changes is JSON's null. */
+    public JsonNode run(HaRequest request, Map<String, String> parameters) throws OperationException {
+        ValidatedParameters valid = request.check(parameters);
+        return withFiles(files -> {
+            if (request.isChange()) {
+                return change(request, valid, files);
+            }
+            return ApiJson.MAPPER.valueToTree(query(request, valid, files));
+        });
+    }
+
+    /** Runs an operation with all its checks, but writes nothing and takes no lock. */
+    public DryRun dryRun(HaRequest request, Map<String, String> parameters) throws OperationException {
+        DryRunFileSystem files = new DryRunFileSystem(host.files());
+        HaHost inMemory = new HaHost(files, host.time(), host.zone(), _ -> {}, host.watchdogProblem());
+        return new DryRun(new HaOperations(inMemory, console).run(request, parameters), files.written());
+    }
+
+    /** Asks the master to move all services off a node, or to end that. */
+    public void setMaintenance(String node, boolean isOn) throws OperationException {
+        JsonNode _ = run(isOn ? HaRequest.ENABLE_MAINTENANCE : HaRequest.DISABLE_MAINTENANCE, Map.of("node", node));
+    }
+
+    public HaSnapshot snapshot() throws OperationException {
+        return withFiles(HaFiles::snapshot);
+    }
+
+    private <T> T withFiles(Function<HaFiles, T> work) throws OperationException {
+        try {
+            return work.apply(new HaFiles(host, console));
+        } catch (HaException e) {
+            throw new OperationException(String.valueOf(e.getMessage()));
+        } catch (UncheckedIOException e) {
+            throw OperationException.of(e);
+        }
+    }
+
+    private Object query(HaRequest request, ValidatedParameters parameters, HaFiles files) {
+        return switch (request) {
+            case STATUS -> new HaStatusEntries(files.snapshot()).all();
+            case STATUS_FILES -> files.statusFiles();
+            case LIST_RESOURCES -> new ResourceOperations(files, host).list(parameters.text("type"));
+            case READ_RESOURCE -> new ResourceOperations(files, host).read(files.sid(parameters));
+            case LIST_RULES -> new RuleOperations(files).list(parameters.text("type"), parameters.text("resource"));
+            case READ_RULE -> new RuleOperations(files).read(parameters.text("rule"));
+            case LIST_GROUPS -> new GroupOperations(files).list();
+            case READ_GROUP -> new GroupOperations(files).read(parameters.text("group"));
+            case EXPLAIN -> ServiceExplanation.of(files, files.sid(parameters));
+            default -> throw new IllegalArgumentException(request + " is a change");
+        };
+    }
+
+    private JsonNode change(HaRequest request, ValidatedParameters parameters, HaFiles files) {
+        CommandOperations commands = new CommandOperations(files, host, console);
+        switch (request) {
+            case MIGRATE, RELOCATE -> {
+                return commands.move(request == HaRequest.MIGRATE ? "migrate" : "relocate", parameters);
+            }
+            case STOP -> commands.stop(parameters);
+            case ARM -> commands.queue("arm-ha");
+            case DISARM -> commands.queue("disarm-ha " + parameters.text("resource-mode"));
+            case ENABLE_MAINTENANCE -> commands.setMaintenance(parameters.text("node"), true);
+            case DISABLE_MAINTENANCE -> commands.setMaintenance(parameters.text("node"), false);
+            case CONFIRM_OFF -> commands.confirmOff(parameters.text("node"));
+            case ADD_RESOURCE -> new ResourceOperations(files, host).add(parameters);
+            case SET_RESOURCE -> new ResourceOperations(files, host).set(parameters);
+            case REMOVE_RESOURCE -> new ResourceOperations(files, host).remove(parameters);
+            case ADD_RULE -> new RuleOperations(files).add(parameters);
+            case SET_RULE -> new RuleOperations(files).set(parameters);
+            case REMOVE_RULE -> new RuleOperations(files).remove(parameters.text("rule"));
+            case ADD_GROUP -> new GroupOperations(files).add(parameters);
+            case SET_GROUP -> new GroupOperations(files).set(parameters);
+            case REMOVE_GROUP -> new GroupOperations(files).remove(parameters.text("group"));
+            default -> throw new IllegalArgumentException(request + " is not a change");
+        }
+        return ApiJson.MAPPER.nullNode();
+    }
+}

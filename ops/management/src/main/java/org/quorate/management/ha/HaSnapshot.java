@@ -1,0 +1,39 @@
+package org.quorate.management.ha;
+
+import java.time.ZonedDateTime;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.Resources;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ServiceEntry;
+
+/**
+ * The state of the HA manager as one node has read it.
+ *
+ * @param lrms the status of each node that the master knows; {@link LrmStatus#MISSING} if it could not be read
+ * @param comments the comments of the resources, by service id
+ * @param scheduler the scheduler that datacenter.cfg names
+ */
+public record HaSnapshot(
+        ClusterMembers members,
+        ZonedDateTime now,
+        ManagerStatus status,
+        SortedMap<String, LrmStatus> lrms,
+        Resources resources,
+        Map<String, String> comments,
+        String scheduler) {
+    public LrmStatus lrm(String node) {
+        return lrms.getOrDefault(node, LrmStatus.MISSING);
+    }
+
+    public Optional<Resource> resource(String sid) {
+        return Optional.ofNullable(resources.bySid().get(sid));
+    }
+
+    public Optional<ServiceEntry> entry(String sid) {
+        return Optional.ofNullable(status.services.get(sid));
+    }
+}

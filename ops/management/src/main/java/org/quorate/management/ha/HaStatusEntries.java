@@ -1,0 +1,233 @@
+package org.quorate.management.ha;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.RequestedState;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.status.Disarm;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.LrmState;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.management.peer.ApiJson;
+
+/** Computes the entries of {@code /cluster/ha/status/current}, and the states that they show (spec 75 §14.2). */
+public record HaStatusEntries(HaSnapshot snapshot) {
+    private static final long MAX_AGE_SECONDS = 30;
+    private static final long MAX_DRIFT_SECONDS = 2;
+    private static final String ACTIVE = "active";
+    private static final DateTimeFormatter CTIME =
+            DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.ENGLISH);
+
+    /** Returns the entries of the quorum, the master, fencing, the LRMs and the services. */
+    public ArrayNode all() {
+        String local = snapshot.members().localNode();
+        boolean isQuorate = snapshot.members().isQuorate();
+        ArrayNode entries = ApiJson.MAPPER.createArrayNode();
+        entries.add(entry("quorum", "quorum", local, isQuorate ? "OK" : "No quorum on node '" + local + "'!")
+                .put("quorate", isQuorate ? 1 : 0));
+        masterEntry().ifPresent(entries::add);
+        entries.add(fencingEntry());
+        snapshot.lrms().keySet().forEach(node -> entries.add(lrmEntry(node)));
+        serviceIds().forEach(sid -> entries.add(serviceEntry(sid)));
+        return entries;
+    }
+
+    private static ObjectNode entry(String id, String type, @Nullable String node, String status) {
+        return ApiJson.object()
+                .put("id", id)
+                .put("type", type)
+                .put("node", node)
+                .put("status", status);
+    }
+
+    private String time(long timestamp) {
+        // A damaged file can have any number.
+        return CTIME.format(Instant.ofEpochSecond(Math.clamp(timestamp, 0, 1L << 37))
+                .atZone(snapshot.now().getZone()));
+    }
+
+    private String freshness(long timestamp) {
+        long now = snapshot.now().toEpochSecond();
+        return timestamp < now - MAX_AGE_SECONDS
+                ? "old timestamp - dead?"
+                : timestamp > now + MAX_DRIFT_SECONDS ? "detected time drift!" : ACTIVE;
+    }
+
+    /** Returns the master's state, such as {@code active} or {@code idle}, or nothing if no master has ever run. */
+    public Optional<String> masterState() {
+        Long timestamp = snapshot.status().timestamp;
+        if (timestamp == null || snapshot.status().masterNode == null) {
+            return Optional.empty();
+        }
+        String state = freshness(timestamp);
+        boolean isIdle = !state.equals(ACTIVE)
+                && snapshot.members().isQuorate()
+                && snapshot.resources().bySid().isEmpty();
+        return Optional.of(isIdle ? "idle" : state);
+    }
+
+    /** Returns whether a master has written its status within the last 30 s. */
+    public boolean isMasterActive() {
+        return masterState().filter(ACTIVE::equals).isPresent();
+    }
+
+    private Optional<ObjectNode> masterEntry() {
+        ManagerStatus status = snapshot.status();
+        long timestamp = Objects.requireNonNullElse(status.timestamp, 0L);
+        String disarm = status.disarm == null ? "" : " - " + disarmText(status.disarm);
+        String scheduler = snapshot.scheduler().equals("basic") ? "" : " - " + snapshot.scheduler() + " load CRS";
+        return masterState()
+                .map(state -> status.masterNode + " (" + state + ", " + time(timestamp) + ')' + disarm + scheduler)
+                .map(text -> entry("master", "master", status.masterNode, text).put("timestamp", timestamp));
+    }
+
+    private static String disarmText(Disarm disarm) {
+        return disarm.state() + ", resource mode: " + disarm.mode();
+    }
+
+    /** Returns {@code armed}, {@code standby}, {@code disarming} or {@code disarmed}. */
+    public String fencingState() {
+        Disarm disarm = snapshot.status().disarm;
+        return disarm != null ? disarm.state() : isMasterActive() ? "armed" : "standby";
+    }
+
+    private ObjectNode fencingEntry() {
+        Disarm disarm = snapshot.status().disarm;
+        String watchdog = switch (fencingState()) {
+            case "standby" -> "standby";
+            case "disarmed" -> "released";
+            default -> ACTIVE;
+        };
+        ObjectNode entry = entry(
+                        "fencing",
+                        "fencing",
+                        Objects.requireNonNullElse(
+                                snapshot.status().masterNode, snapshot.members().localNode()),
+                        (disarm == null ? fencingState() : disarmText(disarm)) + " (CRM watchdog " + watchdog + ')')
+                .put("armed-state", fencingState());
+        if (disarm != null) {
+            entry.put("resource_mode", disarm.mode());
+        }
+        List<String> warnings = FencingAdvice.warnings(snapshot);
+        if (!warnings.isEmpty()) {
+            warnings.forEach(entry.putArray("warnings")::add);
+        }
+        return entry;
+    }
+
+    /** Returns the state of a node's LRM, such as {@code active} or {@code idle}, or nothing if its status could not be read. */
+    public Optional<String> lrmState(String node) {
+        LrmStatus lrm = snapshot.lrm(node);
+        if (lrm.timestamp() == 0) {
+            return Optional.empty();
+        }
+        String freshness = freshness(lrm.timestamp());
+        LrmMode mode = lrm.effectiveMode();
+        if (mode == LrmMode.MAINTENANCE
+                || mode == LrmMode.DISARM
+                || (mode != LrmMode.ACTIVE && freshness.equals(ACTIVE))) {
+            return Optional.of(mode.word() + " mode");
+        }
+        if (!freshness.equals(ACTIVE)) {
+            return Optional.of(freshness);
+        }
+        if (lrm.state() == LrmState.WAIT_FOR_AGENT_LOCK && snapshot.status().activeServicesOf(node) == 0) {
+            return Optional.of("idle");
+        }
+        return Optional.of(lrm.state() == null ? "unknown" : lrm.state().word());
+    }
+
+    /** Returns {@code active}, {@code released} or {@code standby}. */
+    public String watchdogState(String node) {
+        LrmStatus lrm = snapshot.lrm(node);
+        boolean isWorking = lrm.state() == LrmState.ACTIVE || lrm.state() == LrmState.MAINTENANCE;
+        if (isWorking && freshness(lrm.timestamp()).equals(ACTIVE)) {
+            return ACTIVE;
+        }
+        return lrm.mode() == LrmMode.DISARM ? "released" : "standby";
+    }
+
+    private ObjectNode lrmEntry(String node) {
+        long timestamp = snapshot.lrm(node).timestamp();
+        return lrmState(node)
+                .map(state -> node + " (" + state + ", watchdog " + watchdogState(node) + ", " + time(timestamp) + ')')
+                .map(text -> entry("lrm:" + node, "lrm", node, text).put("timestamp", timestamp))
+                .orElseGet(() -> entry("lrm:" + node, "lrm", node, node + " (unable to read lrm status)"));
+    }
+
+    /** Returns the services that the master knows, and then those that are only configured. */
+    public List<String> serviceIds() {
+        return Stream.concat(
+                        snapshot.status().services.keySet().stream(), snapshot.resources().bySid().keySet().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the node of a service. There is none for a deleted guest, and for a unit that the master has not placed. */
+    public Optional<String> serviceNode(String sid) {
+        return snapshot.entry(sid)
+                .map(entry -> entry.node)
+                .or(() -> snapshot.resource(sid).map(Resource::home));
+    }
+
+    /** Returns the state that results from the master's state and the requested one, such as {@code starting}. */
+    public String serviceState(String sid) {
+        Disarm disarm = snapshot.status().disarm;
+        Resource resource = snapshot.resource(sid).orElse(null);
+        ServiceEntry entry = snapshot.entry(sid).orElse(null);
+        if (entry != null && disarm != null && disarm.ignoresServices()) {
+            return "ignore";
+        }
+        if (resource == null) {
+            return "deleting";
+        }
+        if (!resource.isManaged()) {
+            return "ignored";
+        }
+        if (resource.home() == null && !ServiceIds.isUnit(sid)) {
+            return "not found";
+        }
+        if (entry == null) {
+            return "queued";
+        }
+        boolean isWanted = resource.state() == RequestedState.STARTED;
+        return switch (entry.state) {
+            case STOPPED -> isWanted ? "starting" : resource.state().word();
+            case STARTED -> !entry.running ? "starting" : isWanted ? "started" : "stopping";
+            case ERROR -> resource.state() == RequestedState.DISABLED ? "clearing error flag" : "error";
+            default -> entry.state.word();
+        };
+    }
+
+    private ObjectNode serviceEntry(String sid) {
+        String state = serviceState(sid);
+        ObjectNode json = entry(
+                        "service:" + sid,
+                        "service",
+                        serviceNode(sid).orElse(null),
+                        sid + " (" + serviceNode(sid).orElse("---") + ", " + state + ')')
+                .put("sid", sid)
+                .put("state", state);
+        snapshot.entry(sid).ifPresent(entry -> json.put("crm_state", entry.state.word()));
+        snapshot.resource(sid)
+                .ifPresent(
+                        resource -> json.put("request_state", resource.state().word())
+                                .put("max_restart", resource.maxRestart())
+                                .put("max_relocate", resource.maxRelocate())
+                                .put("failback", resource.failback() ? 1 : 0));
+        snapshot.resource(sid).map(Resource::group).ifPresent(group -> json.put("group", group));
+        Optional.ofNullable(snapshot.comments().get(sid)).ifPresent(comment -> json.put("comment", comment));
+        return json;
+    }
+}

@@ -1,0 +1,168 @@
+package org.quorate.management.ha;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.quorate.ha.HaException;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.Rule;
+import org.quorate.ha.config.Section;
+import org.quorate.ha.config.SectionFile;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.host.ManageableUnit;
+import org.quorate.management.ValidatedParameters;
+
+/** Reads and changes the resources. The checks are in Proxmox's order, and have its messages (spec 75 §13). */
+record ResourceOperations(HaFiles files, HaHost host) {
+    /** Returns the resources of a type, or all if the type is empty. */
+    List<ObjectNode> list(String type) {
+        return Stream.of(SectionFormat.RESOURCES, SectionFormat.UNITS)
+                .map(files.store::read)
+                .flatMap(file -> {
+                    SectionFile groups = files.store.readGroups().file();
+                    return file.sections().stream()
+                            .filter(section -> type.isEmpty() || section.type().equals(type))
+                            .map(section -> json(file, section, groups));
+                })
+                .toList();
+    }
+
+    ObjectNode read(String sid) {
+        SectionFile file = files.store.read(SectionFormat.ofService(sid));
+        return json(file, find(file, sid), files.store.readGroups().file());
+    }
+
+    private static Section find(SectionFile file, String sid) {
+        return file.get(sid).orElseThrow(() -> new HaException("no such resource '" + sid + "'"));
+    }
+
+    private static ObjectNode json(SectionFile file, Section section, SectionFile groups) {
+        Section shown = groups.sections().isEmpty() ? section.without("group") : section;
+        ObjectNode json = Sections.json(file, shown, "sid");
+        shown.get("group")
+                .filter(group -> groups.get(group).isEmpty())
+                .ifPresent(group -> json.putObject("errors").put("group", "group '" + group + "' does not exist"));
+        return json;
+    }
+
+    void add(ValidatedParameters parameters) {
+        String sid = files.sid(parameters);
+        if (!files.members.isQuorate()) {
+            throw new HaException("cluster not ready - no quorum?");
+        }
+        checkTypeAndGroup(sid, parameters);
+        if (ServiceIds.isUnit(sid) && ServiceIds.name(sid).contains(".")) {
+            checkUnit(ServiceIds.name(sid));
+        } else {
+            checkGuest(sid);
+        }
+        if (files.store.readResources().bySid().isEmpty()) {
+            host.watchdogProblem().get().ifPresent(problem -> {
+                throw new HaException(
+                        "cannot add the first HA resource, because this node has no usable watchdog: " + problem);
+            });
+        }
+        files.change("create resource failed: ", () -> {
+            SectionFile file = files.store.read(SectionFormat.ofService(sid));
+            if (file.get(sid).isPresent()) {
+                throw new HaException("resource ID '" + sid + "' already defined");
+            }
+            files.store
+                    .readResources()
+                    .requireRoomFor(sid, files.members.presence().keySet());
+            files.store.write(
+                    file.with(Sections.updated(Section.of(ServiceIds.type(sid), ServiceIds.name(sid)), parameters)));
+        });
+    }
+
+    private void checkTypeAndGroup(String sid, ValidatedParameters parameters) {
+        if (parameters.has("type") && !parameters.text("type").equals(ServiceIds.type(sid))) {
+            throw new HaException("types does not match");
+        }
+        if (parameters.has("group") && !files.hasGroups()) {
+            throw new HaException("invalid parameter 'group': ha groups have been migrated to rules");
+        }
+        if (parameters.has("group") && ServiceIds.isUnit(sid)) {
+            throw new HaException(
+                    "invalid parameter 'group': a systemd unit cannot be in a group; use a node-affinity rule");
+        }
+    }
+
+    private static void checkUnit(String name) {
+        ManageableUnit.problem(name)
+                .or(() -> SectionFormat.UNITS.refuseId(name))
+                .ifPresent(problem -> {
+                    throw new HaException(problem);
+                });
+    }
+
+    private void checkGuest(String sid) {
+        String type = ServiceIds.type(sid);
+        String vmid = ServiceIds.name(sid);
+        if (!SectionFormat.RESOURCES.types().contains(type)) {
+            throw new HaException("unknown section type '" + type + "'");
+        }
+        SectionFormat.RESOURCES.refuseId(vmid).ifPresent(problem -> {
+            throw new HaException(problem);
+        });
+        String guest = files.members
+                .guest(vmid)
+                .orElseThrow(() -> new HaException("resource '" + sid + "' does not exist in cluster"));
+        if (!guest.equals(sid)) {
+            throw new HaException("resource '" + sid + "' - guest with ID " + vmid + " is not a "
+                    + (type.equals("vm") ? "VM" : "container"));
+        }
+    }
+
+    void set(ValidatedParameters parameters) {
+        String sid = files.sid(parameters);
+        checkTypeAndGroup(sid, parameters);
+        if (parameters.has("group")
+                && files.store.readGroups().file().get(parameters.text("group")).isEmpty()) {
+            throw new HaException("HA group '" + parameters.text("group") + "' does not exist");
+        }
+        if (!parameters.text("state").equals("disabled")) {
+            files.requireNotInError(sid);
+        }
+        files.change("update resources config failed: ", () -> {
+            SectionFile file = files.store.read(SectionFormat.ofService(sid));
+            Sections.requireUnchanged(file, parameters);
+            files.store.write(file.with(Sections.updated(find(file, sid), parameters)));
+        });
+    }
+
+    void remove(ValidatedParameters parameters) {
+        String sid = files.sid(parameters);
+        SectionFormat format = SectionFormat.ofService(sid);
+        if (files.store.read(format).get(sid).isEmpty()) {
+            throw new HaException("cannot delete service '" + sid + "', not HA managed!");
+        }
+        files.change("delete resource failed: ", () -> {
+            // The resource goes first, because the master could move a service that has already lost its rules.
+            files.store.write(files.store.read(format).without(sid));
+            if (!parameters.has("purge") || parameters.isOn("purge")) {
+                SectionFile rules = files.store.readRules();
+                List<Section> purged = rules.sections().stream()
+                        .flatMap(rule -> without(rule, sid).stream())
+                        .toList();
+                if (!purged.equals(rules.sections())) {
+                    files.store.write(rules.withSections(purged));
+                }
+            }
+        });
+    }
+
+    /** Returns the rule without the resource, or nothing if it has no other. */
+    private static Optional<Section> without(Section rule, String sid) {
+        SortedSet<String> resources = new TreeSet<>(Rule.of(rule).resources());
+        if (!resources.remove(sid)) {
+            return Optional.of(rule);
+        }
+        return resources.isEmpty()
+                ? Optional.empty()
+                : Optional.of(rule.with("resources", String.join(",", resources)));
+    }
+}

@@ -1,0 +1,79 @@
+package org.quorate.management.ha;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.ha.HaException;
+import org.quorate.ha.config.PropertyValues;
+import org.quorate.ha.config.Section;
+import org.quorate.ha.config.SectionFile;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.management.ValidatedParameters;
+import org.quorate.management.peer.ApiJson;
+
+/** Converts between the sections of the HA configuration files and the parameters and answers of requests. */
+final class Sections {
+    private static final Set<String> FLAGS = Set.of("disable", "failback", "nofailback", "restricted", "strict");
+    private static final Set<String> NUMBERS = Set.of("max_relocate", "max_restart");
+
+    private Sections() {}
+
+    private static List<String> keys(String type) {
+        return Stream.concat(SectionFormat.requiredKeys(type).stream(), SectionFormat.optionalKeys(type).stream())
+                .toList();
+    }
+
+    /** Returns the section with the properties that the parameters set, and without those in the parameter {@code delete}. */
+    static Section updated(Section section, ValidatedParameters parameters) {
+        Section result = section;
+        for (String key : PropertyValues.list(parameters.text("delete"))) {
+            if (!keys(section.type()).contains(key)) {
+                throw new HaException("no such option '" + key + "'");
+            }
+            if (SectionFormat.requiredKeys(section.type()).contains(key)) {
+                throw new HaException("unable to delete required option '" + key + "'");
+            }
+            if (parameters.has(key)) {
+                throw new HaException("cannot set and delete property '" + key + "' at the same time!");
+            }
+            result = result.without(key);
+        }
+        for (String key : keys(section.type())) {
+            // A rule with the key 'disable' is off whatever its value, so 0 is never stored (spec 75 §2.2).
+            if (parameters.has(key) && (!key.equals("disable") || parameters.isOn(key))) {
+                result = result.with(key, stored(key, parameters));
+            }
+        }
+        return result;
+    }
+
+    private static String stored(String key, ValidatedParameters parameters) {
+        if (FLAGS.contains(key)) {
+            return parameters.isOn(key) ? "1" : "0";
+        }
+        return NUMBERS.contains(key)
+                ? PropertyValues.check(key, Integer.toString(parameters.number(key, 0)))
+                : parameters.text(key).strip();
+    }
+
+    static void requireUnchanged(SectionFile file, ValidatedParameters parameters) {
+        if (!parameters.text("digest").isEmpty() && !parameters.text("digest").equals(file.digest())) {
+            throw new HaException("detected modified configuration - file changed by other user? Try again.");
+        }
+    }
+
+    /** Returns a section with its type, the digest of its file, and its key under the given name. */
+    static ObjectNode json(SectionFile file, Section section, String keyName) {
+        ObjectNode json =
+                ApiJson.object().put(keyName, file.format().key(section)).put("type", section.type());
+        section.properties().forEach((key, value) -> {
+            if (FLAGS.contains(key) || NUMBERS.contains(key)) {
+                json.put(key, Integer.parseInt(value));
+            } else {
+                json.put(key, file.format() == SectionFormat.RULES ? PropertyValues.normalize(key, value) : value);
+            }
+        });
+        return json.put("digest", file.digest());
+    }
+}
