@@ -14,6 +14,7 @@
   <description>Diagnoses a cluster: collects facts, runs checks, and builds the event log.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-ha</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-config</artifactId></dependency>

@@ -1,6 +1,7 @@
 /** Diagnoses a cluster: collects facts from its nodes, runs checks on them, and builds the event log. */
 module org.quorate.diagnosis {
     requires transitive org.quorate.base;
+    requires org.quorate.ha;
     requires org.quorate.host;
     requires org.quorate.posix;
     requires org.quorate.client;

@@ -167,3 +167,63 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The disk that holds {{ $labels.directory }} on {{ $labels.instance }} is read-only"
+
+      - alert: QuorateHaServiceNotAsRequested
+        expr: |
+          quorate_ha_service_as_requested == 0
+          unless on (job, instance, service) quorate_ha_service_info{state="error"}
+          unless on (job, instance) quorate_ha_disarmed == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The HA service {{ $labels.service }} has not reached its requested state"
+
+      - alert: QuorateHaServiceError
+        expr: quorate_ha_services{state="error"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "HA has given up on {{ $value }} of its services"
+
+      - alert: QuorateHaWaitingForProof
+        expr: quorate_ha_waiting_for_proof == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "HA does not recover the services of {{ $labels.owner }} until an operator confirms that it is off"
+
+      - alert: QuorateHaNoMaster
+        expr: |
+          quorate_ha_master_alive == 0
+          and on (job, instance) sum by (job, instance) (quorate_ha_services{state!="ignored"}) > 0
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} sees HA services, but no master"
+
+      - alert: QuorateHaLrmDown
+        expr: quorate_ha_lrm_alive == 0
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "The HA manager on {{ $labels.instance }} does not report"
+
+      - alert: QuorateHaNoWatchdogTakeover
+        expr: quorate_ha_watchdog_takeover == 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "If a node fails, HA does not recover its services without an operator"
+
+      - alert: QuorateHaDisarmed
+        expr: quorate_ha_disarmed == 1
+        for: 20m
+        labels: {severity: warning}
+        annotations:
+          summary: "HA is disarmed, so no service is recovered"
+
+      - alert: QuorateHaWatchdogReset
+        expr: time() - quorate_ha_last_reset_timestamp_seconds < 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} was reset by its watchdog"

@@ -12,6 +12,8 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.CollectedLogLine;
 import org.quorate.diagnosis.fact.ConfigFileFacts;
 import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.InterfaceFacts;
 import org.quorate.diagnosis.fact.LinkFacts;
 import org.quorate.diagnosis.fact.LoggedEvent;
@@ -31,9 +33,13 @@ import org.quorate.diagnosis.fact.SystemdUnitFacts;
  *     pmxcfs on the second node hangs
  * @param stem the prefix of the node names, which also appears in a line of their logs
  */
-record DashboardFactsFixture(int size, boolean isBroken, String stem) {
+record DashboardFactsFixture(int size, boolean isBroken, String stem, boolean hasHa) {
     private static final long MINUTE_MS = 60_000;
     private static final long BEGIN_MS = System.currentTimeMillis();
+
+    DashboardFactsFixture(int size, boolean isBroken, String stem) {
+        this(size, isBroken, stem, false);
+    }
 
     ClusterFacts facts() {
         List<NodeQueryResult> answers = ids().map(
@@ -145,7 +151,41 @@ record DashboardFactsFixture(int size, boolean isBroken, String stem) {
                         new CollectedLogLine(
                                 BEGIN_MS - 90 * MINUTE_MS, "warning", "host: " + stem + " has no active links")),
                 "",
+                hasHa ? ha() : null,
                 Map.of());
+    }
+
+    /** Each node has one service. That of a crashed node waits for proof that the node is off. */
+    private HaFacts ha() {
+        long nowMs = System.currentTimeMillis();
+        List<HaClusterState.Node> nodes = ids().map(id -> isDead(id)
+                        ? new HaClusterState.Node(
+                                stem + id,
+                                "fence",
+                                "active",
+                                nowMs - 3 * MINUTE_MS,
+                                true,
+                                false,
+                                false,
+                                1,
+                                1,
+                                "it may run services that no watchdog guards")
+                        : new HaClusterState.Node(stem + id, "online", "active", nowMs, true, true, false, 1, 1, ""))
+                .toList();
+        List<HaClusterState.Service> services = ids().map(id -> new HaClusterState.Service(
+                        "systemd:web" + id + ".service",
+                        stem + id,
+                        isDead(id) ? "fence" : "started",
+                        "started",
+                        !isDead(id),
+                        ""))
+                .toList();
+        Map<String, Integer> states = new HashMap<>();
+        services.forEach(service -> states.merge(service.state(), 1, Integer::sum));
+        return new HaFacts(
+                new HaClusterState(0, stem + 1, nowMs, true, "", "", nodes, states, size, services, List.of()),
+                "",
+                List.of());
     }
 
     private RingFacts ring(List<LinkFacts> links) {

@@ -96,9 +96,13 @@ class DashboardTest {
         browser.await("#links[data-level=ok]", "None");
         browser.await("#changed", "reloaded corosync.conf");
         browser.await("#next", "the loss of any 1 node");
+        assertThat(browser.evaluate("document.querySelector('#ha-section').hidden")
+                        .asBoolean())
+                .isTrue();
         assertFitsEachScreen("healthy");
 
-        cluster.set(new DashboardFactsFixture(3, true, "pve"));
+        cluster.set(new DashboardFactsFixture(3, true, "pve", true));
+        browser.await("#ha", "waits for proof that pve3 is off");
         browser.await("#members[data-level=failure]", "pve3 is missing: corosync is not running");
         browser.await("#quorate", "2 of 3 votes");
         browser.await("#links[data-level=failure]", "Links 0 and 1 to pve3 are down");
@@ -131,7 +135,7 @@ class DashboardTest {
     void foreignTextStaysTextAndNoRequestLeaves() throws IOException {
         List<String> _ = browser.requests();
         List<String> _ = browser.complaints();
-        String url = show(new DashboardFactsFixture(3, true, HOSTILE));
+        String url = show(new DashboardFactsFixture(3, true, HOSTILE, true));
         for (String id : List.of(
                 "cluster",
                 "members",
@@ -139,6 +143,7 @@ class DashboardTest {
                 "changed",
                 "findings",
                 "nodes",
+                "ha",
                 "matrix",
                 "story",
                 "token",

@@ -13,5 +13,5 @@ interface DashboardAction {
     ActionPlan plan(ValidatedParameters parameters) throws IOException;
 
     /** Performs the action. It is called with the machine's lock held, after the plan was confirmed. */
-    void run(ValidatedParameters parameters, OperatorConsole operator) throws IOException;
+    void run(ActionPlan plan, ValidatedParameters parameters, OperatorConsole operator) throws IOException;
 }

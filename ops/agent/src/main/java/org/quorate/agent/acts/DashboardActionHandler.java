@@ -139,7 +139,7 @@ public final class DashboardActionHandler {
         ObjectNode answer = ApiJson.object();
         ArrayNode lines = answer.putArray("lines");
         try {
-            act.run(validatedParameters, new OperatorConsole() {
+            act.run(plan, validatedParameters, new OperatorConsole() {
                 @Override
                 public void print(String line) {
                     lines.add(line);

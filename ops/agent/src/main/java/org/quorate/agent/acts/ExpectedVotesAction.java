@@ -40,7 +40,7 @@ final class ExpectedVotesAction implements DashboardAction {
     }
 
     @Override
-    public void run(ValidatedParameters parameters, OperatorConsole operator) throws IOException {
+    public void run(ActionPlan plan, ValidatedParameters parameters, OperatorConsole operator) throws IOException {
         new ExpectedVotesOverride(LinuxManagedHost.INSTANCE).set(parameters.number("expected", 0), false, operator);
     }
 }

@@ -78,7 +78,7 @@ final class LinkChangeAction implements DashboardAction {
     }
 
     @Override
-    public void run(ValidatedParameters parameters, OperatorConsole operator) throws IOException {
+    public void run(ActionPlan plan, ValidatedParameters parameters, OperatorConsole operator) throws IOException {
         int link = parameters.number("link", 0);
         try (LinkChange change = new LinkChange(LinuxManagedHost.INSTANCE, operator)) {
             switch (parameters.text("verb")) {

@@ -13,9 +13,14 @@ import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ParameterSchema;
 import org.quorate.management.ValidatedParameters;
+import org.quorate.management.ha.HaHost;
+import org.quorate.management.ha.HaOperations;
 import org.quorate.management.linux.LinuxManagedHost;
 
-/** Stops corosync on this node cleanly, so that the other nodes do not wait for a timeout, or starts it again. */
+/**
+ * Begins or ends the maintenance of this node. With HA services, the first step moves them away. The next step, which is the only one
+ * without them, stops corosync cleanly, so that the other nodes do not wait for a timeout. Ending it reverses these steps one by one.
+ */
 final class MaintenanceAction implements DashboardAction {
     private static final String STOP = "systemctl stop " + SystemdUnitFacts.ENGINE;
     private static final String START = "systemctl start " + SystemdUnitFacts.ENGINE;
@@ -37,24 +42,29 @@ final class MaintenanceAction implements DashboardAction {
         NodeFacts facts = own.get();
         boolean runs =
                 facts.ring() != null || facts.program(ProcessFacts.ENGINE).isPresent();
+        HaMaintenancePlans ha = new HaMaintenancePlans(facts);
         if (parameters.text("verb").equals("end")) {
             if (runs) {
-                throw new OperationException("corosync on " + facts.host() + " is already running");
+                return ha.moveBack()
+                        .orElseThrow(() -> new OperationException("corosync on " + facts.host() + " is already running"
+                                + (facts.haState().isPresent() ? ", and the node is not in HA maintenance" : "")));
             }
             return new ActionPlan(
                     START,
-                    List.of("corosync on " + facts.host()
-                            + " starts, and the node rejoins the cluster with its votes."),
+                    List.of("corosync on " + facts.host() + " starts, and the node rejoins the cluster with its votes."
+                            + (ha.isInMaintenance()
+                                    ? " To bring its HA services back, end the maintenance once more."
+                                    : "")),
                     STOP,
                     "");
         }
         if (!runs) {
             throw new OperationException("corosync on " + facts.host() + " is already stopped");
         }
-        return stopping(facts);
+        return ha.moveAway().orElseGet(() -> stopping(facts, ha.resetRisk()));
     }
 
-    private static ActionPlan stopping(NodeFacts facts) {
+    private static ActionPlan stopping(NodeFacts facts, String resetRisk) {
         List<String> effects = new ArrayList<>(List.of("corosync on " + facts.host()
                 + " leaves the cluster and stays stopped until you start it or the machine reboots."));
         if (facts.tree() != null) {
@@ -80,13 +90,23 @@ final class MaintenanceAction implements DashboardAction {
                                 + (left == votes.quorum() ? " Losing one more vote would lose quorum." : ""));
             }
         }
+        if (!resetRisk.isEmpty()) {
+            question = resetRisk + ' ' + (question.isEmpty() ? "Stop anyway?" : question);
+        }
         return new ActionPlan(STOP, effects, "End the maintenance on this page, or run: " + START, question);
     }
 
     @Override
-    public void run(ValidatedParameters parameters, OperatorConsole operator) throws IOException {
+    public void run(ActionPlan plan, ValidatedParameters parameters, OperatorConsole operator) throws IOException {
         boolean begins = parameters.text("verb").equals("begin");
-        LinuxManagedHost.INSTANCE.programs().must((begins ? STOP : START).split(" "));
-        operator.print(begins ? "corosync is stopped." : "corosync is started.");
+        // The confirmed plan decides. Newer facts could turn a move into a stop that nobody has confirmed.
+        if (plan.command().equals(begins ? STOP : START)) {
+            LinuxManagedHost.INSTANCE.programs().must(plan.command().split(" "));
+            operator.print(begins ? "corosync is stopped." : "corosync is started.");
+        } else {
+            new HaOperations(HaHost.of(LinuxManagedHost.INSTANCE), operator)
+                    .setMaintenance(own.get().host(), begins);
+            operator.print("The request is queued. The HA master acts on it in its next round, within 10 s.");
+        }
     }
 }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.TextFormatting;
@@ -20,6 +21,7 @@ import org.quorate.diagnosis.history.ClusterTimeline;
  *
  * @param node the node that collected the facts
  * @param nowMs the time by that node's clock, in ms since the epoch, like all times here
+ * @param ha {@code null} in a cluster without HA services
  * @param story the timeline, newest first, like the log
  */
 record DashboardViewModel(
@@ -31,6 +33,7 @@ record DashboardViewModel(
         List<ExplainedFinding> findings,
         List<String> unknown,
         List<NodeStatusCard> nodes,
+        @Nullable HaPanel ha,
         List<LinkMatrix> links,
         List<TimelineEntry> story,
         List<NodeTokenStatistics> token,
@@ -79,6 +82,7 @@ record DashboardViewModel(
                         .toList(),
                 report.unknown(),
                 nodes,
+                HaOverview.of(facts).map(HaPanel::of).orElse(null),
                 LinkMatrix.all(facts),
                 story.reversed().stream()
                         .limit(MOST_MOMENTS)

@@ -69,6 +69,7 @@ public final class MetricsHandler {
         RingMetrics.add(node, samples);
         LinkMetrics.add(node, samples);
         MachineMetrics.add(node, samples);
+        HaServiceMetrics.add(node, samples);
         events.add(node, samples);
         return samples;
     }

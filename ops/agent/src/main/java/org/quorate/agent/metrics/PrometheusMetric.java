@@ -71,6 +71,25 @@ enum PrometheusMetric {
     QUORATE_DISK_READ_ONLY("Whether the disk that holds a state directory is mounted read-only.", "directory"),
     QUORATE_DISK_SYNC_SECONDS("Time to write and sync a small file in a state directory.", "directory"),
 
+    QUORATE_HA_SERVICES("Number of HA services in each state.", "state"),
+    QUORATE_HA_SERVICE_INFO(
+            "Always 1. The labels give the node and the state of an HA service.",
+            "owner",
+            "requested",
+            "service",
+            "state"),
+    QUORATE_HA_SERVICE_AS_REQUESTED("Whether an HA service has reached its requested state.", "service"),
+    QUORATE_HA_MASTER_ALIVE("Whether an HA master has written its status within the last minute."),
+    QUORATE_HA_IS_MASTER("Whether this node is the live HA master."),
+    QUORATE_HA_LRM_ALIVE("Whether this node's LRM has written its status within the last minute."),
+    QUORATE_HA_WATCHDOG_ARMED("Whether this node's LRM has armed the watchdog."),
+    QUORATE_HA_WATCHDOG_TAKEOVER(
+            "Whether the master recovers services without an operator once a watchdog has expired."),
+    QUORATE_HA_WAITING_FOR_PROOF(
+            "Whether the master waits for an operator's confirmation that a node is off.", "owner"),
+    QUORATE_HA_DISARMED("Whether an operator has disarmed HA."),
+    QUORATE_HA_LAST_RESET_TIMESTAMP_SECONDS("Time at which this node last started after its watchdog had expired."),
+
     QUORATE_PROCESS_INFO(
             "1 for each running daemon. The implementation is quorate or original.", "implementation", "process"),
     QUORATE_PROCESS_UPTIME_SECONDS("Time since the process started.", "process"),

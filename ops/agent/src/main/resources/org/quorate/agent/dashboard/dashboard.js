@@ -6,7 +6,7 @@ import {logIn} from './login.js';
 import './acts.js';
 
 const QUESTIONS = ['quorate', 'members', 'links', 'changed', 'next'];
-const SECTIONS = ['findings', 'nodes', 'matrix', 'story', 'token', 'votes', 'files'];
+const SECTIONS = ['findings', 'nodes', 'ha', 'matrix', 'story', 'token', 'votes', 'files'];
 // The stream counts as dead after this time, which allows for two of the slowest possible updates and their pauses.
 const SILENCE_MS = 13000;
 const RETRY_MS = 2000;
@@ -40,6 +40,7 @@ function showView(next) {
   QUESTIONS.forEach(id => showAnswer(id, view.answers[id]));
   SECTIONS.forEach(id => show(byId(id), panels[id](view)));
   showLog();
+  byId('ha-section').hidden = !view.ha;
   byId('details').hidden = false;
 }
 

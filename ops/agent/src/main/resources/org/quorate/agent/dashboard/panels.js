@@ -39,6 +39,18 @@ export const nodes = view => view.nodes.length === 0 ? hint('No node list is kno
       node.problem && html('div', {},
         html('p', {}, html('b', {}, node.cause || `${node.name}: ${node.problem}`, '.'), ' ', node.step), command(node.command)))));
 
+const marked = ({level, text}) => [mark(level), ' ', text];
+
+export const ha = ({ha: panel}) => panel && [
+  html('ul', {class: 'ha-summary'}, panel.summary.map(line => html('li', {}, mark(line.level), html('span', {}, line.text)))),
+  html('div', {class: 'ha-tables'},
+    table('HA services', ['Service', 'Node', 'State', 'Requested'],
+      panel.services.map(service => [html('span', {title: service.id}, service.id), service.node, marked(service.state), service.requested])),
+    table('HA nodes', ['Node', 'State', 'Watchdog', 'Services'],
+      panel.nodes.map(node => [node.name, marked(node.state), node.watchdog, node.services]))),
+  panel.unlisted > 0 && hint(`${panel.unlisted} more services are not listed. `, html('code', {}, 'quorate ha-manager status'), ' shows all.'),
+];
+
 const LINK_LEVELS = {UP: 'ok', SLOW: 'warning', LOSSY: 'warning', DOWN: 'failure', UNKNOWN: 'unknown'};
 
 export const matrix = view => view.links.length === 0 ? hint('No links are known.') : [

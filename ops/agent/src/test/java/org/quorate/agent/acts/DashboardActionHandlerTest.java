@@ -38,7 +38,7 @@ class DashboardActionHandlerTest {
         }
 
         @Override
-        public void run(ValidatedParameters parameters, OperatorConsole operator) throws IOException {
+        public void run(ActionPlan plan, ValidatedParameters parameters, OperatorConsole operator) throws IOException {
             if (parameters.number("count", 0) == 9) {
                 throw new OperationException("too far");
             }
@@ -127,7 +127,7 @@ class DashboardActionHandlerTest {
                 Map.of());
         NodeFacts facts = new NodeFacts(
                 1, "n1", "", 0, null, ring, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), null,
-                null, null, List.of(), List.of(), "", Map.of());
+                null, null, List.of(), List.of(), "", null, Map.of());
         MaintenanceAction maintenance = new MaintenanceAction(() -> facts);
         return maintenance.plan(maintenance.parameters().check(Map.of("verb", verb)));
     }

@@ -9,9 +9,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.ConfigFileFacts;
 import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.LinkFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
@@ -37,6 +39,9 @@ final class DashboardClusterFixture {
     final List<String> flags = new ArrayList<>();
     long quorum;
     long deviceVotes;
+
+    @Nullable
+    HaFacts ha;
 
     private final int size;
 
@@ -138,6 +143,7 @@ final class DashboardClusterFixture {
                 List.of(),
                 List.of(),
                 "",
+                ha,
                 Map.of());
     }
 

@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.quorate.agent.FakeHaFacts;
 import org.quorate.diagnosis.fact.ConfigFileFacts;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.DiskFacts;
+import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.LinkFacts;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NodeFacts;
@@ -31,6 +34,10 @@ final class ExampleNodeFacts {
     Set<Integer> linksDown = Set.of();
     List<LoggedEvent> events = List.of(event(-5000, LoggedEvent.Kind.STARTED, ""));
     Map<String, String> unknown = Map.of();
+
+    @Nullable
+    HaFacts ha = new FakeHaFacts(NOW_MS, "pve").facts();
+
     final Map<String, Long> counters = new HashMap<>();
 
     ExampleNodeFacts() {
@@ -107,7 +114,7 @@ final class ExampleNodeFacts {
                 null,
                 new PmxcfsFacts(
                         "/etc/pve",
-                        PmxcfsFacts.State.WRITABLE,
+                        isQuorate ? PmxcfsFacts.State.WRITABLE : PmxcfsFacts.State.READ_ONLY,
                         settings,
                         Map.of(),
                         Map.of("pve1", 2),
@@ -121,6 +128,7 @@ final class ExampleNodeFacts {
                 events,
                 List.of(),
                 "",
+                ha,
                 unknown);
     }
 

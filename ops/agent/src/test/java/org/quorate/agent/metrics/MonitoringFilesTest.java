@@ -96,6 +96,8 @@ class MonitoringFilesTest {
         well.put("up", "1");
         well.put("quorate_link_pings_sent_total" + LINK, "0+60x30");
         well.put("quorate_link_pongs_received_total" + LINK, "0+60x30");
+        // The clock of promtool begins in 1970.
+        well.put("quorate_ha_last_reset_timestamp_seconds", "-86400");
         trials.add("well", well);
         fires("QuorateNodeUnreachable", "up", "0");
         fires("QuorateEngineDown", "quorate_engine_up", "0");
@@ -144,6 +146,22 @@ class MonitoringFilesTest {
         fires("QuorateGroupIncomplete", "quorate_group_members{group=\"pve_dcdb_v1\"}", "2");
         fires("QuorateDiskFull", "quorate_disk_free_bytes{directory=\"/var/lib/corosync\"}", "1000000");
         fires("QuorateDiskReadOnly", "quorate_disk_read_only{directory=\"/var/lib/corosync\"}", "1");
+        fires(
+                "QuorateHaServiceNotAsRequested",
+                "quorate_ha_service_as_requested{service=\"systemd:web.service\"}",
+                "0");
+        fires("QuorateHaServiceError", "quorate_ha_services{state=\"error\"}", "1");
+        fires("QuorateHaWaitingForProof", "quorate_ha_waiting_for_proof{owner=\"pve2\"}", "1");
+        fires("QuorateHaNoMaster", "quorate_ha_master_alive", "0");
+        fires("QuorateHaLrmDown", "quorate_ha_lrm_alive", "0");
+        fires("QuorateHaNoWatchdogTakeover", "quorate_ha_watchdog_takeover", "0");
+        fires(
+                "QuorateHaDisarmed",
+                "quorate_ha_disarmed",
+                "1",
+                "quorate_ha_service_as_requested{service=\"systemd:web.service\"}",
+                "0");
+        fires("QuorateHaWatchdogReset", "quorate_ha_last_reset_timestamp_seconds", "1200");
         assertThat(tried).containsExactlyInAnyOrderElementsOf(found("alert: (\\w+)", RULES));
         trials.run(directory);
     }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param events the logged events, oldest first
  * @param log the last lines of corosync's log, oldest first
  * @param pveCluster the version of Proxmox's package pve-cluster; empty if it is not installed
+ * @param ha {@code null} on a node without HA services and HA events, and from a release without the HA manager
  * @param unknown what could not be determined, with the reason. The keys must not change: nodes of other
  *     releases match them, and they are the values of a metric label.
  */
@@ -45,6 +46,7 @@ public record NodeFacts(
         List<LoggedEvent> events,
         List<CollectedLogLine> log,
         String pveCluster,
+        @Nullable HaFacts ha,
         Map<String, String> unknown) {
     public static final String RING = "the engine's state";
     public static final String COUNTERS = "the engine's counters";
@@ -55,6 +57,8 @@ public record NodeFacts(
     public static final String HISTORY = "the history";
     public static final String UNITS = "the services";
     public static final String TREE = "the cluster file system";
+    public static final String HA_FILES = "the HA files";
+    public static final String HA_HISTORY = "the HA events";
 
     /** The reason that is given for a probe that timed out. */
     public static final String LATE = "no answer in time";
@@ -80,6 +84,7 @@ public record NodeFacts(
                 List.of(),
                 List.of(),
                 "",
+                null,
                 Map.of(RING, reason, CONF, reason, PROGRAMS, reason));
     }
 
@@ -152,6 +157,30 @@ public record NodeFacts(
 
     public boolean isQuorate() {
         return ring != null && ring.quorate();
+    }
+
+    /** Returns whether /etc/pve is mounted and has quorum, so that its files are current. */
+    public boolean isTreeWritable() {
+        return tree != null && tree.state() == PmxcfsFacts.State.WRITABLE;
+    }
+
+    /** Returns this node's copy of the HA state, if HA services are configured and /etc/pve can be read. */
+    public Optional<HaClusterState> haState() {
+        return Optional.ofNullable(ha).map(HaFacts::state);
+    }
+
+    /** Returns the events of this node's HA daemons, oldest first. */
+    public List<HaFacts.Event> haEvents() {
+        return ha == null ? List.of() : ha.events();
+    }
+
+    /** Returns the units that run the HA managers on this node: those of Proxmox VE if it has them, and otherwise Quorate's. */
+    public List<SystemdUnitFacts> haUnits() {
+        List<SystemdUnitFacts> proxmox = units.stream()
+                .filter(each -> SystemdUnitFacts.PROXMOX_HA.contains(each.name()) && !each.masked())
+                .toList();
+        List<SystemdUnitFacts> own = unit(SystemdUnitFacts.HA).stream().toList();
+        return proxmox.isEmpty() || own.stream().anyMatch(SystemdUnitFacts::isActive) ? own : proxmox;
     }
 
     /** Returns the events of one kind that are more recent than {@code within}. */

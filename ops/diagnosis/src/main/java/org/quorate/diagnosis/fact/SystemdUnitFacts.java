@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.fact;
 
+import java.util.List;
+
 /**
  * The state of a systemd service.
  *
@@ -26,6 +28,9 @@ public record SystemdUnitFacts(
     public static final String FILES = "pve-cluster";
     public static final String DEVICE = "corosync-qdevice";
     public static final String API = "quorate-api";
+    public static final String WATCHDOG_MUX = "watchdog-mux";
+    public static final String HA = "quorate-ha";
+    public static final List<String> PROXMOX_HA = List.of("pve-ha-crm", "pve-ha-lrm");
 
     public boolean isActive() {
         return state.equals("active");

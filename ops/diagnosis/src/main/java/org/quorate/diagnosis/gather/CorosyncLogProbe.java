@@ -62,7 +62,8 @@ final class CorosyncLogProbe {
                 "--lines=" + MAX_JOURNAL_LINES));
     }
 
-    private static String tail(Path file) throws IOException {
+    /** Returns the end of a file, or an empty string if it does not exist. */
+    static String tail(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
             channel.position(Math.max(0, channel.size() - MAX_BYTES));
             return new String(Channels.newInputStream(channel).readNBytes(MAX_BYTES), UTF_8);

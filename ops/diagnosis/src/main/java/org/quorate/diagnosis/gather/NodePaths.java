@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.ProcessFacts;
+import org.quorate.host.HaAutostart;
 import org.quorate.host.LocalHostEnvironment;
 import org.quorate.host.StandardPaths;
 
@@ -45,6 +46,11 @@ public record NodePaths(
 
     Path filesDirectory() {
         return Objects.requireNonNull(database.toAbsolutePath().getParent());
+    }
+
+    /** Returns the directory in which the HA daemons record their events. */
+    Path haDirectory() {
+        return practice != null ? practice.state().resolve("ha") : HaAutostart.STATE;
     }
 
     Path stateDirectory(CorosyncSettings settings) {

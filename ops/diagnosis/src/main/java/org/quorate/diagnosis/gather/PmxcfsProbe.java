@@ -31,12 +31,20 @@ final class PmxcfsProbe {
             printf '\\0'; find nodes -mindepth 1 -maxdepth 1 ! -name '.*' -printf '%f/'
             printf '\\0'; cat .vmlist
             printf '\\0'; cat priv/joining
+            printf '\\0'; for file in ha/resources.cfg ha/quorate-resources.cfg; do [ -s $file ] && echo $file; done
             true
             """;
 
+    /**
+     * The state of the file system.
+     *
+     * @param hasHaServices whether a list of HA services exists and is not empty
+     */
+    record Reading(PmxcfsFacts facts, boolean hasHaServices) {}
+
     private PmxcfsProbe() {}
 
-    static Optional<PmxcfsFacts> read(NodePaths nodePaths, ProbeDeadline probeDeadline) throws IOException {
+    static Optional<Reading> read(NodePaths nodePaths, ProbeDeadline probeDeadline) throws IOException {
         ProcAndSysFiles.Mounted mount = ProcAndSysFiles.mountOf(nodePaths.mount());
         boolean isMounted = mount.point().equals(nodePaths.mount().toString())
                 && mount.type().startsWith("fuse");
@@ -59,7 +67,7 @@ final class PmxcfsProbe {
         }
     }
 
-    static PmxcfsFacts inspect(NodePaths nodePaths, ProbeDeadline probeDeadline) throws IOException {
+    static Reading inspect(NodePaths nodePaths, ProbeDeadline probeDeadline) throws IOException {
         String told = ProbeSubprocess.output(
                 probeDeadline.less(100), "sh", "-c", SCRIPT, nodePaths.mount().toString());
         return told.equals("silent\n")
@@ -87,8 +95,8 @@ final class PmxcfsProbe {
         return ProbeSubprocess.output(probeDeadline, "sh", arguments.toArray(String[]::new));
     }
 
-    private static PmxcfsFacts open(NodePaths nodePaths, String[] parts) throws IOException {
-        if (parts.length != 6) {
+    private static Reading open(NodePaths nodePaths, String[] parts) throws IOException {
+        if (parts.length != 7) {
             throw new IOException("a file in " + nodePaths.mount() + " contains a zero byte");
         }
         Map<String, Boolean> online = new TreeMap<>();
@@ -104,17 +112,18 @@ final class PmxcfsProbe {
                 .readTree(parts[4])
                 .path("ids")
                 .forEach(guest -> guests.merge(guest.path("node").asText(), 1, Integer::sum));
-        return tree(
+        PmxcfsFacts facts = tree(
                 nodePaths,
                 parts[0].startsWith("lrw") ? PmxcfsFacts.State.WRITABLE : PmxcfsFacts.State.READ_ONLY,
                 ConfigFileProbe.settings(parts[2]),
                 online,
                 guests,
                 parts[5].split(" ")[0]);
+        return new Reading(facts, !parts[6].isEmpty());
     }
 
-    private static PmxcfsFacts closed(NodePaths nodePaths, PmxcfsFacts.State state) {
-        return tree(nodePaths, state, CorosyncSettings.NONE, Map.of(), Map.of(), "");
+    private static Reading closed(NodePaths nodePaths, PmxcfsFacts.State state) {
+        return new Reading(tree(nodePaths, state, CorosyncSettings.NONE, Map.of(), Map.of(), ""), false);
     }
 
     private static PmxcfsFacts tree(

@@ -39,6 +39,18 @@ final class ProbeExecutor {
             }
         }
 
+        /**
+         * Waits for the result on behalf of another probe, from that probe's thread. It records nothing: a failure is reported once,
+         * by whoever calls {@link #or}.
+         */
+        T peek(T otherwise, ProbeDeadline probeDeadline) {
+            try {
+                return probeDeadline.await(answer);
+            } catch (IOException reportedElsewhere) {
+                return otherwise;
+            }
+        }
+
         T or(T otherwise, ProbeDeadline probeDeadline) {
             return Objects.requireNonNullElse(orNull(probeDeadline), otherwise);
         }

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.ConfigFileFacts;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.DiskFacts;
+import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.InterfaceFacts;
 import org.quorate.diagnosis.fact.LinkFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.PingResult;
-import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.QdeviceFacts;
 import org.quorate.diagnosis.fact.RingFacts;
@@ -41,7 +41,7 @@ final class StagedProbeRunner {
             PendingProbe<Optional<CorosyncStatisticsProbe.Counters>> counters,
             PendingProbe<Optional<List<RingFacts.Client>>> deafClients,
             PendingProbe<Optional<ConfigFileProbe.Reading>> conf,
-            PendingProbe<Optional<PmxcfsFacts>> tree,
+            PendingProbe<Optional<PmxcfsProbe.Reading>> tree,
             PendingProbe<List<SystemdUnitFacts>> units,
             PendingProbe<List<InterfaceFacts>> adapters,
             PendingProbe<List<ProcessFacts>> programs,
@@ -52,7 +52,9 @@ final class StagedProbeRunner {
             Setup setup,
             PendingProbe<List<PingResult>> echoes,
             PendingProbe<List<CodedLogLine>> journal,
-            PendingProbe<List<DiskFacts>> disks) {}
+            PendingProbe<List<DiskFacts>> disks,
+            PendingProbe<Optional<HaFilesProbe.Reading>> haFiles,
+            PendingProbe<List<HaFacts.Event>> haEvents) {}
 
     /** The state of the ring and its links, and the probes that look for the cause of a fault there. */
     private record ThirdStage(
@@ -147,8 +149,15 @@ final class StagedProbeRunner {
                 probeExecutor.ask(
                         "the disks",
                         () -> diskProbe.read(
-                                List.of(nodePaths.stateDirectory(setup.written()), nodePaths.filesDirectory()),
-                                whole)));
+                                List.of(nodePaths.stateDirectory(setup.written()), nodePaths.filesDirectory()), whole)),
+                probeExecutor.ask(NodeFacts.HA_FILES, () -> readHaFiles(first)),
+                probeExecutor.ask(NodeFacts.HA_HISTORY, () -> HaHistoryProbe.read(nodePaths.haDirectory())));
+    }
+
+    /** The HA files are read only after the mount has answered, so that a mount that hangs does not block a second process. */
+    private Optional<HaFilesProbe.Reading> readHaFiles(FirstStage first) throws IOException {
+        PmxcfsProbe.Reading tree = first.tree().peek(Optional.empty(), whole).orElse(null);
+        return tree != null && tree.hasHaServices() ? HaFilesProbe.read(nodePaths, tree, whole) : Optional.empty();
     }
 
     private ThirdStage startThirdStage(FirstStage first, SecondStage second) {
@@ -181,6 +190,7 @@ final class StagedProbeRunner {
                         ? second.journal()
                         : probeExecutor.ask(NodeFacts.HISTORY, () -> readLog(setup)))
                 .or(List.of(), whole);
+        Optional<PmxcfsProbe.Reading> tree = first.tree().or(Optional.empty(), whole);
         return new NodeFacts(
                 third.ring().map(RingProbe.Reading::localId).orElse(setup.listedId()),
                 nodePaths.nodeName(),
@@ -201,12 +211,24 @@ final class StagedProbeRunner {
                 third.rules().or(List.of(), whole),
                 second.disks().or(List.of(), whole),
                 isMachine ? ProcessProbe.machine() : null,
-                first.tree().or(Optional.empty(), whole).orElse(null),
+                tree.map(PmxcfsProbe.Reading::facts).orElse(null),
                 third.device().or(Optional.empty(), whole).orElse(null),
                 lastOf(LogEventExtractor.ofCoded(log), MAX_EVENTS),
                 lastOf(log, LOG_LINES).stream().map(CodedLogLine::line).toList(),
                 first.pveCluster().or("", whole),
+                collectHa(
+                        second, tree.filter(PmxcfsProbe.Reading::hasHaServices).isPresent()),
                 probeExecutor.takeUnknown());
+    }
+
+    private @Nullable HaFacts collectHa(SecondStage second, boolean hasServices) {
+        HaFilesProbe.Reading files =
+                hasServices ? second.haFiles().or(Optional.empty(), whole).orElse(null) : null;
+        List<HaFacts.Event> events = second.haEvents().or(List.of(), whole);
+        if (files != null) {
+            return new HaFacts(files.state(), files.watchdogProblem(), events);
+        }
+        return events.isEmpty() ? null : new HaFacts(null, "", events);
     }
 
     private List<CodedLogLine> readLog(Setup setup) throws IOException {

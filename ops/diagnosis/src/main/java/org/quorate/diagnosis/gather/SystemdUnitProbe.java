@@ -22,7 +22,8 @@ final class SystemdUnitProbe {
             "pvedaemon",
             "pveproxy",
             "pvestatd",
-            "watchdog-mux",
+            SystemdUnitFacts.WATCHDOG_MUX,
+            SystemdUnitFacts.HA,
             "pve-ha-crm",
             "pve-ha-lrm",
             "pacemaker");

@@ -62,7 +62,28 @@ public final class ClusterTimeline {
 
     /** Returns the timeline, oldest entry first. It leaves out what may come from an impostor. */
     public static List<Entry> of(ClusterFacts cluster) {
-        return new ClusterTimeline(cluster.proven()).buildEntries();
+        ClusterFacts proven = cluster.proven();
+        return Stream.concat(
+                        new ClusterTimeline(proven).buildEntries().stream(),
+                        proven.answers().stream().flatMap(ClusterTimeline::haEntries))
+                .sorted(Comparator.comparingLong(Entry::atMs))
+                .toList();
+    }
+
+    /** Only one node logs each HA event, so there is nothing to merge. */
+    private static Stream<Entry> haEntries(NodeQueryResult node) {
+        return Stream.ofNullable(node.facts())
+                .flatMap(facts -> facts.haEvents().stream())
+                .map(event -> new Entry(
+                        event.atMs() - node.skewMs(),
+                        switch (event.level()) {
+                            case "error" -> Severity.FAILURE;
+                            case "warning" -> Severity.WARNING;
+                            default -> Severity.NOTE;
+                        },
+                        List.of(node.id()),
+                        TextFormatting.printable("HA on " + node.name() + ": " + event.text()
+                                + (event.text().endsWith(".") ? "" : "."))));
     }
 
     /** Returns the nodes whose events could not be read, with the reason. */
@@ -71,7 +92,12 @@ public final class ClusterTimeline {
         for (NodeQueryResult nodeQueryResult : cluster.proven().answers()) {
             String why = nodeQueryResult.facts() == null
                     ? nodeQueryResult.failure()
-                    : nodeQueryResult.facts().unknown().get(NodeFacts.HISTORY);
+                    : nodeQueryResult
+                            .facts()
+                            .unknown()
+                            .getOrDefault(
+                                    NodeFacts.HISTORY,
+                                    nodeQueryResult.facts().unknown().get(NodeFacts.HA_HISTORY));
             if (why != null) {
                 missing.put(nodeQueryResult.id(), why);
             }

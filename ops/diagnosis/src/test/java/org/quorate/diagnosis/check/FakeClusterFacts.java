@@ -193,6 +193,7 @@ public final class FakeClusterFacts {
                 List.of(),
                 List.of(),
                 "",
+                null,
                 Map.of());
     }
 

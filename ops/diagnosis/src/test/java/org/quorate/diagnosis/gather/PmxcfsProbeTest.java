@@ -33,6 +33,7 @@ class PmxcfsProbeTest {
         NodePaths paths = new NodePaths(mount, mount, mount.resolve("config.db"), null);
 
         assertThat(PmxcfsProbe.inspect(paths, ProbeDeadline.of(Duration.ofMinutes(1)))
+                        .facts()
                         .guests())
                 .containsOnlyKeys("pve1", "old\npve2");
     }

@@ -1,0 +1,155 @@
+package org.quorate.agent.dashboard;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.fact.TextFormatting;
+
+/**
+ * The section "High availability".
+ *
+ * @param summary sentences about the master and about fencing
+ * @param unlisted the number of services that are not in {@code services}
+ */
+record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, List<NodeRow> nodes) {
+    /** A text with its mark. */
+    record Status(StatusLevel level, String text) {
+        Status {
+            text = TextFormatting.printable(text);
+        }
+    }
+
+    /** A row of the table of services. */
+    record ServiceRow(String id, String node, Status state, String requested) {}
+
+    /** A row of the table of nodes. */
+    record NodeRow(String name, Status state, String watchdog, int services) {}
+
+    static HaPanel of(HaOverview ha) {
+        HaClusterState state = ha.state();
+        List<Status> summary = new ArrayList<>(List.of(master(ha)));
+        summary.addAll(fencing(ha));
+        return new HaPanel(
+                summary,
+                state.services().stream()
+                        .map(service -> new ServiceRow(
+                                TextFormatting.printable(service.id()),
+                                TextFormatting.printable(service.node()),
+                                serviceState(ha, service),
+                                TextFormatting.printable(service.requested())))
+                        .toList(),
+                state.serviceCount() - state.services().size(),
+                state.nodes().stream()
+                        .map(node -> new NodeRow(
+                                TextFormatting.printable(node.name()),
+                                nodeState(ha, node),
+                                watchdog(ha, node),
+                                node.services()))
+                        .toList());
+    }
+
+    private static Status master(HaOverview ha) {
+        HaClusterState state = ha.state();
+        if (!ha.isCurrent()) {
+            return new Status(
+                    StatusLevel.UNKNOWN,
+                    "No node with quorum reports the HA state. This is the last state that "
+                            + ha.source().name() + " has seen.");
+        }
+        if (ha.hasLiveMaster()) {
+            return new Status(
+                    StatusLevel.OK,
+                    "The master is " + state.master() + (state.masterIsQuorate() ? "." : ", with Proxmox's manager."));
+        }
+        return new Status(
+                ha.mayBeStarting(ha.source().name()) ? StatusLevel.NOTE : StatusLevel.FAILURE,
+                state.master().isEmpty()
+                        ? "There is no master yet."
+                        : "There is no master. " + state.master() + " last wrote the status "
+                                + TextFormatting.duration(ha.ageMs(state.master(), state.masterMs())) + " ago.");
+    }
+
+    private static List<Status> fencing(HaOverview ha) {
+        HaClusterState state = ha.state();
+        List<Status> lines = new ArrayList<>();
+        if (state.isDisarmed()) {
+            lines.add(new Status(StatusLevel.WARNING, "HA is " + state.disarm() + ": no service is recovered."));
+        }
+        if (!state.noTakeover().isEmpty()) {
+            lines.add(new Status(StatusLevel.WARNING, "There is no takeover by watchdog: " + state.noTakeover() + '.'));
+        }
+        for (HaClusterState.Node node : state.nodes()) {
+            if (!node.missingProof().isEmpty()) {
+                lines.add(new Status(
+                        StatusLevel.FAILURE,
+                        "The master waits for proof that " + node.name() + " is off: " + node.missingProof() + '.'));
+            } else if (node.state().equals("fence")) {
+                lines.add(new Status(StatusLevel.WARNING, node.name() + " is being fenced."));
+            }
+        }
+        if (lines.isEmpty() && isKnown(ha)) {
+            lines.add(new Status(
+                    StatusLevel.OK,
+                    "Fencing is armed: the services of a failed node are recovered after its watchdog has expired."));
+        }
+        return lines;
+    }
+
+    /** Only a live master keeps the states up to date. */
+    private static boolean isKnown(HaOverview ha) {
+        return ha.isCurrent() && ha.hasLiveMaster();
+    }
+
+    private static Status serviceState(HaOverview ha, HaClusterState.Service service) {
+        String text = switch (service.state()) {
+            case "started" -> service.running() ? "started" : "starting";
+            case "request_start" -> "starting";
+            case "request_stop" -> "stopping";
+            case "migrate", "relocate", "request_start_balance" -> "moving to " + service.target();
+            case "freeze" -> "frozen";
+            case "fence" -> "waiting for fencing";
+            case "recovery" -> "no recovery node";
+            default -> service.state();
+        };
+        if (service.isInTrouble()) {
+            return new Status(StatusLevel.FAILURE, text);
+        }
+        // The master keeps the state for a minute after a node has left.
+        boolean isLost = service.state().equals("started") && !ha.isMember(service.node());
+        if (!isKnown(ha) || isLost) {
+            return new Status(StatusLevel.UNKNOWN, "last seen " + text);
+        }
+        return new Status(service.isAsRequested() && service.running() ? StatusLevel.OK : StatusLevel.NOTE, text);
+    }
+
+    private static Status nodeState(HaOverview ha, HaClusterState.Node node) {
+        if (node.state().equals("fence")) {
+            return new Status(
+                    StatusLevel.FAILURE, node.missingProof().isEmpty() ? "being fenced" : "waiting for proof");
+        }
+        if (!ha.isCurrent()) {
+            return new Status(StatusLevel.UNKNOWN, "unknown");
+        }
+        if (node.maintenance() || node.state().equals("maintenance")) {
+            return new Status(StatusLevel.NOTE, "maintenance");
+        }
+        if (!ha.isMember(node.name())) {
+            return new Status(StatusLevel.WARNING, "offline");
+        }
+        if (!ha.hasLiveLrm(node)) {
+            return new Status(
+                    ha.mayBeStarting(node.name()) ? StatusLevel.NOTE : StatusLevel.WARNING, "LRM not running");
+        }
+        return node.mode().equals("active")
+                ? new Status(StatusLevel.OK, "online")
+                : new Status(StatusLevel.NOTE, node.mode());
+    }
+
+    private static String watchdog(HaOverview ha, HaClusterState.Node node) {
+        if (!ha.isCurrent() || !ha.hasLiveLrm(node)) {
+            return "unknown";
+        }
+        return node.armed() ? "armed" : "standby";
+    }
+}

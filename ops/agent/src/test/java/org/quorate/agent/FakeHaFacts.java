@@ -1,0 +1,67 @@
+package org.quorate.agent;
+
+import java.util.List;
+import java.util.Map;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaFacts;
+
+/** The HA facts of three nodes, with {@code systemd:web.service} on the first. They are healthy until a test changes them. */
+public final class FakeHaFacts {
+    public int master = 2;
+    public long masterAgeMs = 5000;
+    public String serviceState = "started";
+    public int serviceNode = 1;
+    public boolean firstIsInMaintenance;
+    public String missingProofOfThird = "";
+    public String disarm = "";
+
+    private final long nowMs;
+    private final String prefix;
+
+    /** The nodes are named with the prefix and their number. */
+    public FakeHaFacts(long nowMs, String prefix) {
+        this.nowMs = nowMs;
+        this.prefix = prefix;
+    }
+
+    public HaFacts facts() {
+        HaClusterState.Service service = new HaClusterState.Service(
+                "systemd:web.service",
+                prefix + serviceNode,
+                serviceState,
+                "started",
+                serviceState.equals("started"),
+                "");
+        return new HaFacts(
+                new HaClusterState(
+                        0,
+                        prefix + master,
+                        nowMs - masterAgeMs,
+                        true,
+                        disarm,
+                        "",
+                        List.of(node(1), node(2), node(3)),
+                        Map.of(serviceState, 1),
+                        1,
+                        List.of(service),
+                        List.of()),
+                "",
+                List.of(new HaFacts.Event(nowMs - 200_000_000, HaFacts.Event.RESET, "error", "reset")));
+    }
+
+    private HaClusterState.Node node(int number) {
+        int services = number == serviceNode ? 1 : 0;
+        String missingProof = number == 3 ? missingProofOfThird : "";
+        return new HaClusterState.Node(
+                prefix + number,
+                missingProof.isEmpty() ? "online" : "fence",
+                "active",
+                nowMs,
+                true,
+                services > 0 && disarm.isEmpty(),
+                number == 1 && firstIsInMaintenance,
+                services,
+                services,
+                missingProof);
+    }
+}

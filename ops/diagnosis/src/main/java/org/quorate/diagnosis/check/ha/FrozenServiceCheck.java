@@ -1,0 +1,55 @@
+package org.quorate.diagnosis.check.ha;
+
+import java.time.Duration;
+import java.util.List;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.DoctorCheckContext;
+import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.HaFixCommands;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports services that have stayed frozen for longer than a restart takes. */
+public final class FrozenServiceCheck extends HealthCheck {
+    private static final Duration LONG = Duration.ofMinutes(10);
+
+    public FrozenServiceCheck() {
+        super("QR-HA-005", DoctorCheckStage.CONSEQUENCE, "HA services have been frozen for a long time", """
+                The master freezes the services of a node while its HA daemons restart, or while it reboots. This node has not come
+                back for ten minutes. A frozen service is never recovered on another node, however long its node is away. Start the
+                node and its HA daemons.
+                """);
+    }
+
+    @Override
+    public void examine(DoctorCheckContext exam) {
+        HaOverview.current(exam.cluster()).ifPresent(ha -> examine(exam, ha));
+    }
+
+    private static void examine(DoctorCheckContext exam, HaOverview ha) {
+        if (ha.state().isDisarmed()) {
+            return;
+        }
+        for (HaClusterState.Node node : ha.state().nodes()) {
+            List<HaClusterState.Service> frozen = ha.state().in("freeze").stream()
+                    .filter(service -> service.node().equals(node.name()))
+                    .toList();
+            long ageMs = ha.ageMs(node.name(), node.lrmMs());
+            if (frozen.isEmpty() || node.lrmMs() == 0 || ageMs < LONG.toMillis()) {
+                continue;
+            }
+            exam.report(
+                            ha.isMember(node.name()) ? Severity.WARNING : Severity.FAILURE,
+                            ha.id(node.name()),
+                            "HA does not recover the frozen services of " + ha.title(node.name()))
+                    .because("frozen: " + HaFixCommands.some(frozen))
+                    .because("its LRM last wrote its status " + TextFormatting.duration(ageMs) + " ago, in the mode "
+                            + node.mode())
+                    .suggestFix(
+                            "Start the node and its HA daemons. The master then manages the services again.",
+                            new HaFixCommands(ha).startDaemons(node.name()));
+        }
+    }
+}

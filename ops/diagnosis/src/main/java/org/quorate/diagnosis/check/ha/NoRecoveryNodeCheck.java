@@ -1,0 +1,44 @@
+package org.quorate.diagnosis.check.ha;
+
+import java.util.List;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.DoctorCheckContext;
+import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.HaFixCommands;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports services of a fenced node that no other node may take. */
+public final class NoRecoveryNodeCheck extends HealthCheck {
+
+    public NoRecoveryNodeCheck() {
+        super("QR-HA-006", DoctorCheckStage.CONSEQUENCE, "An HA service has no node to recover to", """
+                The service's node was fenced, and no online node may run the service. A strict node affinity rule excludes the
+                remaining nodes, a negative resource affinity rule keeps it away from their services, or they are in maintenance. The
+                master tries again in every round. Bring an allowed node back, or relax the rule.
+                """);
+    }
+
+    @Override
+    public void examine(DoctorCheckContext exam) {
+        HaOverview.current(exam.cluster()).ifPresent(ha -> examine(exam, ha));
+    }
+
+    private static void examine(DoctorCheckContext exam, HaOverview ha) {
+        // With a recovery node, a service leaves this state in the round in which it enters it.
+        List<HaClusterState.Service> stranded = ha.state().in("recovery");
+        if (!stranded.isEmpty()) {
+            exam.report(Severity.FAILURE, 0, "HA finds no node for " + HaFixCommands.some(stranded))
+                    .because("fenced: "
+                            + TextFormatting.all(stranded.stream()
+                                    .map(service -> ha.title(service.node()))
+                                    .distinct()
+                                    .toList()))
+                    .suggestFix(
+                            "Bring a node back that the rules allow, or relax the rules. This command shows why each node is excluded.",
+                            new HaFixCommands(ha).haManager("explain " + HaFixCommands.word(stranded.getFirst())));
+        }
+    }
+}

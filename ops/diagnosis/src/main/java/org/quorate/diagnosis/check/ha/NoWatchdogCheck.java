@@ -1,0 +1,45 @@
+package org.quorate.diagnosis.check.ha;
+
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.finding.DoctorCheckContext;
+import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports nodes of an HA cluster that cannot arm a watchdog. */
+public final class NoWatchdogCheck extends HealthCheck {
+
+    public NoWatchdogCheck() {
+        super("QR-HA-003", DoctorCheckStage.SERVICE, "A node has no watchdog", """
+                HA services are configured, but the node cannot use a watchdog. A node starts HA services only while a watchdog
+                guards it, so services that are assigned to this node do not start. Load the driver of the machine's hardware watchdog,
+                or else the kernel module softdog. No other program may hold /dev/watchdog, and a container cannot load modules.
+                """);
+    }
+
+    @Override
+    public void examine(DoctorCheckContext exam) {
+        for (RespondingNode node : exam.nodes()) {
+            HaFacts ha = node.facts().ha();
+            if (ha == null || ha.state() == null || ha.watchdogProblem().isEmpty()) {
+                continue;
+            }
+            int services = ha.state()
+                    .node(node.name())
+                    .map(HaClusterState.Node::activeServices)
+                    .orElse(0);
+            exam.report(
+                            services > 0 ? Severity.FAILURE : Severity.WARNING,
+                            node.id(),
+                            node + " has no watchdog, so it cannot run HA services")
+                    .because(ha.watchdogProblem())
+                    .suggestFix(
+                            "Give the node a watchdog, and then restart its HA daemons. This command shows why the multiplexer does not start.",
+                            exam.commands()
+                                    .on(node.id(), "journalctl --no-pager -n 20 -u " + SystemdUnitFacts.WATCHDOG_MUX));
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package org.quorate.diagnosis.check.ha;
+
+import java.util.List;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.finding.DoctorCheckContext;
+import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.HaFixCommands;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports services that the manager has given up on. */
+public final class ServiceErrorCheck extends HealthCheck {
+    private static final int MAX_LINES = 10;
+
+    public ServiceErrorCheck() {
+        super("QR-HA-004", DoctorCheckStage.CONSEQUENCE, "An HA service is in the error state", """
+                The service could not be started on any node that was tried, or could not be stopped. The manager no longer touches
+                it, and does not recover it if its node fails. Find and fix the cause, and make sure that the service is not running.
+                Then request the state disabled, which clears the error, and after that the state started.
+                """);
+    }
+
+    @Override
+    public void examine(DoctorCheckContext exam) {
+        HaOverview.current(exam.cluster()).ifPresent(ha -> examine(exam, ha));
+    }
+
+    private static void examine(DoctorCheckContext exam, HaOverview ha) {
+        List<HaClusterState.Service> failed = ha.state().in("error");
+        if (failed.isEmpty()) {
+            return;
+        }
+        String first = HaFixCommands.word(failed.getFirst());
+        exam.report(Severity.FAILURE, 0, "HA has given up on " + HaFixCommands.some(failed))
+                .because(failed.stream()
+                        .limit(MAX_LINES)
+                        .map(service -> service.id() + " is in the state error on " + ha.title(service.node()))
+                        .toList())
+                .suggestFix(
+                        "Fix the cause, which the journal of that node shows. Then run 'quorate ha-manager set " + first
+                                + " --state disabled', wait until the service is shown as disabled, and set the state to started. This command shows what has failed.",
+                        new HaFixCommands(ha).haManager("explain " + first));
+    }
+}

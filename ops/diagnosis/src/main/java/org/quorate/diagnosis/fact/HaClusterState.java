@@ -1,0 +1,123 @@
+package org.quorate.diagnosis.fact;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A summary of the HA configuration and status files. Times are in ms since the epoch, by the clock of the node that wrote the file.
+ *
+ * @param configuredMs when the list of services was last changed
+ * @param master the node that last wrote the manager's status; empty if none has
+ * @param masterMs when it did so; 0 if it never has
+ * @param masterIsQuorate whether Quorate wrote that status, and not Proxmox's manager
+ * @param disarm {@code disarming} or {@code disarmed}; empty while HA is armed
+ * @param noTakeover why the master does not take a watchdog as proof that a node is off; empty if it does
+ * @param nodes the nodes, sorted by name
+ * @param states the number of services in each state
+ * @param systemdServices the number of {@code systemd:} services that are not ignored
+ * @param services at most {@link #MAX_SERVICES} services: those in trouble first, and otherwise sorted by id
+ * @param problems the files that cannot be read, and the sections and rules that the manager ignores
+ */
+public record HaClusterState(
+        long configuredMs,
+        String master,
+        long masterMs,
+        boolean masterIsQuorate,
+        String disarm,
+        String noTakeover,
+        List<Node> nodes,
+        Map<String, Integer> states,
+        int systemdServices,
+        List<Service> services,
+        List<String> problems) {
+    /** The limit keeps the answer of a node small, because every node sends the list. */
+    public static final int MAX_SERVICES = 500;
+
+    /** The age at which a status counts as abandoned. A manager writes every 10 s, and a restart takes a few rounds. */
+    public static final long ABANDONED_MS = 60_000;
+
+    /**
+     * A node and its local resource manager (LRM).
+     *
+     * @param state the master's state of the node, such as {@code online} or {@code fence}; empty if it has none
+     * @param mode the LRM's mode, such as {@code active} or {@code restart}; empty if it has written no status
+     * @param lrmMs when the LRM last wrote its status; 0 if it never has
+     * @param lrmIsQuorate whether Quorate wrote that status, and not Proxmox's manager
+     * @param armed whether that status says that the LRM has armed the watchdog
+     * @param maintenance whether an operator has requested maintenance
+     * @param services the number of services that are assigned to the node
+     * @param activeServices how many of those are neither stopped nor in error
+     * @param missingProof why the master cannot recover the services without an operator; empty if it does not wait for one
+     */
+    public record Node(
+            String name,
+            String state,
+            String mode,
+            long lrmMs,
+            boolean lrmIsQuorate,
+            boolean armed,
+            boolean maintenance,
+            int services,
+            int activeServices,
+            String missingProof) {}
+
+    /**
+     * A service.
+     *
+     * @param node the node to which it is assigned; empty if it has none
+     * @param state the master's state, such as {@code started}; {@code queued} or {@code ignored} if the master has no entry
+     * @param requested {@code started}, {@code stopped}, {@code disabled} or {@code ignored}
+     * @param running whether the LRM has reported that it runs
+     * @param target the node to which it is moving; empty if it is not
+     */
+    public record Service(String id, String node, String state, String requested, boolean running, String target) {
+        /** The states that the master can give a service, and the two for a service without an entry. */
+        public static final List<String> STATES = List.of(
+                "queued",
+                "ignored",
+                "request_start",
+                "request_start_balance",
+                "started",
+                "request_stop",
+                "stopped",
+                "migrate",
+                "relocate",
+                "freeze",
+                "fence",
+                "recovery",
+                "error");
+
+        /** Returns whether the service has reached the requested state. It has not while it starts, stops or moves. */
+        public boolean isAsRequested() {
+            return switch (requested) {
+                case "started" -> state.equals("started") && running;
+                case "ignored" -> true;
+                default -> state.equals("stopped");
+            };
+        }
+
+        /** Returns whether the service has failed or has lost its node. */
+        public boolean isInTrouble() {
+            return List.of("error", "fence", "recovery").contains(state);
+        }
+    }
+
+    public Optional<Node> node(String name) {
+        return nodes.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    /** Returns the listed services in a state. */
+    public List<Service> in(String state) {
+        return services.stream().filter(each -> each.state().equals(state)).toList();
+    }
+
+    /** Returns the number of all services, including those that are not listed. */
+    public int serviceCount() {
+        return states.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    public boolean isDisarmed() {
+        return !disarm.isEmpty();
+    }
+}

@@ -1,0 +1,37 @@
+package org.quorate.diagnosis.fact;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.quorate.ha.history.HaHistoryEntry;
+
+/**
+ * What a node knows about high availability.
+ *
+ * @param state the HA files in this node's /etc/pve; {@code null} if no service is configured or the mount cannot be read
+ * @param watchdogProblem why this node cannot use a watchdog; empty if it can, without a state, and in a local cluster
+ * @param events the most recent events of this node's HA daemons, oldest first
+ */
+public record HaFacts(@Nullable HaClusterState state, String watchdogProblem, List<Event> events) {
+    /**
+     * An event of the HA daemons.
+     *
+     * @param atMs the time by that node's clock, in ms since the epoch
+     * @param kind the stable name of the event's type; a later release may use further names
+     * @param level {@code info}, {@code warning} or {@code error}
+     */
+    public record Event(long atMs, String kind, String level, String text) {
+        /** The watchdog has reset the node, or probably has. The event has the time of the next start. */
+        public static final String RESET = HaHistoryEntry.RESET;
+        /** The node went down with an armed watchdog, and nothing shows why. The event has the time of the next start. */
+        public static final String UNEXPLAINED_STOP = HaHistoryEntry.UNEXPLAINED_STOP;
+    }
+
+    /** Returns the most recent event of one of these kinds. */
+    public Optional<Event> last(String... kinds) {
+        List<String> wanted = List.of(kinds);
+        return events.reversed().stream()
+                .filter(event -> wanted.contains(event.kind()))
+                .findFirst();
+    }
+}

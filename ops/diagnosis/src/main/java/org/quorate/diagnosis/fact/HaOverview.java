@@ -1,0 +1,80 @@
+package org.quorate.diagnosis.fact;
+
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The most reliable copy of the HA state that any node has reported.
+ *
+ * @param source the node that reported it
+ */
+public record HaOverview(ClusterFacts cluster, RespondingNode source, HaClusterState state) {
+    /** After a start, a manager may have to wait 120 s for the lock of its predecessor. */
+    private static final long STARTUP_MS = 180_000;
+
+    /** Returns the copy of a node that can write to /etc/pve, or else any copy. It is empty in a cluster without HA services. */
+    public static Optional<HaOverview> of(ClusterFacts cluster) {
+        return Stream.concat(Stream.of(cluster.own()), cluster.nodes().stream())
+                .flatMap(node -> node.facts().haState().map(state -> new HaOverview(cluster, node, state)).stream())
+                .max(Comparator.comparing(HaOverview::isCurrent)
+                        .thenComparingLong(overview -> overview.state.masterMs()));
+    }
+
+    /** Returns the copy only if it {@linkplain #isCurrent is current}. */
+    public static Optional<HaOverview> current(ClusterFacts cluster) {
+        return of(cluster).filter(HaOverview::isCurrent);
+    }
+
+    /** Returns whether the source has quorum. Otherwise its files are those from the time when it lost quorum. */
+    public boolean isCurrent() {
+        return source.facts().isTreeWritable();
+    }
+
+    /** Returns the id of a node, or 0 if it is not in the node list. */
+    public long id(String name) {
+        return answer(name).map(NodeQueryResult::id).orElse(0L);
+    }
+
+    /** Returns a display name such as {@code pve2 (node 2)}. */
+    public String title(String name) {
+        return ClusterFacts.title(id(name), name);
+    }
+
+    /** Returns whether a node is in the main partition. */
+    public boolean isMember(String name) {
+        return cluster.isIn(id(name));
+    }
+
+    /** Returns the age of a time that a node has written, corrected for the difference between the clocks. */
+    public long ageMs(String writer, long atMs) {
+        return cluster.nowMs()
+                - atMs
+                + answer(writer).map(NodeQueryResult::skewMs).orElse(0L);
+    }
+
+    /** Returns whether the master has written its status recently. */
+    public boolean hasLiveMaster() {
+        return ageMs(state.master(), state.masterMs()) < HaClusterState.ABANDONED_MS;
+    }
+
+    /** Returns whether the LRM of a node has written its status recently. */
+    public boolean hasLiveLrm(HaClusterState.Node node) {
+        return ageMs(node.name(), node.lrmMs()) < HaClusterState.ABANDONED_MS;
+    }
+
+    /** Returns whether the managers of a node may still be starting: it has just booted, or the services have just been changed. */
+    public boolean mayBeStarting(String name) {
+        return Math.abs(cluster.nowMs() - state.configuredMs()) < HaClusterState.ABANDONED_MS
+                || cluster.node(id(name))
+                        .flatMap(node -> node.facts().program(ProcessFacts.FILES))
+                        .filter(process -> process.ageMs() < STARTUP_MS)
+                        .isPresent();
+    }
+
+    private Optional<NodeQueryResult> answer(String name) {
+        return cluster.answers().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst();
+    }
+}

@@ -1,0 +1,61 @@
+package org.quorate.diagnosis.finding;
+
+import java.util.List;
+import java.util.Objects;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.fact.TextFormatting;
+
+/** Builds the shell commands that the findings about high availability suggest. */
+public final class HaFixCommands {
+    private static final int MAX_NAMED = 5;
+
+    private final HaOverview overview;
+    private final FixCommandBuilder commands;
+
+    public HaFixCommands(HaOverview overview) {
+        this.overview = overview;
+        this.commands = new FixCommandBuilder(overview.cluster());
+    }
+
+    /** Returns a call of {@code ha-manager} on a node that has quorum. The form with {@code quorate} also works on Proxmox VE. */
+    public String haManager(String words) {
+        return commands.on(
+                overview.source().id(),
+                "quorate ha-manager"
+                        + Objects.requireNonNullElse(overview.cluster().practice(), "") + ' ' + words);
+    }
+
+    /** Returns a service id as one shell word that cannot be read as an option. */
+    public static String word(HaClusterState.Service service) {
+        return TextFormatting.quoted(service.id().replaceFirst("^-", "_"));
+    }
+
+    /** Returns the command that starts the HA daemons of a node, or an empty string if it has no known unit that is stopped. */
+    public String startDaemons(String name) {
+        long id = overview.id(name);
+        List<SystemdUnitFacts> units = overview.cluster().node(id).stream()
+                .flatMap(node -> node.facts().haUnits().stream())
+                .filter(unit -> !unit.isActive())
+                .toList();
+        return units.isEmpty()
+                ? ""
+                : commands.on(
+                        id,
+                        "systemctl start "
+                                + String.join(
+                                        " ",
+                                        units.stream()
+                                                .map(SystemdUnitFacts::name)
+                                                .toList()));
+    }
+
+    /** Names a few services and counts the others, as in {@code a, b and 7 more}. */
+    public static String some(List<HaClusterState.Service> services) {
+        List<String> ids = services.stream().map(HaClusterState.Service::id).toList();
+        return ids.size() <= MAX_NAMED
+                ? TextFormatting.all(ids)
+                : String.join(", ", ids.subList(0, MAX_NAMED - 1)) + " and " + (ids.size() - MAX_NAMED + 1) + " more";
+    }
+}

@@ -1,0 +1,58 @@
+package org.quorate.diagnosis.check.ha;
+
+import static org.quorate.diagnosis.check.FakeClusterFacts.NOW;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
+
+/** Builds the facts of three healthy nodes. pvhp1 is the master, and {@code systemd:web.service} runs on pvhp3. */
+final class FakeHaCluster {
+    static final String STATE = "/ha/state/";
+    static final String SERVICE = STATE + "services/0/";
+    static final String PVHP3 = STATE + "nodes/2/";
+
+    private FakeHaCluster() {}
+
+    static FakeClusterFacts healthy() {
+        List<HaClusterState.Node> nodes = Stream.of(1, 2, 3)
+                .map(id -> new HaClusterState.Node(
+                        "pvhp" + id, "online", "active", NOW - 9000, true, id == 3, false, id / 3, id / 3, ""))
+                .toList();
+        HaClusterState state = new HaClusterState(
+                NOW - 86_400_000,
+                "pvhp1",
+                NOW - 9000,
+                true,
+                "",
+                "",
+                nodes,
+                Map.of("started", 1),
+                1,
+                List.of(new HaClusterState.Service("systemd:web.service", "pvhp3", "started", "started", true, "")),
+                List.of());
+        return new FakeClusterFacts(3)
+                .all("/ha", new HaFacts(state, "", List.of()))
+                .all("/units", units("active"));
+    }
+
+    /** Returns the units of a node whose HA unit is in this state. */
+    static List<SystemdUnitFacts> units(String ofHa) {
+        return Stream.of(SystemdUnitFacts.FILES, SystemdUnitFacts.ENGINE, SystemdUnitFacts.API, SystemdUnitFacts.HA)
+                .map(name -> new SystemdUnitFacts(
+                        name,
+                        name.equals(SystemdUnitFacts.HA) ? ofHa : "active",
+                        86_400_000,
+                        "success",
+                        0,
+                        true,
+                        false,
+                        false,
+                        ""))
+                .toList();
+    }
+}

@@ -1,0 +1,36 @@
+package org.quorate.diagnosis.check.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.diagnosis.check.FakeClusterFacts.NOW;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.PVHP3;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.SERVICE;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.healthy;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.finding.Finding;
+
+class FrozenServiceCheckTest {
+    @Test
+    void aNodeThatDoesNotComeBack() {
+        assertThat(frozenFor(700_000).report().findings())
+                .filteredOn(finding -> finding.code().equals(new FrozenServiceCheck().code()))
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.evidence()).contains("frozen: systemd:web.service"));
+    }
+
+    @Test
+    void aRebootIsNotLong() {
+        assertThat(frozenFor(240_000).report().findings())
+                .extracting(Finding::code)
+                .doesNotContain(new FrozenServiceCheck().code());
+    }
+
+    private static FakeClusterFacts frozenFor(long millis) {
+        return healthy()
+                .all(SERVICE + "state", "freeze")
+                .all(PVHP3 + "lrm_ms", NOW - millis)
+                .out(3)
+                .silent(3);
+    }
+}
