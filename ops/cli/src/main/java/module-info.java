@@ -10,7 +10,6 @@ module org.quorate.cli {
     requires org.quorate.base;
     requires org.quorate.clusterfs;
     requires org.quorate.ha;
-    requires org.quorate.ha.daemons;
     requires org.quorate.diagnosis;
     requires org.quorate.management;
     requires org.quorate.ipc;
