@@ -19,6 +19,7 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-engine</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-qdevice</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-clusterfs</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-ha</artifactId></dependency>
     <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.quorate.base.RandomSource;
+import org.quorate.simulation.ha.CoroutineThreads;
 import org.quorate.simulation.scenario.FaultProfile;
+import org.quorate.simulation.scenario.RandomHaScenario;
 import org.quorate.simulation.scenario.RandomQdeviceScenario;
 import org.quorate.simulation.scenario.RandomScenario;
 import org.quorate.simulation.scenario.Scenario;
@@ -24,6 +26,7 @@ final class FailingSeedSearch {
     private static final Duration SHRINKING = Duration.ofSeconds(60);
     private static final int MOST_FAILURES = 5;
     private static final int PROGRESS_EVERY = 500;
+    private static final CoroutineThreads THREADS = new VirtualCoroutineThreads();
 
     private final long first;
     private final RunKind runKind;
@@ -31,6 +34,7 @@ final class FailingSeedSearch {
     private final long limit;
     private final AtomicLong taken = new AtomicLong();
     private final AtomicLong virtualNanos = new AtomicLong();
+    private final AtomicLong worstRecoveryNanos = new AtomicLong();
     private final AtomicLong runs = new AtomicLong();
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
@@ -43,20 +47,24 @@ final class FailingSeedSearch {
         /** Twelve faults of a cluster and of its file systems. */
         FILES,
         /** A cluster with a QDevice, including faults of the QDevice and of its qnetd servers. */
-        DEVICE
+        DEVICE,
+        /** A cluster with the HA stack and three services, for about six minutes. */
+        HA
     }
 
-    record Result(long first, long runs, Duration virtual, Duration took, List<String> failures) {
+    record Result(
+            long first, long runs, Duration virtual, Duration took, Duration worstRecovery, List<String> failures) {
         String summary() {
             return String.format(
-                    "seeds %d..%d: %d runs of %d s virtual time in %d s (%d times as fast), %d failed",
-                    first,
-                    first + runs - 1,
-                    runs,
-                    virtual.toSeconds(),
-                    took.toSeconds(),
-                    virtual.toMillis() / Math.max(1, took.toMillis()),
-                    failures.size());
+                            "seeds %d..%d: %d runs of %d s virtual time in %d s (%d times as fast), %d failed",
+                            first,
+                            first + runs - 1,
+                            runs,
+                            virtual.toSeconds(),
+                            took.toSeconds(),
+                            virtual.toMillis() / Math.max(1, took.toMillis()),
+                            failures.size())
+                    + (worstRecovery.isZero() ? "" : "; the slowest recovery took " + worstRecovery.toSeconds() + " s");
         }
     }
 
@@ -83,6 +91,7 @@ final class FailingSeedSearch {
             case SHORT -> drawn;
             case FILES -> RandomScenario.withFiles(seed, FAULTS);
             case DEVICE -> RandomQdeviceScenario.of(seed);
+            case HA -> RandomHaScenario.of(seed);
             case LONG ->
                 RandomScenario.of(
                         drawn.setup().withSeed(RandomSource.seeded(seed).nextLong()), FaultProfile.ALL, LONG_NANOS);
@@ -92,10 +101,11 @@ final class FailingSeedSearch {
     private Result search(int threads) throws InterruptedException {
         long start = System.nanoTime();
         List<Thread> lanes = new ArrayList<>();
-        for (int i = 1; i < threads; i++) {
-            lanes.add(Thread.ofPlatform().name("seeds-" + i).start(this::runSeeds));
+        // A virtual thread hands control to a simulated daemon several times faster than a platform thread.
+        Thread.Builder builder = runKind == RunKind.HA ? Thread.ofVirtual() : Thread.ofPlatform();
+        for (int i = 0; i < threads; i++) {
+            lanes.add(builder.name("seeds-" + i).start(this::runSeeds));
         }
-        runSeeds();
         for (Thread lane : lanes) {
             lane.join();
         }
@@ -104,6 +114,7 @@ final class FailingSeedSearch {
                 runs.get(),
                 Duration.ofNanos(virtualNanos.get()),
                 Duration.ofNanos(System.nanoTime() - start),
+                Duration.ofNanos(worstRecoveryNanos.get()),
                 List.copyOf(failures));
     }
 
@@ -123,12 +134,13 @@ final class FailingSeedSearch {
 
     private void runSeed(long seed) {
         Scenario scenario = scenario(seed, runKind);
-        ScenarioRun run = new ScenarioRun(scenario);
+        ScenarioRun run = new ScenarioRun(scenario, THREADS);
         try {
             long ignored = run.run();
         } catch (AssertionError violation) {
             report(seed, scenario, violation);
         }
+        run.ha().ifPresent(ha -> worstRecoveryNanos.accumulateAndGet(ha.worstRecoveryNanos(), Math::max));
         virtualNanos.addAndGet(run.cluster().nowNanos());
         if (runs.incrementAndGet() % PROGRESS_EVERY == 0) {
             System.out.println(runs.get() + " runs, " + failures.size() + " failed");
@@ -138,7 +150,7 @@ final class FailingSeedSearch {
     private void report(long seed, Scenario scenario, AssertionError violation) {
         long endNanos = System.nanoTime() + SHRINKING.toNanos();
         ScenarioShrinker.Result small =
-                ScenarioShrinker.shrink(scenario, violation, () -> System.nanoTime() < endNanos);
+                ScenarioShrinker.shrink(scenario, violation, () -> System.nanoTime() < endNanos, THREADS);
         String text = "seed " + seed + ": " + violation.getMessage() + "\nAfter " + small.runs()
                 + " runs to make it smaller: " + small.failure().getMessage()
                 + "\nTo run it again: quorate simulate --scenario FILE, where FILE is\n"

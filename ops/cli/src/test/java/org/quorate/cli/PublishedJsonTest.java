@@ -59,6 +59,7 @@ final class PublishedJsonTest {
         lookAtConfigurations(directory);
         run("simulate", "--json", "--nodes", "3", "--seed", "4", "--duration", "20s", "--faults", "all");
         askTheHaManager(directory.resolve("pve"));
+        run("simulate", "--json", "--scenario", crashOfAService(directory));
         addWhatNeedsMoreThanADaemon();
         addWhatNeedsASickCluster();
 
@@ -149,6 +150,11 @@ final class PublishedJsonTest {
     }
 
     /** The advice and the firewall state are built directly, because the commands would need a cluster and root. */
+    private static String crashOfAService(Path directory) throws IOException {
+        String script = "service vm:100 on 1 unmanaged\nat 1s service vm:100 crashes\nduration 2s\n";
+        return Files.writeString(directory.resolve("ha.scn"), script).toString();
+    }
+
     private void lookAtConfigurations(Path directory) throws IOException {
         String old = ConfigCheckAndDiffTest.file(directory.resolve("old.conf"), "");
         run("config", "check", "--json", "--any-machine", old);

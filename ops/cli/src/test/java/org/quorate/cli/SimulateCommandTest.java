@@ -45,6 +45,22 @@ final class SimulateCommandTest {
     }
 
     @Test
+    void showsWhereTheServicesOfADeadNodeGo() throws IOException {
+        String scenario = file("plug.scn", "at 40s kill 3\n");
+
+        assertThat(Main.execute("simulate", "--ha", "--scenario", scenario)).isEqualTo(ExitCode.OK);
+        assertThat(output())
+                .contains("recover service 'vm:103' from fenced node 'node3'", "All invariants held")
+                .containsPattern("vm:103 +3+\\.+[12]*\n");
+    }
+
+    @Test
+    void haTakesOnlyItsOwnRandomFaults() {
+        assertThat(Main.execute("simulate", "--ha", "--faults", "network")).isEqualTo(ExitCode.USAGE);
+        assertThat(console.err()).contains("with --ha, --faults takes none or all");
+    }
+
+    @Test
     void theOptionsOfAConfigurationCount() throws IOException {
         String config = file("corosync.conf", """
                 totem {

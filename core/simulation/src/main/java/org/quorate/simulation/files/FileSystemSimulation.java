@@ -65,6 +65,7 @@ public final class FileSystemSimulation implements SimulationObserver {
     private final Map<Integer, Integer> votes = new HashMap<>();
     private int total;
     private boolean isWorking = true;
+    private boolean outlivesEngines;
     private long nextClient = SimulatedPmxcfsProcess.FIRST_CLIENT;
     private int checks;
     private long tried;
@@ -122,10 +123,12 @@ public final class FileSystemSimulation implements SimulationObserver {
     }
 
     public SimulatedFileSystem machine(int nodeId) {
-        return machines.stream()
-                .filter(machine -> machine.node().nodeId() == nodeId)
-                .findFirst()
-                .orElseThrow();
+        for (SimulatedFileSystem machine : machines) {
+            if (machine.node().nodeId() == nodeId) {
+                return machine;
+            }
+        }
+        throw new IllegalArgumentException("no node " + Integer.toUnsignedString(nodeId) + " in this cluster");
     }
 
     public SimulatedCluster cluster() {
@@ -311,15 +314,25 @@ public final class FileSystemSimulation implements SimulationObserver {
     @Override
     public void onGone(SimulatedNode node) {
         SimulatedFileSystem machine = machine(node.nodeId());
-        if (engineExited.contains(node.nodeId())) {
+        if (outlivesEngines || engineExited.contains(node.nodeId())) {
             SimulatedPmxcfsProcess process = machine.process();
             if (process != null) {
                 process.engineGone(node.incarnation());
             }
         } else {
-            withoutPower.add(node.nodeId());
-            machine.powerLost();
+            powerLost(node.nodeId());
         }
+    }
+
+    /** From now on a file system outlives a crash of its cluster daemon, and only {@link #powerLost} ends it. */
+    public void outliveEngines() {
+        outlivesEngines = true;
+    }
+
+    /** Ends the file system of a machine until its cluster daemon is started again. */
+    public void powerLost(int nodeId) {
+        withoutPower.add(nodeId);
+        machine(nodeId).powerLost();
     }
 
     @Override

@@ -25,7 +25,8 @@ public final class SimulatedFileSystem {
     private final SimulatedNode node;
     private final SimulatedTreeDatabase store;
     private final RandomSource random;
-    private final int clockAhead;
+    private int clockAhead;
+    private boolean agesLocksByWallClock;
     private @Nullable SimulatedPmxcfsProcess process;
 
     /** The hashes of all changes that this machine has ever had in its commit log. */
@@ -95,12 +96,22 @@ public final class SimulatedFileSystem {
     }
 
     /** Returns this machine's wall clock, in seconds. */
-    int wallClock() {
+    public int wallClock() {
         return CLOCKS_SINCE + clockAhead + (int) (all.nowNanos() / NANOS);
     }
 
+    /** Steps this machine's wall clock forward, or back if the number is negative. */
+    public void stepWallClock(int seconds) {
+        clockAhead += seconds;
+    }
+
+    /** Makes the file system measure time with the wall clock, as Proxmox's pmxcfs does (spec 75 §10.1). */
+    public void ageLocksByWallClock() {
+        agesLocksByWallClock = true;
+    }
+
     long elapsedSeconds() {
-        return node.clockNanos() / NANOS;
+        return agesLocksByWallClock ? wallClock() : node.clockNanos() / NANOS;
     }
 
     /** Powers the machine on. The process starts by itself, before or after the cluster engine. */

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -97,6 +98,12 @@ public final class SimulatedPmxcfsProcess {
     private final ArrayDeque<View> views = new ArrayDeque<>();
 
     private int unread;
+
+    /** The callers of {@link #request} that have no answer yet. */
+    private final Map<Long, Consumer<@Nullable Result>> requests = new LinkedHashMap<>();
+
+    private long lastRequest;
+    private final List<Runnable> blockedReaders = new ArrayList<>();
 
     SimulatedPmxcfsProcess(SimulatedFileSystem machine, int pid, Tree tree, @Nullable CommitLog commitLog) {
         this.machine = machine;
@@ -196,6 +203,8 @@ public final class SimulatedPmxcfsProcess {
     void end() {
         isOver = true;
         clients.keySet().forEach(client -> disconnect(client, engine));
+        List.copyOf(requests.keySet()).forEach(request -> answer(request, null));
+        releaseReaders();
     }
 
     void pause() {
@@ -207,6 +216,17 @@ public final class SimulatedPmxcfsProcess {
         while (!whilePaused.isEmpty() && !isPaused) {
             run(whilePaused.remove());
         }
+        releaseReaders();
+    }
+
+    /** Runs the action once this paused process is resumed or ends, which is when a blocked read returns. */
+    public void afterPause(Runnable action) {
+        blockedReaders.add(action);
+    }
+
+    private void releaseReaders() {
+        blockedReaders.forEach(Runnable::run);
+        blockedReaders.clear();
     }
 
     /**
@@ -641,6 +661,27 @@ public final class SimulatedPmxcfsProcess {
     /** Requests a change of the tree, as a system call on the mount does. */
     void change(Operation operation, Caller caller) {
         call(answer -> writing.change(operation, answer), caller);
+    }
+
+    /**
+     * Makes changes for a program other than the workers. They are sent together, in this order.
+     *
+     * @param caller gets the result of the last one, or null if the process ends first
+     */
+    public void request(List<Operation> operations, Consumer<@Nullable Result> caller) {
+        long number = ++lastRequest;
+        requests.put(number, caller);
+        later(latency(), () -> {
+            operations.subList(0, operations.size() - 1).forEach(each -> writing.change(each, _ -> {}));
+            writing.change(operations.getLast(), result -> answer(number, result));
+        });
+    }
+
+    private void answer(long request, @Nullable Result result) {
+        Consumer<@Nullable Result> caller = requests.remove(request);
+        if (caller != null) {
+            caller.accept(result);
+        }
     }
 
     void append(TreePath path, byte[] data, Caller caller) {

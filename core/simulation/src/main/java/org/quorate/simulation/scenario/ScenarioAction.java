@@ -10,6 +10,7 @@ import org.quorate.simulation.SimulatedDisk;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.device.QdeviceSimulation;
 import org.quorate.simulation.files.SimulatedFileSystem;
+import org.quorate.simulation.ha.HaSimulation;
 
 /**
  * One event that a scenario applies to the cluster. An action that does not apply, such as killing a node that is not
@@ -20,6 +21,11 @@ public sealed interface ScenarioAction {
 
     /** Returns the action in script syntax, which the parser reads back as an equal action. */
     String text();
+
+    /** Returns whether the action may disturb the cluster so much that a watchdog is right to reset a node. */
+    default boolean isFault() {
+        return true;
+    }
 
     // ---- the network
 
@@ -235,6 +241,7 @@ public sealed interface ScenarioAction {
             SimulatedNode node = run.cluster().node(nodeId);
             switch (verb) {
                 case KILL -> {
+                    run.ha().ifPresent(ha -> ha.machine(nodeId).powerOff());
                     if (node.isRunning()) {
                         node.crash();
                     }
@@ -251,7 +258,9 @@ public sealed interface ScenarioAction {
                 }
                 case ANNOUNCE -> node.sendLastExitNotice();
                 case START -> {
-                    if (!node.isRunning()) {
+                    if (run.ha().isPresent()) {
+                        run.ha().get().machine(nodeId).start();
+                    } else if (!node.isRunning()) {
                         node.start();
                     }
                 }
@@ -490,6 +499,21 @@ public sealed interface ScenarioAction {
         }
     }
 
+    /** An action on the HA stack; see {@link HaScenarioActions}. */
+    non-sealed interface HaAction extends ScenarioAction {
+        void applyTo(HaSimulation ha);
+
+        /** Returns the nodes that the action names. */
+        default List<Integer> nodeIds() {
+            return List.of();
+        }
+
+        @Override
+        default void apply(ScenarioRun run) {
+            run.ha().ifPresent(this::applyTo);
+        }
+    }
+
     /** Sets the expected votes manually, as {@code corosync-quorumtool -e} does. */
     record ExpectedVotes(int votes, int nodeId) implements ScenarioAction {
         @Override
@@ -561,6 +585,7 @@ public sealed interface ScenarioAction {
             SimulatedCluster cluster = run.cluster();
             cluster.setFaults(SimulatedCluster.PathSelection.ALL, faults -> PathFaults.NONE);
             run.restoreMtus();
+            run.ha().ifPresent(HaSimulation::repair);
             for (SimulatedNode node : cluster.nodes()) {
                 node.slowCpu(0);
                 node.driftClock(0);
@@ -570,7 +595,7 @@ public sealed interface ScenarioAction {
                 if (node.isPaused()) {
                     node.resume();
                 }
-                if (!node.isRunning()) {
+                if (!node.isRunning() && run.ha().isEmpty()) {
                     node.start();
                 }
             }

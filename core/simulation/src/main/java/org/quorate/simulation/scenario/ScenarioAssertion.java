@@ -1,6 +1,7 @@
 package org.quorate.simulation.scenario;
 
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.cmap.CmapValue;
@@ -115,6 +116,41 @@ public sealed interface ScenarioAssertion {
         @Override
         public String text() {
             return "silent " + silent + " named on " + nodeId;
+        }
+    }
+
+    /** Asserts that a service runs on one of these nodes, or nowhere if there are none. */
+    record ServiceOn(String serviceId, List<Integer> nodeIds) implements ScenarioAssertion {
+        public ServiceOn {
+            nodeIds = List.copyOf(nodeIds);
+        }
+
+        @Override
+        public @Nullable String failure(ScenarioRun run) {
+            OptionalInt at = run.ha().orElseThrow().service(serviceId).nodeId();
+            if (at.isEmpty()) {
+                return nodeIds.isEmpty() ? null : serviceId + " does not run";
+            }
+            return nodeIds.contains(at.getAsInt()) ? null : serviceId + " runs on node " + at.getAsInt();
+        }
+
+        @Override
+        public String text() {
+            return "service " + serviceId + (nodeIds.isEmpty() ? " down" : " on " + ScenarioKeywords.list(nodeIds));
+        }
+    }
+
+    /** Asserts how often the watchdogs have reset a machine since the run began. */
+    record Resets(int count) implements ScenarioAssertion {
+        @Override
+        public @Nullable String failure(ScenarioRun run) {
+            int resets = run.ha().orElseThrow().resets();
+            return resets == count ? null : "the number of resets is " + resets;
+        }
+
+        @Override
+        public String text() {
+            return "resets " + count;
         }
     }
 

@@ -83,7 +83,7 @@ public final class ScenarioParser {
 
     /**
      * Parses a script for a cluster whose configuration is given. Besides its steps, the script may only choose the
-     * seed, the traffic, the file systems and the duration.
+     * seed, the traffic, the file systems, the HA stack and the duration.
      *
      * @param nodeIds the node ids of the configuration
      */
@@ -118,6 +118,8 @@ public final class ScenarioParser {
         } else if (line.accept("files")) {
             setup = setup.withFiles(line.number("a number of workers", 0, MAX_WORKERS))
                     .withMajorityWrites(line.accept("majority"));
+        } else if (line.peek().equals("ha") || line.peek().equals("service")) {
+            setup = setup.withHa(HaScenarioSyntax.readSetup(line, setup.ha(), nodes()));
         } else {
             readClusterLine(line);
         }
@@ -128,8 +130,8 @@ public final class ScenarioParser {
         if (!List.of("nodes", "links", "crypto", "totem", "quorum", "votes", "nodelist")
                 .contains(word)) {
             throw line.error(
-                    "expected 'at', 'duration', 'seed', 'traffic', 'files', 'nodes', 'links', 'crypto', 'totem', 'quorum',"
-                            + " 'votes' or 'nodelist', found '" + word + "'");
+                    "expected 'at', 'duration', 'seed', 'traffic', 'files', 'ha', 'service', 'nodes', 'links', 'crypto',"
+                            + " 'totem', 'quorum', 'votes' or 'nodelist', found '" + word + "'");
         }
         if (given != null) {
             throw line.error(
@@ -177,8 +179,12 @@ public final class ScenarioParser {
                 return new ScenarioAction.NodeAction(of, line.node(nodes()));
             }
         }
+        if (HaScenarioSyntax.ACTIONS.contains(verb)) {
+            return HaScenarioSyntax.readAction(line, setup.ha(), nodes());
+        }
         if (!ACTIONS.contains(verb)) {
             throw line.error("expected an action, one of " + String.join(", ", ACTIONS)
+                    + (setup.ha() == null ? "" : ", " + String.join(", ", HaScenarioSyntax.ACTIONS))
                     + (verb.isEmpty() ? "" : ", found '" + verb + "'"));
         }
         line.expect(verb);
@@ -310,6 +316,9 @@ public final class ScenarioParser {
             line.expect("on");
             return new ScenarioAssertion.ReportedUnresponsive(silent, line.node(nodes()));
         }
+        if (line.peek().equals("service") || line.peek().equals("resets")) {
+            return HaScenarioSyntax.readCondition(line, setup.ha(), nodes());
+        }
         if (line.peek().startsWith("stats.")) {
             String key = line.word("a counter");
             line.expect("of");
@@ -319,6 +328,7 @@ public final class ScenarioParser {
         }
         throw line.error(
                 "expected a condition, one of together, quorate, not quorate, unchanged since, silent, stats.NAME"
+                        + (setup.ha() == null ? "" : ", service, resets")
                         + (line.isAtEnd() ? "" : ", found '" + line.peek() + "'"));
     }
 

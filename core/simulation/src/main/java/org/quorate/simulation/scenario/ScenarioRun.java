@@ -16,6 +16,9 @@ import org.quorate.simulation.device.QdeviceSimulation;
 import org.quorate.simulation.files.FileSystemSimulation;
 import org.quorate.simulation.files.FilesRecovery;
 import org.quorate.simulation.files.SimulatedFileSystem;
+import org.quorate.simulation.ha.CoroutineThreads;
+import org.quorate.simulation.ha.HaSetup;
+import org.quorate.simulation.ha.HaSimulation;
 import org.quorate.simulation.invariant.CpgMembership;
 import org.quorate.simulation.invariant.InvariantChecker;
 import org.quorate.simulation.invariant.Liveness;
@@ -27,6 +30,9 @@ import org.quorate.simulation.invariant.Liveness;
 public final class ScenarioRun {
     /** The interval at which violations are collected. A violation is reported at most this long after it happened. */
     private static final long SLICE_MILLIS = 50;
+
+    /** The same for runs with HA, which last many minutes and are mostly idle. */
+    private static final long HA_SLICE_MILLIS = 1_000;
 
     /** The time in which all messages must be delivered once the ring is complete again. */
     private static final long QUIET_MILLIS = 30_000;
@@ -47,6 +53,7 @@ public final class ScenarioRun {
     private final @Nullable StepListener listener;
     private final @Nullable FileSystemSimulation files;
     private final @Nullable QdeviceSimulation devices;
+    private final @Nullable HaSimulation ha;
     private TrafficProfile traffic;
     private boolean isTrafficScheduled;
     private boolean isSending = true;
@@ -71,7 +78,17 @@ public final class ScenarioRun {
     }
 
     public ScenarioRun(Scenario scenario) {
-        this(scenario, scenario.setup().plan()::build, null);
+        this(scenario, CoroutineThreads.NONE);
+    }
+
+    /** Prepares a run of a scenario that may have an HA stack. */
+    public ScenarioRun(Scenario scenario, CoroutineThreads threads) {
+        this(scenario, scenario.setup().plan()::build, null, threads);
+    }
+
+    /** Prepares a run of a scenario without an HA stack. */
+    public ScenarioRun(Scenario scenario, ClusterSource source, @Nullable StepListener listener) {
+        this(scenario, source, listener, CoroutineThreads.NONE);
     }
 
     /**
@@ -79,8 +96,10 @@ public final class ScenarioRun {
      *
      * @param source builds the cluster, instead of the scenario's setup
      * @param listener is notified of the steps, and also observes the nodes
+     * @param threads carry the daemons of the HA stack
      */
-    public ScenarioRun(Scenario scenario, ClusterSource source, @Nullable StepListener listener) {
+    public ScenarioRun(
+            Scenario scenario, ClusterSource source, @Nullable StepListener listener, CoroutineThreads threads) {
         this.scenario = scenario;
         this.traffic = scenario.setup().traffic();
         this.listener = listener;
@@ -91,11 +110,13 @@ public final class ScenarioRun {
         }
         ClientEventRouter clients = new ClientEventRouter(new CompositeSimulationObserver(observers));
         cluster = source.build(scenario.setup().seed(), clients);
-        files = scenario.setup().files() == 0
+        HaSetup haSetup = scenario.setup().ha();
+        files = scenario.setup().files() == 0 && haSetup == null
                 ? null
                 : new FileSystemSimulation(
                         cluster, scenario.setup().files(), scenario.setup().majorityWrites(), this::fileSystemSays);
         devices = QdeviceSimulation.areConfiguredIn(cluster) ? new QdeviceSimulation(cluster, this::note) : null;
+        ha = haSetup == null || files == null ? null : new HaSimulation(haSetup, files, threads, this::note);
         clients.show(files, devices == null ? SimulationObserver.NONE : devices);
         random = RandomSource.seeded(scenario.setup().seed() ^ 0x7261_6666_6963L);
     }
@@ -163,6 +184,11 @@ public final class ScenarioRun {
         return Optional.ofNullable(devices);
     }
 
+    /** Returns the HA stack, if the scenario has one. */
+    public Optional<HaSimulation> ha() {
+        return Optional.ofNullable(ha);
+    }
+
     void repairFiles() {
         if (files != null) {
             files.repair();
@@ -201,26 +227,53 @@ public final class ScenarioRun {
         if (files != null) {
             files.begin();
         }
-        runUntil(scenario.durationNanos());
-        if (repairedAtNanos >= 0) {
-            awaitWholeRing();
-            devices().ifPresent(this::awaitVotes);
-            awaitFiles();
-            isSending = false;
-            runUntil(cluster.nowNanos() + QUIET_MILLIS * NANOS_PER_MS);
-            cluster.nodes().forEach(history::checkSelfDelivery);
-            CpgMembership.check(cluster, history);
-            if (files != null) {
-                files.checkAtRest();
+        if (ha != null) {
+            runWithHa(ha);
+        } else {
+            runUntil(scenario.durationNanos());
+            if (repairedAtNanos >= 0) {
+                checkRecovery();
             }
         }
         history.check();
         return cluster.fingerprint();
     }
 
+    private void checkRecovery() {
+        awaitWholeRing();
+        devices().ifPresent(this::awaitVotes);
+        awaitFiles();
+        isSending = false;
+        runUntil(cluster.nowNanos() + QUIET_MILLIS * NANOS_PER_MS);
+        cluster.nodes().forEach(history::checkSelfDelivery);
+        CpgMembership.check(cluster, history);
+        if (files != null) {
+            files.checkAtRest();
+        }
+    }
+
+    /**
+     * Runs until every service that can run is back. The checks of {@link #checkRecovery} do not apply, because a
+     * watchdog may still reset a node after the repair.
+     */
+    private void runWithHa(HaSimulation stack) {
+        try {
+            stack.begin();
+            runUntil(scenario.durationNanos());
+            while (!stack.hasSettled()) {
+                runUntil(cluster.nowNanos() + HA_SLICE_MILLIS * NANOS_PER_MS);
+            }
+        } finally {
+            stack.end();
+        }
+    }
+
     private void take(ScenarioStep step) {
         if (listener != null) {
             listener.onStep(step);
+        }
+        if (ha != null && !(step.action() instanceof ScenarioAction.Check)) {
+            ha.onStep(step.action().isFault());
         }
         step.action().apply(this);
     }
@@ -228,7 +281,7 @@ public final class ScenarioRun {
     private void runUntil(long endNanos) {
         while (cluster.nowNanos() < endNanos) {
             long left = endNanos - cluster.nowNanos();
-            cluster.runForNanos(Math.min(SLICE_MILLIS * NANOS_PER_MS, left));
+            cluster.runForNanos(Math.min((ha == null ? SLICE_MILLIS : HA_SLICE_MILLIS) * NANOS_PER_MS, left));
             check();
         }
     }
@@ -239,6 +292,9 @@ public final class ScenarioRun {
      * @throws AssertionError if an invariant was violated
      */
     public void check() {
+        if (ha != null) {
+            ha.check();
+        }
         if (devices != null) {
             devices.check();
         }

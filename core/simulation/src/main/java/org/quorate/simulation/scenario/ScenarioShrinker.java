@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.InvariantViolation;
+import org.quorate.simulation.ha.CoroutineThreads;
 
 /**
  * Minimizes a failing scenario while it keeps failing in the same way: fewer steps, fewer nodes, one link, no crypto
@@ -13,12 +14,15 @@ import org.quorate.simulation.InvariantViolation;
  */
 public final class ScenarioShrinker {
     private final BooleanSupplier goesOn;
+    private final CoroutineThreads threads;
     private final String kind;
     private Scenario smallest;
     private AssertionError failure;
     private int runs;
 
-    private ScenarioShrinker(Scenario failing, AssertionError failure, BooleanSupplier goesOn) {
+    private ScenarioShrinker(
+            Scenario failing, AssertionError failure, BooleanSupplier goesOn, CoroutineThreads threads) {
+        this.threads = threads;
         this.smallest = failing;
         this.failure = failure;
         this.kind = kindOf(failure);
@@ -34,14 +38,23 @@ public final class ScenarioShrinker {
      * @param goesOn called before each run; when it returns false, the smallest scenario so far is returned
      */
     public static Result shrink(Scenario failing, AssertionError failure, BooleanSupplier goesOn) {
-        ScenarioShrinker shrinker = new ScenarioShrinker(failing, failure, goesOn);
+        return shrink(failing, failure, goesOn, CoroutineThreads.NONE);
+    }
+
+    /** Minimizes a failing scenario that may have an HA stack. */
+    public static Result shrink(
+            Scenario failing, AssertionError failure, BooleanSupplier goesOn, CoroutineThreads threads) {
+        ScenarioShrinker shrinker = new ScenarioShrinker(failing, failure, goesOn, threads);
         shrinker.shrink();
         return new Result(shrinker.smallest, shrinker.failure, shrinker.runs);
     }
 
     /** Runs a scenario and returns its failure, or {@code null} if it passes. */
     public static @Nullable AssertionError failureOf(Scenario scenario) {
-        ScenarioRun run = new ScenarioRun(scenario);
+        return failureOf(new ScenarioRun(scenario));
+    }
+
+    private static @Nullable AssertionError failureOf(ScenarioRun run) {
         try {
             long ignored = run.run();
             return null;
@@ -66,7 +79,7 @@ public final class ScenarioShrinker {
             return false;
         }
         runs++;
-        AssertionError other = failureOf(candidate);
+        AssertionError other = failureOf(new ScenarioRun(candidate, threads));
         if (other == null || !kindOf(other).equals(kind)) {
             return false;
         }
@@ -157,6 +170,7 @@ public final class ScenarioShrinker {
                         of.server(),
                         of.nodeIds().stream().filter(id -> id != nodeId).toList());
             case ScenarioAction.QdeviceAction of -> of;
+            case ScenarioAction.HaAction of -> of.nodeIds().contains(nodeId) ? null : of;
             case ScenarioAction.FileSystemAction of -> of.nodeId() == nodeId ? null : of;
             case ScenarioAction.ClientAction of -> of.nodeId() == nodeId ? null : of;
             case ScenarioAction.ExpectedVotes of -> of.nodeId() == nodeId ? null : of;
@@ -187,6 +201,8 @@ public final class ScenarioShrinker {
             case ScenarioAssertion.Quorate of -> of.nodeIds().contains(nodeId) ? null : check;
             case ScenarioAssertion.ReportedUnresponsive of ->
                 of.silent() == nodeId || of.nodeId() == nodeId ? null : check;
+            case ScenarioAssertion.ServiceOn of -> of.nodeIds().contains(nodeId) ? null : check;
+            case ScenarioAssertion.Resets _ -> check;
             case ScenarioAssertion.CounterAbove of -> of.nodeId() == nodeId ? null : check;
             case ScenarioAssertion.Unchanged of -> of.nodeIds().contains(nodeId) ? null : check;
         };
@@ -215,6 +231,7 @@ public final class ScenarioShrinker {
                         setup.traffic(),
                         setup.files(),
                         setup.majorityWrites(),
+                        setup.ha(),
                         setup.seed()));
         for (ScenarioSetup candidate : simpler) {
             boolean isMoreTraffic =

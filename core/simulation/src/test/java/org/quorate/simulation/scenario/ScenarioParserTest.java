@@ -118,6 +118,12 @@ class ScenarioParserTest {
                 "at 1s check;1;12;expected a condition, one of together, quorate",
                 "at 1s impostor 2 sends false hopes;1;30;expected what it sends, one of tokens, joins",
                 "nodelist 1,2 of 3;1;17;there is no node '3'; the cluster has 1, 2",
+                "at 1s crm 1 paused;1;7;'crm' needs the HA stack",
+                "service vm:7 on 1;1;9;expected a service such as vm:100",
+                "service vm:100 on 1\\nservice vm:100 on 2;2;9;the service vm:100 is declared twice",
+                "service vm:100 on 1\\nat 1s migrate vm:101 to 2;2;15;there is no service 'vm:101'",
+                "ha safe\\nat 1s lrm 1 naps;2;13;expected one of paused, resumed, pauses before, found 'naps'",
+                "ha safe\\nat 1s clock 1 back by 10ms;2;23;a clock is stepped by whole seconds",
                 "knodes 3;1;1;expected 'at', 'duration'",
             })
     void badLinesAreNamedWithTheirPlace(String script, int line, int column, String message) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
@@ -18,7 +19,11 @@ import org.quorate.simulation.ConfFileClusterBuilder;
 import org.quorate.simulation.InvalidSimulationConfigException;
 import org.quorate.simulation.device.QdeviceSimulation;
 import org.quorate.simulation.files.FileSystemSimulation;
+import org.quorate.simulation.ha.HaSetup;
+import org.quorate.simulation.ha.HaSimulation;
+import org.quorate.simulation.ha.ModelService;
 import org.quorate.simulation.scenario.FaultProfile;
+import org.quorate.simulation.scenario.RandomHaScenario;
 import org.quorate.simulation.scenario.RandomScenario;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.ScenarioCheckFailure;
@@ -44,6 +49,9 @@ public final class SimulateCommand implements Callable<Integer> {
     private static final Pattern DURATION = Pattern.compile("([0-9]+)(ms|s|m|h)");
     private static final int MOST_NODES = 250;
     private static final int DEFAULT_SECONDS = 60;
+
+    /** A failover takes minutes. */
+    private static final int DEFAULT_SECONDS_WITH_HA = 600;
 
     @Option(
             names = "--nodes",
@@ -75,14 +83,20 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(
             names = "--duration",
             paramLabel = "TIME",
-            description = "The virtual time to simulate, such as 90s, 10m or 1h (default 1m).")
+            description = "The virtual time to simulate, such as 90s, 10m or 1h (default 1m; with --ha 10m).")
     private @Nullable String duration;
 
     @Option(
             names = "--traffic",
             paramLabel = "AMOUNT",
-            description = "The client traffic: none, light, mixed or full (default light).")
+            description = "The client traffic: none, light, mixed or full (default light; with --ha none).")
     private @Nullable String traffic;
+
+    @Option(
+            names = "--ha",
+            description = "Add the HA stack, with a guest on each node and a unit on the first."
+                    + " With '--faults all', its daemons fail too, and an operator acts.")
+    private boolean ha;
 
     @Option(names = "--json", description = "Print one JSON object instead of text.")
     private boolean json;
@@ -130,7 +144,7 @@ public final class SimulateCommand implements Callable<Integer> {
     private static ScenarioRun start(Scenario planned, ScenarioRun.ClusterSource source, SimulationTimeline timeline)
             throws CommandFailure {
         try {
-            return new ScenarioRun(planned, source, timeline);
+            return new ScenarioRun(planned, source, timeline, new VirtualCoroutineThreads());
         } catch (IllegalArgumentException refused) {
             throw new CommandFailure(String.valueOf(refused.getMessage()));
         }
@@ -145,19 +159,20 @@ public final class SimulateCommand implements Callable<Integer> {
             boolean isDemand)
             throws CommandFailure {
         String heading = heading(planned, run);
+        List<ModelService> services = run.ha().map(HaSimulation::services).orElse(List.of());
         if (report != null) {
             write(report, TimelineHtml.render(timeline, run.history(), heading, violation));
         }
         if (json) {
-            System.out.println(
-                    TimelineJson.render(timeline, run.history(), planned.setup().seed(), fingerprint, violation));
+            System.out.println(TimelineJson.render(
+                    timeline, services, run.history(), planned.setup().seed(), fingerprint, violation));
             return;
         }
         System.out.println(heading);
         System.out.println();
-        System.out.print(new TimelineText(timeline).render(run.history()));
+        System.out.print(new TimelineText(timeline, services).render(run.history()));
         FileSystemSimulation files = run.files();
-        if (files != null) {
+        if (files != null && planned.setup().files() > 0) {
             System.out.println("Files: " + files.tried() + " changes requested, "
                     + files.acknowledgements().size() + " completed.");
         }
@@ -213,6 +228,9 @@ public final class SimulateCommand implements Callable<Integer> {
                 throw new CommandFailure("--faults names nodes 1 to n, but " + config + " has nodes "
                         + operator.nodeIds() + "; write a --scenario instead");
             }
+            if (ha) {
+                return withHa(setup, profile, nanos(duration == null ? DEFAULT_SECONDS_WITH_HA + "s" : duration));
+            }
             return RandomScenario.of(setup, profile, nanos(duration == null ? DEFAULT_SECONDS + "s" : duration));
         }
         Scenario read = parse(scenario, setup, operator);
@@ -220,6 +238,16 @@ public final class SimulateCommand implements Callable<Integer> {
         chosen = seed == null ? chosen : chosen.withSeed(seed);
         chosen = traffic == null ? chosen : chosen.withTraffic(choice(TrafficProfile.class, "--traffic", traffic));
         return new Scenario(chosen, read.steps(), duration == null ? read.durationNanos() : nanos(duration));
+    }
+
+    private static Scenario withHa(ScenarioSetup setup, FaultProfile profile, long nanos) throws CommandFailure {
+        return switch (profile) {
+            case NONE -> new Scenario(setup, List.of(), nanos);
+            case ALL -> RandomHaScenario.of(setup, nanos);
+            case NETWORK, NODES, FILES ->
+                throw new CommandFailure(
+                        ExitCode.USAGE, "with --ha, --faults takes none or all; write a --scenario for other faults");
+        };
     }
 
     private static boolean hasPlainNumbers(ConfFileClusterBuilder operator) {
@@ -241,6 +269,12 @@ public final class SimulateCommand implements Callable<Integer> {
                 throw new CommandFailure(ExitCode.USAGE, "--nodes takes 1.." + MOST_NODES + ", not " + nodes);
             }
             setup = setup.withNodes(nodes);
+        }
+        if (ha) {
+            List<Integer> ids = operator != null
+                    ? operator.nodeIds()
+                    : IntStream.rangeClosed(1, setup.nodes()).boxed().toList();
+            setup = setup.withHa(HaSetup.DEFAULT.withSampleServices(ids)).withTraffic(TrafficProfile.NONE);
         }
         if (traffic != null) {
             setup = setup.withTraffic(choice(TrafficProfile.class, "--traffic", traffic));

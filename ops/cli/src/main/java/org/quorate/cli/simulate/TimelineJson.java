@@ -2,8 +2,10 @@ package org.quorate.cli.simulate;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Locale;
 import org.quorate.simulation.OrderHistory;
+import org.quorate.simulation.ha.ModelService;
 import org.quorate.simulation.timeline.NodeTimelineState;
 import org.quorate.simulation.timeline.SimulationTimeline;
 import org.quorate.tools.output.JsonOutput;
@@ -15,10 +17,16 @@ public final class TimelineJson {
     /**
      * Renders the document.
      *
+     * @param services the HA services; empty without the HA stack
      * @param violation the violation that ended the run; empty if there was none
      */
     public static String render(
-            SimulationTimeline timeline, OrderHistory traffic, long seed, long fingerprint, String violation) {
+            SimulationTimeline timeline,
+            List<ModelService> services,
+            OrderHistory traffic,
+            long seed,
+            long fingerprint,
+            String violation) {
         ObjectNode json = JsonOutput.begin("quorate.simulation");
         json.put("seed", seed);
         json.put("fingerprint", Long.toHexString(fingerprint));
@@ -36,6 +44,16 @@ public final class TimelineJson {
                 entry.put("state", state.kind().name().toLowerCase(Locale.ROOT));
                 ArrayNode members = entry.putArray("members");
                 state.members().forEach(member -> members.add(Integer.toUnsignedLong(member)));
+            }
+        }
+        ArrayNode placed = json.putArray("services");
+        for (ModelService service : services) {
+            ArrayNode placements = placed.addObject().put("id", service.id()).putArray("placements");
+            for (ModelService.Placement placement : service.history()) {
+                placements
+                        .addObject()
+                        .put("from", seconds(placement.fromNanos()))
+                        .put("node", placement.nodeId() == 0 ? null : Integer.toUnsignedLong(placement.nodeId()));
             }
         }
         ArrayNode events = json.putArray("events");

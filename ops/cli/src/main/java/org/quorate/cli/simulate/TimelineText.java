@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.quorate.simulation.OrderHistory;
+import org.quorate.simulation.ha.ModelService;
 import org.quorate.simulation.timeline.NodeTimelineState;
 import org.quorate.simulation.timeline.SimulationTimeline;
 
@@ -15,8 +17,11 @@ public final class TimelineText {
     private static final int COLUMNS = 60;
 
     private final SimulationTimeline timeline;
+    private final List<ModelService> services;
 
-    public TimelineText(SimulationTimeline timeline) {
+    /** Creates the renderer. {@code services} is empty without the HA stack. */
+    public TimelineText(SimulationTimeline timeline, List<ModelService> services) {
+        this.services = List.copyOf(services);
         this.timeline = timeline;
     }
 
@@ -34,6 +39,9 @@ public final class TimelineText {
         StringBuilder text = new StringBuilder();
         story(text);
         map(text);
+        if (!services.isEmpty()) {
+            placements(text);
+        }
         summary(text);
         text.append(String.format(
                 Locale.ROOT,
@@ -71,7 +79,8 @@ public final class TimelineText {
         if (ids.size() == 1) {
             return timeline.title(ids.getFirst());
         }
-        return "nodes " + SimulationTimeline.numbers(ids.stream().sorted().toList());
+        return "nodes "
+                + SimulationTimeline.numbers(ids.stream().distinct().sorted().toList());
     }
 
     /**
@@ -83,22 +92,49 @@ public final class TimelineText {
                 Locale.ROOT,
                 "%nPartitions over time (A quorate, a without quorum, . down, = paused; one column is %s)%n",
                 seconds(timeline.endNanos() / COLUMNS)));
-        int width = timeline.nodeIds().stream()
-                .mapToInt(id -> timeline.title(id).length())
-                .max()
-                .orElse(0);
         List<String> columns = new ArrayList<>();
         for (int column = 0; column < COLUMNS; column++) {
-            columns.add(column(timeline.endNanos() / COLUMNS * (2L * column + 1) / 2));
+            columns.add(column(middleOf(column)));
         }
         int row = 0;
         for (int id : timeline.nodeIds()) {
-            text.append(String.format("  %-" + Math.max(1, width) + "s  ", timeline.title(id)));
+            text.append(label(timeline.title(id)));
             for (String column : columns) {
                 text.append(column.charAt(row));
             }
             text.append(System.lineSeparator());
             row++;
+        }
+    }
+
+    private long middleOf(int column) {
+        return timeline.endNanos() / COLUMNS * (2L * column + 1) / 2;
+    }
+
+    /** Pads the name of a row, so that the columns of both charts line up. */
+    private String label(String name) {
+        int width = Stream.concat(
+                        timeline.nodeIds().stream().map(timeline::title),
+                        services.stream().map(ModelService::id))
+                .mapToInt(String::length)
+                .max()
+                .orElse(1);
+        return String.format("  %-" + width + "s  ", name);
+    }
+
+    /** Appends a chart with a row for each service, which shows the node that runs it. */
+    private void placements(StringBuilder text) {
+        text.append(String.format("%nServices over time (the last digit of the node that runs it, . none)%n"));
+        for (ModelService service : services) {
+            text.append(label(service.id()));
+            for (int column = 0; column < COLUMNS; column++) {
+                int nodeId = 0;
+                for (ModelService.Placement placement : service.history()) {
+                    nodeId = placement.fromNanos() <= middleOf(column) ? placement.nodeId() : nodeId;
+                }
+                text.append(nodeId == 0 ? '.' : Character.forDigit(Integer.remainderUnsigned(nodeId, 10), 10));
+            }
+            text.append(System.lineSeparator());
         }
     }
 

@@ -1,0 +1,193 @@
+package org.quorate.simulation.ha;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.quorate.simulation.InvariantViolation;
+
+/**
+ * Every service that can run is back within {@link #BOUND_SECONDS} (docs/operating/ha-fencing.md). The time counts from
+ * the latest of these: the service stopped, a step of the script, a change of the {@link WorkingGroup}.
+ *
+ * <p>A service can run if it is configured as started, HA is armed, and there is a working group. It may still have to
+ * wait for a node that is gone and not known to be off, but only if nothing proves that this node does not run it.
+ * That is decided from what happened in the model. The managers' status is never read.
+ */
+public final class BoundedRecovery {
+    /**
+     * The documented bound, in s. A new master needs 130 s, which is the lifetime of the old one's lock and a round.
+     * It then fences a node that is absent within 80 s. It fences one that has returned within 20 s, but then holds
+     * that node's lock, which the LRM gets back after another 130 s. Either way, the start takes up to 20 s more.
+     */
+    public static final int BOUND_SECONDS = 300;
+
+    /** An LRM publishes what it has seen in the same round, and the master reads it in its next one. */
+    private static final long REPORT_NANOS = 25 * HaSimulation.SECOND;
+
+    /** A master can choose a node until it sees it gone, and the LRM at the source acts a round later. */
+    private static final long CHOICE_NANOS = 35 * HaSimulation.SECOND;
+
+    private final HaSimulation all;
+
+    /** For each service, the machines that may have been given it without a guard when they last had quorum. */
+    private final Map<ModelService, Set<HaMachine>> suspects = new HashMap<>();
+
+    private final Map<HaMachine, Long> lastQuorateNanos = new HashMap<>();
+    private final Map<HaMachine, Long> lastAbsentNanos = new HashMap<>();
+    private final Map<ModelService, Long> lastExcusedNanos = new HashMap<>();
+    private final Set<ModelService> owed = new HashSet<>();
+    private WorkingGroup group = WorkingGroup.NONE;
+    private long changedNanos;
+    private long worstNanos;
+
+    BoundedRecovery(HaSimulation all) {
+        this.all = all;
+    }
+
+    /** Restarts the time of all services. */
+    void onChange() {
+        changedNanos = all.nowNanos();
+    }
+
+    /** Records that HA does not manage the service now. Any machine may run it afterwards, for all the managers know. */
+    void onUnmanaged(ModelService service) {
+        service.forgetInspection();
+        suspectsOf(service).addAll(all.machines());
+    }
+
+    /** Returns the longest time that a service has needed so far, in ns. */
+    long worstNanos() {
+        return worstNanos;
+    }
+
+    /** Returns whether a service that can run is not back yet. */
+    boolean isWaiting() {
+        return !owed.isEmpty();
+    }
+
+    /** Samples the model, about once a second. Returns the violation, or null if there is none. */
+    @Nullable
+    InvariantViolation check(WorkingGroup current) {
+        long now = all.nowNanos();
+        if (!current.equals(group)) {
+            group = current;
+            changedNanos = now;
+        }
+        for (HaMachine machine : all.machines()) {
+            if (machine.hasQuorum()) {
+                lastQuorateNanos.put(machine, now);
+            }
+            if (!group.has(machine) || !machine.isGuarded()) {
+                lastAbsentNanos.put(machine, now);
+            }
+        }
+        owed.clear();
+        for (ModelService service : all.services()) {
+            updateSuspects(service, now);
+            HaMachine host = service.host();
+            if ((host != null && group.has(host)) || !canRun(service) || mustWait(service)) {
+                lastExcusedNanos.put(service, now);
+                continue;
+            }
+            owed.add(service);
+            long waited = now - Math.max(changedNanos, lastExcusedNanos.getOrDefault(service, 0L));
+            worstNanos = Math.max(worstNanos, waited);
+            if (waited > BOUND_SECONDS * HaSimulation.SECOND) {
+                return new InvariantViolation(
+                        "BoundedRecovery",
+                        "at %d s, %s has been able to run on nodes %s for more than %d s, but does not"
+                                .formatted(
+                                        now / HaSimulation.SECOND, service.id(), ids(group.members()), BOUND_SECONDS));
+            }
+        }
+        return null;
+    }
+
+    private static List<Integer> ids(List<HaMachine> machines) {
+        return machines.stream().map(HaMachine::nodeId).toList();
+    }
+
+    private Set<HaMachine> suspectsOf(ModelService service) {
+        return suspects.computeIfAbsent(service, _ -> new HashSet<>());
+    }
+
+    private void updateSuspects(ModelService service, long now) {
+        Set<HaMachine> machines = suspectsOf(service);
+        boolean isUnmanaged = all.operator().hasDisarmed()
+                || all.machines().stream()
+                        .anyMatch(each -> each.hasQuorum() && !SimulatedOperator.isConfiguredAsStarted(service, each));
+        if (isUnmanaged) {
+            onUnmanaged(service);
+        }
+        HaMachine host = service.lastHost();
+        if (host != null && host.hasQuorum() && isSettled(service, host, now)) {
+            if (group.has(host)) {
+                machines.clear();
+            }
+            return;
+        }
+        for (HaMachine machine : all.machines()) {
+            long lastQuorate = lastQuorateNanos.getOrDefault(machine, Long.MIN_VALUE);
+            boolean mayBeTarget =
+                    service.handledNanos() > lastQuorate && service.handledNanos() <= lastQuorate + CHOICE_NANOS;
+            if (machine.hasQuorum() || mayBeTarget) {
+                machines.add(machine);
+            }
+        }
+    }
+
+    /**
+     * Returns whether the host's LRM is guarded and has had the time to report the service. A fault of the host does
+     * not undo that, but closing the watchdog does.
+     */
+    private boolean isSettled(ModelService service, HaMachine host, long now) {
+        if (!host.isGuarded() || service.inspectedNanos() == Long.MAX_VALUE) {
+            return false;
+        }
+        boolean wasSettled = suspectsOf(service).isEmpty();
+        long since = Math.max(service.inspectedNanos(), lastAbsentNanos.getOrDefault(host, 0L));
+        return wasSettled || now - since >= REPORT_NANOS;
+    }
+
+    private boolean canRun(ModelService service) {
+        List<HaMachine> members = group.members();
+        return !members.isEmpty()
+                && members.stream().allMatch(HaMachine::isRingQuorate)
+                && !all.operator().hasDisarmed()
+                && !members.stream().allMatch(all.operator()::hasDrained)
+                && SimulatedOperator.isConfiguredAsStarted(service, members.getFirst());
+    }
+
+    /** Returns whether a node that is gone may still run the service, for all that the others can know. */
+    private boolean mustWait(ModelService service) {
+        boolean trustsWatchdogs = group.members().stream().allMatch(HaMachine::hasOnlyMajorityQuorums);
+        for (HaMachine machine : all.machines()) {
+            if (group.has(machine) || machine.isKnownToBeOff()) {
+                continue;
+            }
+            boolean isOwner = owns(machine, service);
+            if (((isOwner || !service.isGuest()) && suspectsOf(service).contains(machine))
+                    || (isOwner && (!trustsWatchdogs || hasUnguardedService(machine)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A node is fenced as a whole, so one service without a guard makes all its services wait. */
+    private boolean hasUnguardedService(HaMachine machine) {
+        return all.services().stream()
+                .anyMatch(each -> owns(machine, each)
+                        && suspectsOf(each).contains(machine)
+                        && all.operator().hasAdded(each));
+    }
+
+    private boolean owns(HaMachine machine, ModelService service) {
+        return service.lastHost() == machine
+                || service.lastMigrationSource() == machine
+                || (service.isGuest() && group.members().getFirst().peek(service.configurationOn(machine)) != null);
+    }
+}

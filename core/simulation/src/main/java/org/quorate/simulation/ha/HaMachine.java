@@ -1,0 +1,439 @@
+package org.quorate.simulation.ha;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.RandomSource;
+import org.quorate.clusterfs.tree.Entry;
+import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.config.Member;
+import org.quorate.ha.lrm.ExitReason;
+import org.quorate.services.votequorum.VotequorumInfo;
+import org.quorate.simulation.SimulatedNode;
+import org.quorate.simulation.files.SimulatedFileSystem;
+import org.quorate.simulation.files.SimulatedPmxcfsProcess;
+
+/**
+ * A machine with the HA stack: its power, its watchdog device, and the processes that systemd starts and stops on it.
+ * An action that does not apply, such as pausing a daemon of a machine that is off, does nothing.
+ */
+public final class HaMachine {
+    /** The two daemons in the process {@code quorate ha}. */
+    public enum Daemon {
+        CRM,
+        LRM
+    }
+
+    private static final int SHORTEST_REBOOT_MILLIS = 15_000;
+    private static final int LONGEST_REBOOT_MILLIS = 120_000;
+    private static final int SHORTEST_JVM_START_MILLIS = 1_500;
+    private static final int LONGEST_JVM_START_MILLIS = 6_000;
+
+    /** The time between the end of the managers and the end of power, in which the cluster daemon leaves the ring. */
+    private static final long LAST_SECONDS_NANOS = 2 * HaSimulation.SECOND;
+
+    private final HaSimulation all;
+    private final SimulatedFileSystem files;
+    private final SimulatedNode node;
+    private final RandomSource random;
+    private final String name;
+    private final int votes;
+    private final int links;
+    private final SimulatedWatchdogDevice device;
+    private final List<Runnable> blockedOnMount = new ArrayList<>();
+    private @Nullable SimulatedMultiplexer multiplexer;
+    private @Nullable SimulatedHaProcess managers;
+
+    /** Counts the changes of power, so that what was planned before one is dropped. */
+    private int boots;
+
+    private int pids;
+    private long bootNanos;
+    private boolean hasPower;
+    private boolean isMountHanging;
+    private boolean isGuarded;
+    private boolean areManagersStarting;
+    private boolean isGoingDown;
+    private boolean isToComeBack;
+    private boolean isHeldOff;
+    private boolean isConfirmedOff;
+    private boolean hasHandedOver;
+
+    HaMachine(HaSimulation all, SimulatedFileSystem files, RandomSource random) {
+        this.all = all;
+        this.files = files;
+        this.random = random;
+        node = files.node();
+        Member member = node.configuration().members().stream()
+                .filter(each -> each.nodeId() == node.nodeId())
+                .findFirst()
+                .orElseThrow();
+        name = Objects.requireNonNullElse(member.name(), "node" + node.nodeId());
+        votes = node.configuredVotes();
+        links = Math.max(1, node.configuration().knet().links().size());
+        device = new SimulatedWatchdogDevice(all.cluster(), this::reset);
+    }
+
+    // ---- power
+
+    /** Powers the machine on, or starts its cluster daemon if it has power. */
+    public void start() {
+        if (isHeldOff) {
+            isToComeBack = true;
+            return;
+        }
+        if (!hasPower) {
+            hasPower = true;
+            isConfirmedOff = false;
+            hasHandedOver = false;
+            boots++;
+            bootNanos = node.clockNanos();
+            startManagers();
+        }
+        isToComeBack = isGoingDown;
+        if (!node.isRunning() && !isGoingDown) {
+            node.start();
+        }
+    }
+
+    /** Pulls the plug. A machine that was rebooting stays off. */
+    public void powerOff() {
+        boots++;
+        isToComeBack = false;
+        if (!hasPower) {
+            return;
+        }
+        killMultiplexer();
+        multiplexer = null;
+        killManagers();
+        device.disarm();
+        hasPower = false;
+        isGoingDown = false;
+        all.services().forEach(service -> service.endOn(this, "has lost its machine"));
+        setGuarded(false);
+        all.files().powerLost(nodeId());
+        setMountHanging(false);
+        node.crash();
+    }
+
+    private void reset() {
+        all.onReset(this);
+        reboot();
+    }
+
+    private void reboot() {
+        powerOff();
+        later(between(SHORTEST_REBOOT_MILLIS, LONGEST_REBOOT_MILLIS), this::start);
+    }
+
+    /** Returns a random time in ns. */
+    private long between(int leastMillis, int mostMillis) {
+        return (leastMillis + random.nextInt(mostMillis - leastMillis)) * HaSimulation.MILLI;
+    }
+
+    /** Shuts the machine down cleanly, which takes as long as its managers need. */
+    public void shutDown(boolean isReboot) {
+        if (!hasPower || isGoingDown) {
+            return;
+        }
+        isGoingDown = true;
+        isToComeBack = isReboot;
+        if (managers == null) {
+            finishShutdown();
+        } else {
+            managers.requestExit(isReboot ? ExitReason.REBOOT : ExitReason.SHUTDOWN);
+        }
+    }
+
+    private void finishShutdown() {
+        files.kill();
+        node.shutDown();
+        later(LAST_SECONDS_NANOS, () -> {
+            if (isToComeBack) {
+                reboot();
+            } else {
+                powerOff();
+            }
+        });
+    }
+
+    /** Keeps a machine that is off from being started, while an operator confirms that it is off. */
+    void holdOff() {
+        isHeldOff = true;
+    }
+
+    void releaseHold(boolean isConfirmed) {
+        isHeldOff = false;
+        isConfirmedOff |= isConfirmed;
+        if (isToComeBack) {
+            start();
+        }
+    }
+
+    private void later(long nanos, Runnable action) {
+        int boot = boots;
+        all.schedule(nanos, () -> {
+            if (boot == boots) {
+                action.run();
+            }
+        });
+    }
+
+    // ---- processes
+
+    /** Starts the process of the CRM and the LRM, and the multiplexer that it wants. */
+    public void startManagers() {
+        if (!hasPower || isGoingDown || managers != null || areManagersStarting) {
+            return;
+        }
+        startMultiplexer();
+        areManagersStarting = true;
+        later(between(SHORTEST_JVM_START_MILLIS, LONGEST_JVM_START_MILLIS), () -> {
+            if (areManagersStarting && !isGoingDown) {
+                managers = new SimulatedHaProcess(all, this, ++pids);
+            }
+            areManagersStarting = false;
+        });
+    }
+
+    /** Restarts the CRM and the LRM cleanly, as an upgrade does. */
+    public void restartManagers() {
+        if (managers != null) {
+            managers.requestExit(ExitReason.RESTART);
+        }
+    }
+
+    /** Kills the process of the CRM and the LRM, as SIGKILL does. */
+    public void killManagers() {
+        areManagersStarting = false;
+        SimulatedHaProcess killed = managers;
+        managers = null;
+        if (killed != null) {
+            killed.kill();
+            if (isGoingDown) {
+                finishShutdown();
+            }
+        }
+    }
+
+    void lrmEnded() {
+        hasHandedOver = managers != null
+                && managers.exitReason() == ExitReason.SHUTDOWN
+                && all.setup().shutdown() != HaSetup.Shutdown.FREEZE
+                && all.isWhole(this);
+    }
+
+    void managersEnded(SimulatedHaProcess process) {
+        if (process == managers) {
+            killManagers();
+            startManagers();
+        }
+    }
+
+    public void pause(Daemon daemon) {
+        if (managers != null) {
+            managers.pause(daemon);
+        }
+    }
+
+    /** Pauses a daemon just before its {@code count}th call of this kind from now on. */
+    public void pauseBefore(Daemon daemon, CallKind kind, int count) {
+        if (managers != null) {
+            managers.pauseBefore(daemon, kind, count);
+        }
+    }
+
+    public void resume(Daemon daemon) {
+        if (managers != null) {
+            managers.resume(daemon);
+        }
+    }
+
+    /** Starts the multiplexer, unless its predecessor died with clients. */
+    public void startMultiplexer() {
+        if (hasPower && (multiplexer == null || (multiplexer.isOver() && !multiplexer.hasLeftMarker()))) {
+            multiplexer = new SimulatedMultiplexer(all, this, device);
+        }
+    }
+
+    public void killMultiplexer() {
+        if (multiplexer != null) {
+            multiplexer.kill();
+        }
+    }
+
+    public void setMultiplexerPaused(boolean isPaused) {
+        if (multiplexer != null && isPaused) {
+            multiplexer.pause();
+        } else if (multiplexer != null) {
+            multiplexer.resume();
+        }
+    }
+
+    /** Makes all calls on this machine's mount block, while its file system goes on replicating. */
+    public void setMountHanging(boolean hangs) {
+        isMountHanging = hangs && hasPower;
+        if (!isMountHanging) {
+            blockedOnMount.forEach(Runnable::run);
+            blockedOnMount.clear();
+        }
+    }
+
+    void afterMountHang(Runnable action) {
+        blockedOnMount.add(action);
+    }
+
+    /** Makes the watchdog device fire this much too late. */
+    public void delayWatchdog(long nanos) {
+        device.beLateBy(nanos);
+    }
+
+    /** Steps the wall clock forward, or back if the number is negative. */
+    public void stepWallClock(int seconds) {
+        files.stepWallClock(seconds);
+    }
+
+    void repair() {
+        start();
+        delayWatchdog(0);
+        setMountHanging(false);
+        setMultiplexerPaused(false);
+        startMultiplexer();
+        startManagers();
+        resume(Daemon.CRM);
+        resume(Daemon.LRM);
+    }
+
+    /** Records that the LRM has opened its watchdog, or has closed it cleanly. */
+    void setGuarded(boolean guarded) {
+        isGuarded = guarded;
+        all.services().stream().filter(service -> service.lastHost() == this).forEach(ModelService::forgetInspection);
+    }
+
+    // ---- what its processes see
+
+    public int nodeId() {
+        return node.nodeId();
+    }
+
+    String name() {
+        return name;
+    }
+
+    int votes() {
+        return votes;
+    }
+
+    int links() {
+        return links;
+    }
+
+    SimulatedNode node() {
+        return node;
+    }
+
+    SimulatedFileSystem files() {
+        return files;
+    }
+
+    RandomSource random() {
+        return random;
+    }
+
+    int boots() {
+        return boots;
+    }
+
+    long monotonicMillis() {
+        return (node.clockNanos() - bootNanos) / HaSimulation.MILLI;
+    }
+
+    /** Returns the multiplexer, or null if none is listening. */
+    @Nullable
+    SimulatedMultiplexer multiplexer() {
+        return multiplexer == null || multiplexer.isOver() ? null : multiplexer;
+    }
+
+    boolean isMountHanging() {
+        return isMountHanging;
+    }
+
+    // ---- the truth, for the invariants and the operator
+
+    boolean hasPower() {
+        return hasPower;
+    }
+
+    /** Returns whether the LRM has left its watchdog open, and has not been asked to end. */
+    boolean isGuarded() {
+        return isGuarded && (managers == null || managers.exitReason() == null);
+    }
+
+    boolean isConfirmedOff() {
+        return isConfirmedOff;
+    }
+
+    /** Returns whether the machine is off, and either that was confirmed or it has shut down in a working cluster. */
+    boolean isKnownToBeOff() {
+        return !hasPower && (isConfirmedOff || hasHandedOver);
+    }
+
+    /** Returns whether no fault is in effect on the machine itself. */
+    boolean isHealthy() {
+        return !isGoingDown && hasNoFault();
+    }
+
+    boolean hasNoFault() {
+        return canWork()
+                && (managers == null ? areManagersStarting : !managers.isAnyPaused())
+                && multiplexer != null
+                && multiplexer.isWorking();
+    }
+
+    /** Returns whether the cluster daemon, the file system and the mount work. */
+    boolean canWork() {
+        SimulatedPmxcfsProcess process = files.process();
+        return process != null
+                && !isSilent()
+                && !node.isStopping()
+                && !node.isRejecting()
+                && !process.isPaused()
+                && !process.tree().hasFailed()
+                && !isMountHanging;
+    }
+
+    /** Returns whether the other machines see this one as absent, whatever the network does. */
+    boolean isSilent() {
+        return !node.isRunning() || node.isPaused() || !node.isAddressed() || files.process() == null;
+    }
+
+    /** Returns whether the file system may still take part in writes. */
+    boolean hasQuorum() {
+        SimulatedPmxcfsProcess process = files.process();
+        return process != null && !isSilent() && process.isQuorate();
+    }
+
+    boolean isRingQuorate() {
+        return node.isRunning() && node.node().quorumStatus().quorate();
+    }
+
+    /** Returns whether the running cluster daemon grants quorum only to more than half of the configured votes. */
+    boolean hasOnlyMajorityQuorums() {
+        VotequorumInfo info = node.node().quorumStatus().votes();
+        int relaxed = VotequorumInfo.TWO_NODE | VotequorumInfo.LAST_MAN_STANDING | VotequorumInfo.ALLOW_DOWNSCALE;
+        return info != null
+                && !info.has(relaxed)
+                && 2 * info.quorum() > WorkingGroup.votes(all.machines()) + info.qdeviceVotes();
+    }
+
+    /** Returns the content of a file in this machine's tree, or null if there is none. This never blocks. */
+    @Nullable
+    String peek(String path) {
+        SimulatedPmxcfsProcess process = files.process();
+        Entry file = process == null ? null : process.tree().find(TreePath.of(path));
+        return file == null ? null : new String(file.content(), UTF_8);
+    }
+}

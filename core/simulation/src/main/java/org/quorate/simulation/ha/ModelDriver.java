@@ -1,0 +1,127 @@
+package org.quorate.simulation.ha;
+
+import java.util.Collection;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import org.quorate.ha.HaException;
+import org.quorate.ha.spi.ResourceDriver;
+
+/**
+ * Starts, stops and moves the model's services on one machine. Like QEMU's and systemd's tools, it knows nothing of
+ * other machines: it starts a unit whenever it is told to, and a guest if its own copy of the tree has the configuration.
+ */
+final class ModelDriver implements ResourceDriver {
+    private static final int LONGEST_START_MILLIS = 3_000;
+    private static final int LONGEST_STOP_MILLIS = 8_000;
+    private static final int LONGEST_COPY_MILLIS = 15_000;
+
+    private final HaSimulation all;
+    private final HaMachine machine;
+    private final SimulatedMount mount;
+    private final SimulatedWorkers workers;
+
+    ModelDriver(HaSimulation all, HaMachine machine, SimulatedMount mount, SimulatedWorkers workers) {
+        this.all = all;
+        this.machine = machine;
+        this.mount = mount;
+        this.workers = workers;
+    }
+
+    @Override
+    public boolean supports(String type) {
+        return type.equals("vm") || type.equals("systemd");
+    }
+
+    @Override
+    public Set<String> running(Collection<String> sids) {
+        all.threads().current().enter(CallKind.CALL);
+        Set<String> running = new TreeSet<>();
+        for (String sid : sids) {
+            ModelService service = all.service(sid);
+            service.inspectedOn(machine);
+            if (service.host() == machine) {
+                running.add(sid);
+            }
+        }
+        return running;
+    }
+
+    @Override
+    public void start(String sid) {
+        workers.enterAction();
+        ModelService service = all.service(sid);
+        if (service.isGuest() && !isAtHome(service)) {
+            throw new HaException("Configuration file '" + service.configurationOn(machine) + "' does not exist");
+        }
+        service.startOn(machine);
+        all.threads().current().sleep(upTo(LONGEST_START_MILLIS));
+    }
+
+    @Override
+    public void stop(String sid, OptionalInt timeoutSeconds) {
+        workers.enterAction();
+        stop(all.service(sid));
+    }
+
+    /** The service goes on stopping if the worker is killed. */
+    private void stop(ModelService service) {
+        if (service.host() != machine) {
+            return;
+        }
+        service.stopBegins();
+        long instance = service.changedNanos();
+        long nanos = upTo(LONGEST_STOP_MILLIS);
+        all.schedule(nanos, () -> {
+            if (service.changedNanos() == instance) {
+                service.endOn(machine, "was stopped");
+            }
+        });
+        all.threads().current().sleep(nanos);
+    }
+
+    @Override
+    public boolean move(String sid, String target, boolean live) {
+        workers.enterAction();
+        ModelService guest = all.service(sid);
+        HaMachine to = all.machine(target);
+        int boot = to.boots();
+        guest.migrationBegins(machine);
+        if (!live) {
+            stop(guest);
+        }
+        if (!reaches(to, boot) || !isAtHome(guest)) {
+            return false;
+        }
+        all.threads().current().sleep(upTo(LONGEST_COPY_MILLIS));
+        if (!reaches(to, boot)) {
+            return false;
+        }
+        // The guest stands still from here until the target resumes it, which no LRM of the target takes part in.
+        boolean wasRunning = guest.host() == machine;
+        guest.endOn(machine, "is handed over to node " + to.nodeId());
+        mount.rename(guest.configurationOn(machine), guest.configurationOn(to));
+        if (wasRunning && reaches(to, boot)) {
+            guest.startOn(to);
+        }
+        return true;
+    }
+
+    private boolean reaches(HaMachine target, int boot) {
+        return target.hasPower() && target.boots() == boot && WorkingGroup.areLinked(all.cluster(), machine, target);
+    }
+
+    private boolean isAtHome(ModelService guest) {
+        return mount.modificationTime(guest.configurationOn(machine)).isPresent();
+    }
+
+    private long upTo(int millis) {
+        return (1 + machine.random().nextInt(millis)) * HaSimulation.MILLI;
+    }
+
+    /** Nothing but an LRM starts a managed unit in the model, so there is nothing to keep out. */
+    @Override
+    public void block(Set<String> unitSids) {
+        all.threads().current().enter(CallKind.CALL);
+    }
+}

@@ -1,0 +1,152 @@
+package org.quorate.simulation.ha;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/** The truth about a guest or a unit: where it runs, whatever the managers believe. */
+public final class ModelService {
+    private static final String GUEST = "vm:";
+
+    private final String id;
+    private final HaSimulation all;
+    private final List<Placement> history = new ArrayList<>();
+    private @Nullable HaMachine host;
+    private @Nullable HaMachine lastHost;
+    private @Nullable HaMachine lastMigrationSource;
+    private long changedNanos;
+    private long handledNanos = Long.MIN_VALUE;
+    private long inspectedNanos = Long.MAX_VALUE;
+
+    /**
+     * Where a service runs from some time on.
+     *
+     * @param nodeId 0 if it does not run
+     */
+    public record Placement(long fromNanos, int nodeId) {}
+
+    ModelService(String id, HaSimulation all) {
+        this.id = id;
+        this.all = all;
+    }
+
+    public String id() {
+        return id;
+    }
+
+    /** Returns the node on which the service runs now. */
+    public OptionalInt nodeId() {
+        return host == null ? OptionalInt.empty() : OptionalInt.of(host.nodeId());
+    }
+
+    /** Returns each start and stop, in order of time. */
+    public List<Placement> history() {
+        return Collections.unmodifiableList(history);
+    }
+
+    /** Ends the service's process, as a bug in it would. */
+    public void crash() {
+        if (host != null) {
+            endOn(host, "crashes");
+        }
+    }
+
+    boolean isGuest() {
+        return id.startsWith(GUEST);
+    }
+
+    /** Returns the id without its type. */
+    String name() {
+        return id.substring(id.indexOf(':') + 1);
+    }
+
+    /** Returns the path of a guest's configuration while this machine owns it. */
+    String configurationOn(HaMachine machine) {
+        return "nodes/" + machine.name() + "/qemu-server/" + name() + ".conf";
+    }
+
+    @Nullable
+    HaMachine host() {
+        return host;
+    }
+
+    /** Returns the machine on which the service runs, or ran last. */
+    @Nullable
+    HaMachine lastHost() {
+        return lastHost;
+    }
+
+    @Nullable
+    HaMachine lastMigrationSource() {
+        return lastMigrationSource;
+    }
+
+    /** Returns when the service last started or ended. */
+    long changedNanos() {
+        return changedNanos;
+    }
+
+    /** Returns when an LRM last began to stop or move it, or {@link Long#MIN_VALUE}. */
+    long handledNanos() {
+        return handledNanos;
+    }
+
+    /** Returns since when a guarded LRM has known that the service is its own, or {@link Long#MAX_VALUE}. */
+    long inspectedNanos() {
+        return inspectedNanos;
+    }
+
+    /** Records that the LRM of this machine has asked whether the service runs. */
+    void inspectedOn(HaMachine machine) {
+        if (machine == host && machine.isGuarded()) {
+            inspectedNanos = Math.min(inspectedNanos, all.nowNanos());
+        }
+    }
+
+    /** Records that what an LRM knew of the service no longer counts. */
+    void forgetInspection() {
+        inspectedNanos = Long.MAX_VALUE;
+    }
+
+    void stopBegins() {
+        handledNanos = all.nowNanos();
+        forgetInspection();
+    }
+
+    void migrationBegins(HaMachine source) {
+        lastMigrationSource = source;
+        stopBegins();
+    }
+
+    void startOn(HaMachine machine) {
+        if (host == machine) {
+            return;
+        }
+        all.note(machine.nodeId(), "starts " + id);
+        if (host != null) {
+            all.violated(SingleInstance.violation(this, host, machine, all.nowNanos()));
+        }
+        if (lastHost != machine) {
+            forgetInspection();
+        }
+        host = machine;
+        lastHost = machine;
+        record(machine.nodeId());
+    }
+
+    /** Ends the service if it runs on this machine. {@code how} completes "the service ..." in the timeline. */
+    void endOn(HaMachine machine, String how) {
+        if (host == machine) {
+            all.note(machine.nodeId(), "no longer runs " + id + ": it " + how);
+            host = null;
+            record(0);
+        }
+    }
+
+    private void record(int nodeId) {
+        changedNanos = all.nowNanos();
+        history.add(new Placement(changedNanos, nodeId));
+    }
+}

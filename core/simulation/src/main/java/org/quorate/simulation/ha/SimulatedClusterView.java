@@ -1,0 +1,109 @@
+package org.quorate.simulation.ha;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.engine.QuorumView;
+import org.quorate.ha.HaException;
+import org.quorate.ha.spi.ClusterView;
+import org.quorate.ha.spi.LoadFigures;
+import org.quorate.ha.spi.VoteStatus;
+import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.services.votequorum.VotequorumInfo;
+import org.quorate.simulation.SimulatedNode;
+import org.quorate.simulation.files.SimulatedPmxcfsProcess;
+
+/** What a daemon learns from the file system and the cluster daemon of its machine. */
+final class SimulatedClusterView implements ClusterView {
+    private final HaSimulation all;
+    private final HaMachine machine;
+    private final SimulatedMount mount;
+    private SortedMap<String, Boolean> members = Collections.emptySortedMap();
+    private Map<String, String> guestHomes = Map.of();
+
+    SimulatedClusterView(HaSimulation all, HaMachine machine, SimulatedMount mount) {
+        this.all = all;
+        this.machine = machine;
+        this.mount = mount;
+    }
+
+    @Override
+    public String localNode() {
+        return machine.name();
+    }
+
+    @Override
+    public void refresh() {
+        SimulatedPmxcfsProcess process = mount.enter(CallKind.CALL);
+        SortedMap<String, Boolean> present = new TreeMap<>();
+        all.machines().forEach(each -> present.put(each.name(), false));
+        process.members()
+                .forEach(member -> present.put(all.machine(member.nodeId()).name(), true));
+        members = present;
+
+        Map<String, String> homes = new TreeMap<>();
+        mount.enter(CallKind.CALL)
+                .tree()
+                .guests()
+                .guests()
+                .forEach(guest -> homes.put("vm:" + guest.vmid(), guest.node()));
+        guestHomes = homes;
+    }
+
+    @Override
+    public boolean isQuorate() {
+        try {
+            return mount.enter(CallKind.CALL).isQuorate();
+        } catch (HaException notMounted) {
+            return false;
+        }
+    }
+
+    @Override
+    public SortedMap<String, Boolean> members() {
+        return members;
+    }
+
+    @Override
+    public Map<String, String> guestHomes() {
+        return guestHomes;
+    }
+
+    @Override
+    public VoteStatus votes() {
+        all.threads().current().enter(CallKind.CALL);
+        SimulatedNode node = machine.node();
+        QuorumView quorum = node.isRunning() && !node.isPaused() ? node.node().quorumStatus() : null;
+        VotequorumInfo votes = quorum == null ? null : quorum.votes();
+        if (votes == null) {
+            throw new HaException("the cluster daemon does not answer");
+        }
+        long configured = (long) WorkingGroup.votes(all.machines()) + votes.qdeviceVotes();
+        return new VoteStatus(configured, votes.totalVotes(), relaxation(votes, configured));
+    }
+
+    private static QuorumRelaxation relaxation(VotequorumInfo votes, long configured) {
+        if (votes.has(VotequorumInfo.TWO_NODE)) {
+            return QuorumRelaxation.TWO_NODE;
+        }
+        if (votes.has(VotequorumInfo.LAST_MAN_STANDING)) {
+            return QuorumRelaxation.LAST_MAN_STANDING;
+        }
+        if (votes.has(VotequorumInfo.ALLOW_DOWNSCALE)) {
+            return QuorumRelaxation.ALLOW_DOWNSCALE;
+        }
+        return 2L * votes.quorum() <= configured ? QuorumRelaxation.LOWERED_EXPECTED_VOTES : QuorumRelaxation.NONE;
+    }
+
+    @Override
+    public Optional<String> version(String node) {
+        return Optional.empty();
+    }
+
+    @Override
+    public LoadFigures loadFigures(String scheduler) {
+        return LoadFigures.NONE;
+    }
+}

@@ -1,0 +1,251 @@
+package org.quorate.simulation.ha;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import org.quorate.base.RandomSource;
+import org.quorate.ha.HaException;
+import org.quorate.ha.store.PveStore;
+
+/**
+ * An operator who works as {@code ha-manager} does, on any node that has quorum, and tries again after an error. The
+ * operator never lies: a machine is confirmed to be off only while it is.
+ */
+public final class SimulatedOperator {
+    /** What happens to the services while HA is disarmed (spec 75 §4.4). */
+    public enum DisarmMode {
+        FREEZE,
+        IGNORE
+    }
+
+    private static final long RETRY_NANOS = 2 * HaSimulation.SECOND;
+    private static final int COMMAND_TRIES = 5;
+
+    /** A master that dies can lose a command (spec 75 §2.3), so the operator looks whether HA was armed. */
+    private static final long LOOK_AGAIN_NANOS = 30 * HaSimulation.SECOND;
+
+    private static final int MOST_ARM_COMMANDS = 4;
+
+    private final HaSimulation all;
+    private final RandomSource random;
+
+    /** Whether each service that was added is to be managed. Each try writes the latest wish. */
+    private final Map<String, Boolean> wishes = new TreeMap<>();
+
+    private final Set<HaMachine> drained = new HashSet<>();
+    private final Set<HaMachine> beingConfirmed = new HashSet<>();
+    private boolean isClusterSetUp;
+    private boolean wantsDisarmed;
+    private boolean hasDisarmed;
+    private int sessions;
+
+    SimulatedOperator(HaSimulation all, RandomSource random) {
+        this.all = all;
+        this.random = random;
+    }
+
+    /** Creates the guests and the settings as soon as the cluster can write, and adds the managed services. */
+    void setUp() {
+        all.threads().start(() -> {
+            keepTrying(Integer.MAX_VALUE, () -> true, (mount, _) -> createGuests(mount));
+            isClusterSetUp = true;
+        });
+        all.setup().services().stream()
+                .filter(HaSetup.Service::isManaged)
+                .forEach(service -> wishes.put(service.id(), true));
+        writeResources();
+    }
+
+    private void createGuests(SimulatedMount mount) {
+        mount.write("datacenter.cfg", "ha: shutdown_policy=" + word(all.setup().shutdown()) + "\n");
+        mount.createDirectory("ha");
+        mount.createDirectory("nodes");
+        for (HaMachine machine : all.machines()) {
+            mount.createDirectory("nodes/" + machine.name());
+            mount.createDirectory("nodes/" + machine.name() + "/qemu-server");
+        }
+        for (HaSetup.Service declared : all.setup().services()) {
+            ModelService service = all.service(declared.id());
+            if (service.isGuest()) {
+                mount.write(service.configurationOn(all.machine(declared.nodeId())), "memory: 512\n");
+            }
+        }
+    }
+
+    /** Adds a service to HA, or sets its requested state to {@code started} or {@code ignored}. */
+    public void setManaged(String serviceId, boolean isManaged) {
+        if (isManaged || wishes.containsKey(serviceId)) {
+            wishes.put(serviceId, isManaged);
+            writeResources();
+        }
+    }
+
+    private void writeResources() {
+        all.threads().start(() -> {
+            while (!isClusterSetUp) {
+                all.threads().current().sleep(RETRY_NANOS);
+            }
+            keepTrying(
+                    Integer.MAX_VALUE,
+                    () -> true,
+                    (mount, store) -> store.locked(() -> {
+                        writeSections(mount, true);
+                        writeSections(mount, false);
+                    }));
+        });
+    }
+
+    private void writeSections(SimulatedMount mount, boolean ofGuests) {
+        StringBuilder text = new StringBuilder();
+        wishes.forEach((id, isManaged) -> {
+            ModelService service = all.service(id);
+            if (service.isGuest() == ofGuests) {
+                text.append(section(service, isManaged));
+                if (!isManaged) {
+                    all.onUnmanaged(service);
+                }
+            }
+        });
+        mount.write(fileOf(ofGuests), text.toString());
+    }
+
+    private static String fileOf(boolean guests) {
+        return guests ? "ha/resources.cfg" : "ha/quorate-resources.cfg";
+    }
+
+    private static String section(ModelService service, boolean isManaged) {
+        return service.id().replace(":", ": ") + "\n\tstate " + (isManaged ? "started" : "ignored") + "\n\n";
+    }
+
+    /** Returns whether this machine's tree asks for the service to run. */
+    static boolean isConfiguredAsStarted(ModelService service, HaMachine machine) {
+        String text = machine.peek(fileOf(service.isGuest()));
+        return text != null && text.contains(section(service, true));
+    }
+
+    public void migrate(String serviceId, HaMachine target) {
+        command("migrate " + serviceId + " " + target.name());
+    }
+
+    public void setMaintenance(HaMachine machine, boolean isOn) {
+        if (isOn) {
+            drained.add(machine);
+        }
+        command((isOn ? "enable" : "disable") + "-node-maintenance " + machine.name());
+    }
+
+    private void command(String line) {
+        all.threads().start(() -> keepTrying(COMMAND_TRIES, () -> true, (_, store) -> store.queueCommand(line)));
+    }
+
+    public void disarm(DisarmMode mode) {
+        wantsDisarmed = true;
+        hasDisarmed = true;
+        all.threads()
+                .start(() -> keepTrying(
+                        COMMAND_TRIES,
+                        () -> wantsDisarmed,
+                        (_, store) -> store.queueCommand("disarm-ha " + word(mode))));
+    }
+
+    /** Arms HA if it was disarmed, and repeats the command if it is lost. */
+    public void arm() {
+        if (!wantsDisarmed) {
+            return;
+        }
+        wantsDisarmed = false;
+        all.threads().start(() -> {
+            for (int sent = 0; sent < MOST_ARM_COMMANDS && !wantsDisarmed; sent++) {
+                hasDisarmed = true;
+                keepTrying(Integer.MAX_VALUE, () -> !wantsDisarmed, (_, store) -> store.queueCommand("arm-ha"));
+                hasDisarmed = wantsDisarmed;
+                do {
+                    all.threads().current().sleep(LOOK_AGAIN_NANOS);
+                } while (!wantsDisarmed && all.machines().stream().noneMatch(SimulatedOperator::showsLostArmCommand));
+            }
+        });
+    }
+
+    private static boolean showsLostArmCommand(HaMachine machine) {
+        String status = machine.peek(PveStore.MANAGER_STATUS);
+        String commands = machine.peek(PveStore.COMMANDS);
+        return machine.hasQuorum()
+                && status != null
+                && status.contains("\"disarm\"")
+                && (commands == null || !commands.contains("arm-ha\n"));
+    }
+
+    /** Confirms that the machine is off, if it is, and keeps it off until the command has returned. */
+    public void confirmOff(HaMachine machine) {
+        if (machine.hasPower() || !beingConfirmed.add(machine)) {
+            return;
+        }
+        machine.holdOff();
+        all.threads().start(() -> {
+            boolean isDone = keepTrying(COMMAND_TRIES, () -> true, (mount, store) -> {
+                if (mount.enter(CallKind.CALL).members().stream().anyMatch(each -> each.nodeId() == machine.nodeId())) {
+                    throw new HaException("node '" + machine.name() + "' is online");
+                }
+                store.confirmOff(machine.name(), "root@pam");
+            });
+            all.note(machine.nodeId(), isDone ? "is confirmed to be off" : "could not be confirmed to be off");
+            beingConfirmed.remove(machine);
+            all.schedule(0, () -> machine.releaseHold(isDone));
+        });
+    }
+
+    /** Returns whether the work succeeded within that many tries, and while it was still wanted. */
+    private boolean keepTrying(int tries, BooleanSupplier isWanted, BiConsumer<SimulatedMount, PveStore> work) {
+        for (int tried = 0; tried < tries && isWanted.getAsBoolean(); tried++) {
+            List<HaMachine> usable = all.machines().stream()
+                    .filter(machine -> machine.canWork() && machine.hasQuorum())
+                    .toList();
+            if (!usable.isEmpty() && tryOn(usable.get(random.nextInt(usable.size())), work)) {
+                return true;
+            }
+            all.threads().current().sleep(RETRY_NANOS);
+        }
+        return false;
+    }
+
+    private boolean tryOn(HaMachine machine, BiConsumer<SimulatedMount, PveStore> work) {
+        SimulatedMount mount =
+                new SimulatedMount(machine, all.threads(), "operator" + ++sessions + "." + machine.nodeId());
+        PveStore store = new PveStore(
+                mount,
+                Map::of,
+                new SimulatedHaClock(machine, all.threads(), false),
+                warning -> all.note(machine.nodeId(), "ha-manager: " + warning));
+        try {
+            work.accept(mount, store);
+            all.onOperatorDone();
+            return true;
+        } catch (HaException failure) {
+            all.note(machine.nodeId(), "ha-manager: " + failure.getMessage());
+            return false;
+        }
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    boolean hasAdded(ModelService service) {
+        return wishes.containsKey(service.id());
+    }
+
+    /** Returns whether the operator has disarmed HA, and has not yet been able to ask for it to be armed. */
+    boolean hasDisarmed() {
+        return hasDisarmed;
+    }
+
+    /** Returns whether the machine may be in maintenance. The command that ends it can be lost. */
+    boolean hasDrained(HaMachine machine) {
+        return drained.contains(machine);
+    }
+}

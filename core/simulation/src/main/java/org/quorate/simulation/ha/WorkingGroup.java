@@ -1,0 +1,90 @@
+package org.quorate.simulation.ha;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.quorate.simulation.PathFaults;
+import org.quorate.simulation.SimulatedCluster;
+
+/**
+ * The machines that are able to run services, judged only by the faults that the model has applied.
+ *
+ * <p>All their processes work and they reach each other. They have a majority of the configured votes, or else all
+ * other machines are known to be off. Every other machine is gone: it is off, cut off, or has no cluster daemon or file
+ * system. A machine that is neither, such as a member with a hanging file system, is a fault that still lasts.
+ *
+ * @param members empty if there is no such group
+ */
+record WorkingGroup(List<HaMachine> members) {
+    static final WorkingGroup NONE = new WorkingGroup(List.of());
+
+    private static final long MOST_DELAY_NANOS = 50_000_000;
+
+    static WorkingGroup among(List<HaMachine> machines, SimulatedCluster cluster) {
+        List<HaMachine> healthy = machines.stream().filter(HaMachine::isHealthy).toList();
+        for (HaMachine first : healthy) {
+            List<HaMachine> members = new ArrayList<>();
+            for (HaMachine other : healthy) {
+                if (other == first || areLinked(cluster, first, other)) {
+                    members.add(other);
+                }
+            }
+            if (mayAct(members, machines) && isClosed(members, machines, cluster)) {
+                return new WorkingGroup(members);
+            }
+        }
+        return NONE;
+    }
+
+    boolean has(HaMachine machine) {
+        return members.contains(machine);
+    }
+
+    private static boolean mayAct(List<HaMachine> members, List<HaMachine> machines) {
+        int excess = 2 * votes(members) - votes(machines);
+        // A clean shutdown counts only for a group that has half of the votes.
+        Predicate<HaMachine> isOff = excess == 0 ? HaMachine::isKnownToBeOff : HaMachine::isConfirmedOff;
+        return excess > 0 || machines.stream().allMatch(each -> members.contains(each) || isOff.test(each));
+    }
+
+    static int votes(List<HaMachine> machines) {
+        return machines.stream().mapToInt(HaMachine::votes).sum();
+    }
+
+    /** Returns whether the members reach each other well, and no machine outside takes part in their ring. */
+    private static boolean isClosed(List<HaMachine> members, List<HaMachine> machines, SimulatedCluster cluster) {
+        for (HaMachine member : members) {
+            for (HaMachine other : machines) {
+                boolean isWrong = members.contains(other)
+                        ? other != member && !isSound(cluster, member, other)
+                        : !other.isSilent() && areLinked(cluster, member, other);
+                if (isWrong) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    static boolean areLinked(SimulatedCluster cluster, HaMachine one, HaMachine other) {
+        for (int link = 0; link < one.links(); link++) {
+            if (!cluster.path(one.nodeId(), other.nodeId(), link).cut()
+                    && !cluster.path(other.nodeId(), one.nodeId(), link).cut()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A ring on a lossy or very slow network may break again and again, so no time can be promised there. */
+    private static boolean isSound(SimulatedCluster cluster, HaMachine from, HaMachine to) {
+        for (int link = 0; link < from.links(); link++) {
+            PathFaults path = cluster.path(from.nodeId(), to.nodeId(), link);
+            long delay = path.delayNanos() + path.jitterNanos() + (path.reordering() > 0 ? path.reorderNanos() : 0);
+            if (path.loss() + path.bursts() + path.corruption() > 0 || delay > MOST_DELAY_NANOS) {
+                return false;
+            }
+        }
+        return areLinked(cluster, from, to);
+    }
+}

@@ -1,0 +1,225 @@
+package org.quorate.simulation.scenario;
+
+import java.util.List;
+import org.quorate.simulation.ha.CallKind;
+import org.quorate.simulation.ha.HaMachine;
+import org.quorate.simulation.ha.HaSimulation;
+import org.quorate.simulation.ha.SimulatedOperator;
+
+/** The actions on the HA stack. {@link HaScenarioSyntax} reads them. */
+final class HaScenarioActions {
+    private HaScenarioActions() {}
+
+    /** The actions that name only a node. Each is written as its first word, the node, and its last word if it has one. */
+    enum MachineVerb {
+        HA_KILLED("ha", "killed"),
+        HA_STARTED("ha", "started"),
+        HA_RESTARTED("ha", "restarted"),
+        CRM_PAUSED("crm", "paused"),
+        CRM_RESUMED("crm", "resumed"),
+        LRM_PAUSED("lrm", "paused"),
+        LRM_RESUMED("lrm", "resumed"),
+        MUX_KILLED("mux", "killed"),
+        MUX_STARTED("mux", "started"),
+        MUX_PAUSED("mux", "paused"),
+        MUX_RESUMED("mux", "resumed"),
+        MOUNT_HANGS("mount", "hangs"),
+        MOUNT_RESPONDS("mount", "responds"),
+        MAINTENANCE_ON("maintenance", "on"),
+        MAINTENANCE_OFF("maintenance", "off"),
+        SHUTDOWN("shutdown", ""),
+        REBOOT("reboot", ""),
+        CONFIRM_OFF("confirm-off", "");
+
+        final String first;
+        final String last;
+
+        MachineVerb(String first, String last) {
+            this.first = first;
+            this.last = last;
+        }
+    }
+
+    record OnMachine(MachineVerb verb, int nodeId) implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            HaMachine machine = ha.machine(nodeId);
+            switch (verb) {
+                case HA_KILLED -> machine.killManagers();
+                case HA_STARTED -> machine.startManagers();
+                case HA_RESTARTED -> machine.restartManagers();
+                case CRM_PAUSED -> machine.pause(HaMachine.Daemon.CRM);
+                case CRM_RESUMED -> machine.resume(HaMachine.Daemon.CRM);
+                case LRM_PAUSED -> machine.pause(HaMachine.Daemon.LRM);
+                case LRM_RESUMED -> machine.resume(HaMachine.Daemon.LRM);
+                case MUX_KILLED -> machine.killMultiplexer();
+                case MUX_STARTED -> machine.startMultiplexer();
+                case MUX_PAUSED -> machine.setMultiplexerPaused(true);
+                case MUX_RESUMED -> machine.setMultiplexerPaused(false);
+                case MOUNT_HANGS -> machine.setMountHanging(true);
+                case MOUNT_RESPONDS -> machine.setMountHanging(false);
+                case MAINTENANCE_ON -> ha.operator().setMaintenance(machine, true);
+                case MAINTENANCE_OFF -> ha.operator().setMaintenance(machine, false);
+                case SHUTDOWN -> machine.shutDown(false);
+                case REBOOT -> machine.shutDown(true);
+                case CONFIRM_OFF -> ha.operator().confirmOff(machine);
+            }
+        }
+
+        @Override
+        public boolean isFault() {
+            return switch (verb) {
+                case HA_RESTARTED, MAINTENANCE_ON, MAINTENANCE_OFF, CONFIRM_OFF -> false;
+                default -> true;
+            };
+        }
+
+        @Override
+        public List<Integer> nodeIds() {
+            return List.of(nodeId);
+        }
+
+        @Override
+        public String text() {
+            return (verb.first + " " + nodeId + " " + verb.last).strip();
+        }
+    }
+
+    record PauseBefore(HaMachine.Daemon daemon, int nodeId, CallKind kind, int count)
+            implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.machine(nodeId).pauseBefore(daemon, kind, count);
+        }
+
+        @Override
+        public List<Integer> nodeIds() {
+            return List.of(nodeId);
+        }
+
+        @Override
+        public String text() {
+            return ScenarioKeywords.of(daemon) + " " + nodeId + " pauses before " + ScenarioKeywords.of(kind) + " "
+                    + count;
+        }
+    }
+
+    record LateWatchdog(int nodeId, long nanos) implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.machine(nodeId).delayWatchdog(nanos);
+        }
+
+        @Override
+        public List<Integer> nodeIds() {
+            return List.of(nodeId);
+        }
+
+        @Override
+        public String text() {
+            return "watchdog " + nodeId + " late by " + ScenarioValueFormatter.duration(nanos);
+        }
+    }
+
+    /** Steps a wall clock; back if {@code seconds} is negative. */
+    record ClockStep(int nodeId, int seconds) implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.machine(nodeId).stepWallClock(seconds);
+        }
+
+        @Override
+        public List<Integer> nodeIds() {
+            return List.of(nodeId);
+        }
+
+        @Override
+        public String text() {
+            return "clock " + nodeId + (seconds < 0 ? " back by " : " forward by ") + Math.abs(seconds) + "s";
+        }
+    }
+
+    enum ServiceVerb {
+        /** The operator adds it to HA, or has it managed again. */
+        MANAGED,
+        IGNORED,
+        CRASHES
+    }
+
+    record OnService(String serviceId, ServiceVerb verb) implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            switch (verb) {
+                case MANAGED -> ha.operator().setManaged(serviceId, true);
+                case IGNORED -> ha.operator().setManaged(serviceId, false);
+                case CRASHES -> ha.service(serviceId).crash();
+            }
+        }
+
+        @Override
+        public boolean isFault() {
+            return false;
+        }
+
+        @Override
+        public String text() {
+            return "service " + serviceId + " " + ScenarioKeywords.of(verb);
+        }
+    }
+
+    record Migrate(String serviceId, int nodeId) implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.operator().migrate(serviceId, ha.machine(nodeId));
+        }
+
+        @Override
+        public boolean isFault() {
+            return false;
+        }
+
+        @Override
+        public List<Integer> nodeIds() {
+            return List.of(nodeId);
+        }
+
+        @Override
+        public String text() {
+            return "migrate " + serviceId + " to " + nodeId;
+        }
+    }
+
+    record Disarm(SimulatedOperator.DisarmMode mode) implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.operator().disarm(mode);
+        }
+
+        @Override
+        public boolean isFault() {
+            return false;
+        }
+
+        @Override
+        public String text() {
+            return "disarm " + ScenarioKeywords.of(mode);
+        }
+    }
+
+    record Arm() implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.operator().arm();
+        }
+
+        @Override
+        public boolean isFault() {
+            return false;
+        }
+
+        @Override
+        public String text() {
+            return "arm";
+        }
+    }
+}

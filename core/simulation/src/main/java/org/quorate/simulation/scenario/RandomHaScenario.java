@@ -1,0 +1,243 @@
+package org.quorate.simulation.scenario;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.quorate.base.RandomSource;
+import org.quorate.simulation.ha.CallKind;
+import org.quorate.simulation.ha.HaMachine;
+import org.quorate.simulation.ha.HaSetup;
+import org.quorate.simulation.ha.SimulatedOperator;
+import org.quorate.simulation.scenario.HaScenarioActions.MachineVerb;
+import org.quorate.simulation.scenario.HaScenarioActions.ServiceVerb;
+import org.quorate.simulation.scenario.ScenarioAction.FilesVerb;
+import org.quorate.simulation.scenario.ScenarioAction.NodeVerb;
+
+/**
+ * Generates faults and operator actions for a cluster with HA services. They come in bursts that mostly hit one node,
+ * because fencing goes wrong when a fault meets a change that is under way. Faults last up to several lock lifetimes.
+ * None of them breaks an assumption of the safe policy.
+ */
+public final class RandomHaScenario {
+    private static final long MS = 1_000_000;
+
+    /** Long enough for a fault to lead to a takeover while it lasts. */
+    private static final int TAKEOVER_MILLIS = 150_000;
+
+    private final RandomSource random;
+    private final ScenarioSetup setup;
+    private final List<HaSetup.Service> services;
+    private final List<ScenarioStep> steps = new ArrayList<>();
+    private final int drainedNode;
+    private long atMillis;
+    private int victim;
+
+    private RandomHaScenario(ScenarioSetup setup, HaSetup ha) {
+        this.setup = setup;
+        services = ha.services();
+        random = RandomSource.seeded(setup.seed() ^ 0x6861L);
+        drainedNode = anyNode();
+    }
+
+    /** Generates the scenario of a seed: the cluster, its services, and one or two bursts. */
+    public static Scenario of(long seed) {
+        RandomSource random = RandomSource.seeded(seed);
+        int kind = random.nextInt(20);
+        int nodes = kind < 3 ? 2 : kind < 18 ? 3 : kind - 14;
+        HaSetup ha = HaSetup.DEFAULT
+                .withShutdown(HaSetup.Shutdown.values()[random.nextInt(HaSetup.Shutdown.values().length)])
+                .with(new HaSetup.Service("vm:101", 1 + random.nextInt(nodes), true))
+                .with(new HaSetup.Service("vm:102", 1 + random.nextInt(nodes), random.nextInt(2) == 0))
+                .with(new HaSetup.Service("systemd:web.service", 1 + random.nextInt(nodes), random.nextInt(4) > 0));
+        ha = random.nextInt(5) == 0 ? ha.withWallClockLocks() : ha;
+        ScenarioSetup setup = ScenarioSetup.DEFAULT
+                .withNodes(nodes)
+                // By default the token makes 30 idle rounds after each write, which would be most of the run's cost.
+                .withTotem("seqno_unchanged_const: 1")
+                .withTraffic(TrafficProfile.NONE)
+                .withHa(ha)
+                .withSeed(seed);
+        RandomHaScenario drawn = new RandomHaScenario(nodes == 2 ? setup.withQuorum("two_node: 1") : setup, ha);
+        drawn.atMillis = 10_000 + random.nextInt(60_000);
+        drawn.addBurst();
+        if (random.nextInt(2) == 0) {
+            drawn.atMillis += random.nextInt(TAKEOVER_MILLIS);
+            drawn.addBurst();
+        }
+        return drawn.endAt(drawn.atMillis + TAKEOVER_MILLIS, random.nextInt(3) == 0);
+    }
+
+    /**
+     * Generates bursts for a given cluster, and repairs everything at the end.
+     *
+     * @param setup its nodes are 1 to n, and it has at least one service
+     * @throws IllegalArgumentException if it has no service
+     */
+    public static Scenario of(ScenarioSetup setup, long durationNanos) {
+        HaSetup ha = setup.ha();
+        if (ha == null || ha.services().isEmpty()) {
+            throw new IllegalArgumentException("random HA faults need a service");
+        }
+        RandomHaScenario drawn = new RandomHaScenario(setup, ha);
+        for (drawn.atMillis = 45_000; drawn.atMillis * MS < durationNanos; drawn.atMillis += TAKEOVER_MILLIS) {
+            drawn.addBurst();
+        }
+        return drawn.endAt(durationNanos / MS, true);
+    }
+
+    /** Faults that have not been cured by then either last, or are repaired. */
+    private Scenario endAt(long millis, boolean isRepaired) {
+        steps.removeIf(step -> step.atNanos() >= millis * MS);
+        if (isRepaired) {
+            steps.add(new ScenarioStep(millis * MS, new ScenarioAction.Repair()));
+        }
+        return new Scenario(setup, steps, millis * MS);
+    }
+
+    private void addBurst() {
+        victim = random.nextInt(2) == 0 ? oneOf(services).nodeId() : anyNode();
+        for (int left = 1 + random.nextInt(4); left > 0; left--) {
+            if (left > 1 && random.nextInt(2) == 0) {
+                addOperatorAction();
+            } else {
+                addFault();
+            }
+            atMillis += random.nextInt(oneOf(List.of(1_000, 12_000, 25_000, 70_000)));
+        }
+    }
+
+    private void addOperatorAction() {
+        int node = node();
+        String service = oneOf(services).id();
+        switch (random.nextInt(11)) {
+            case 0, 1 ->
+                services.stream()
+                        .filter(each -> !each.isManaged())
+                        .forEach(each -> add(new HaScenarioActions.OnService(each.id(), ServiceVerb.MANAGED)));
+            case 2 ->
+                add(
+                        new HaScenarioActions.OnService(service, ServiceVerb.IGNORED),
+                        new HaScenarioActions.OnService(service, ServiceVerb.MANAGED));
+            case 3, 4, 5 -> add(new HaScenarioActions.Migrate(service, node));
+            case 6 -> add(on(MachineVerb.MAINTENANCE_ON, drainedNode), on(MachineVerb.MAINTENANCE_OFF, drainedNode));
+            case 7 -> add(on(MachineVerb.HA_RESTARTED, node));
+            case 8 -> add(on(oneOf(List.of(MachineVerb.SHUTDOWN, MachineVerb.REBOOT)), node), on(NodeVerb.START, node));
+            case 9 ->
+                add(
+                        new HaScenarioActions.Disarm(oneOf(List.of(SimulatedOperator.DisarmMode.values()))),
+                        new HaScenarioActions.Arm());
+            default -> add(new HaScenarioActions.OnService(service, ServiceVerb.CRASHES));
+        }
+    }
+
+    private void addFault() {
+        int node = node();
+        switch (random.nextInt(20)) {
+            case 0, 1, 2, 3 -> isolate(node);
+            case 4 -> add(new ScenarioAction.Cut(true, oneWay(node)), new ScenarioAction.Heal());
+            case 5, 6, 7 -> powerOff(node);
+            case 8 -> add(on(oneOf(List.of(NodeVerb.CRASH, NodeVerb.LEAVE)), node), on(NodeVerb.START, node));
+            case 9 -> add(on(NodeVerb.PAUSE, node), on(NodeVerb.RESUME, node));
+            case 10 -> add(on(FilesVerb.KILLED, node), on(FilesVerb.STARTED, node));
+            case 11 -> add(on(FilesVerb.PAUSED, node), on(FilesVerb.RESUMED, node));
+            case 12 -> add(on(MachineVerb.MOUNT_HANGS, node), on(MachineVerb.MOUNT_RESPONDS, node));
+            case 13 -> add(on(MachineVerb.HA_KILLED, node), on(MachineVerb.HA_STARTED, node));
+            case 14 -> {
+                boolean isKilled = random.nextInt(2) == 0;
+                add(
+                        on(isKilled ? MachineVerb.MUX_KILLED : MachineVerb.MUX_PAUSED, node),
+                        on(isKilled ? MachineVerb.MUX_STARTED : MachineVerb.MUX_RESUMED, node));
+            }
+            case 15, 16 -> pause(HaMachine.Daemon.LRM, node, MachineVerb.LRM_RESUMED);
+            case 17 -> pause(HaMachine.Daemon.CRM, node, MachineVerb.CRM_RESUMED);
+            default -> stepClocks();
+        }
+    }
+
+    private void isolate(int node) {
+        int companion = setup.nodes() > 3 && random.nextInt(2) == 0 ? anyNode() : node;
+        List<Integer> few =
+                IntStream.of(node, companion).distinct().sorted().boxed().toList();
+        List<Integer> rest = IntStream.rangeClosed(1, setup.nodes())
+                .boxed()
+                .filter(id -> !few.contains(id))
+                .toList();
+        add(
+                new ScenarioAction.Partition(rest.isEmpty() ? List.of(few) : List.of(few, rest)),
+                new ScenarioAction.Heal());
+        if (random.nextInt(4) == 0) {
+            addAfter(10_000 + random.nextInt(60_000), new ScenarioAction.ExpectedVotes(few.size(), node));
+        }
+    }
+
+    private NetworkPathSelector oneWay(int node) {
+        int any = NetworkPathSelector.ANY;
+        return switch (random.nextInt(3)) {
+            case 0 -> new NetworkPathSelector(node, any, false, any);
+            case 1 -> new NetworkPathSelector(any, node, false, any);
+            default -> new NetworkPathSelector(node, 1 + node % setup.nodes(), false, any);
+        };
+    }
+
+    private void powerOff(int node) {
+        add(on(NodeVerb.KILL, node), on(NodeVerb.START, node));
+        if (random.nextInt(3) == 0) {
+            addAfter(span(), on(MachineVerb.CONFIRM_OFF, node));
+        }
+    }
+
+    private void pause(HaMachine.Daemon daemon, int node, MachineVerb cure) {
+        CallKind kind = oneOf(List.of(CallKind.values()));
+        int count = 1 + random.nextInt(kind == CallKind.CALL || kind == CallKind.CLOCK ? 40 : 2);
+        add(new HaScenarioActions.PauseBefore(daemon, node, kind, count), on(cure, node));
+    }
+
+    /** A time server that is wrong steps all clocks at once. */
+    private void stepClocks() {
+        int seconds = (1 + random.nextInt(oneOf(List.of(30, 200, 4000)))) * (random.nextInt(3) == 0 ? -1 : 1);
+        IntStream nodes = random.nextInt(2) == 0 ? IntStream.of(anyNode()) : IntStream.rangeClosed(1, setup.nodes());
+        nodes.forEach(node -> add(new HaScenarioActions.ClockStep(node, seconds)));
+    }
+
+    private static ScenarioAction on(MachineVerb verb, int node) {
+        return new HaScenarioActions.OnMachine(verb, node);
+    }
+
+    private static ScenarioAction on(NodeVerb verb, int node) {
+        return new ScenarioAction.NodeAction(verb, node);
+    }
+
+    private static ScenarioAction on(FilesVerb verb, int node) {
+        return new ScenarioAction.FileSystemAction(node, verb);
+    }
+
+    private void add(ScenarioAction action) {
+        addAfter(0, action);
+    }
+
+    private void add(ScenarioAction fault, ScenarioAction cure) {
+        add(fault);
+        addAfter(span(), cure);
+    }
+
+    private void addAfter(int millis, ScenarioAction action) {
+        steps.add(new ScenarioStep((atMillis + millis) * MS, action));
+    }
+
+    /** Returns a random duration in ms, on the scale of a round, the watchdog, a lock or a whole failover. */
+    private int span() {
+        return 1 + random.nextInt(oneOf(List.of(15_000, 80_000, 160_000, 600_000)));
+    }
+
+    private int node() {
+        return random.nextInt(3) == 0 ? anyNode() : victim;
+    }
+
+    private int anyNode() {
+        return 1 + random.nextInt(setup.nodes());
+    }
+
+    private <T> T oneOf(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

@@ -1,0 +1,50 @@
+package org.quorate.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.quorate.simulation.FailingSeedSearch.RunKind;
+import org.quorate.simulation.scenario.RandomHaScenario;
+import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.ScenarioParser;
+import org.quorate.simulation.scenario.ScenarioRun;
+import org.quorate.simulation.scenario.ScenarioSyntaxException;
+
+final class RandomHaFaultsTest {
+    /** Uses new seeds each time, and prints them. {@code -Dquorate.seed=N} runs just that seed. */
+    @Test
+    void noServiceRunsTwiceAndEachComesBack() throws InterruptedException {
+        runSeeds(8);
+    }
+
+    @Test
+    @Tag("soak")
+    void noServiceRunsTwiceAndEachComesBackInManyRuns() throws InterruptedException {
+        runSeeds(600);
+    }
+
+    private static void runSeeds(int count) throws InterruptedException {
+        long[] seeds = RandomTestSeeds.of(count).toArray();
+
+        FailingSeedSearch.Result result = FailingSeedSearch.ofSeeds(seeds[0], seeds.length, RunKind.HA, 1);
+
+        System.out.println(result.summary());
+        assertThat(result.failures()).isEmpty();
+    }
+
+    @Test
+    void threadsDoNotMakeARunDependOnChance() {
+        Scenario scenario = RandomHaScenario.of(1);
+
+        assertThat(new ScenarioRun(scenario, new VirtualCoroutineThreads()).run())
+                .isEqualTo(new ScenarioRun(scenario, new VirtualCoroutineThreads()).run());
+    }
+
+    @Test
+    void aScriptWithHaReadsBack() throws ScenarioSyntaxException {
+        for (long seed = 0; seed < 300; seed++) {
+            assertThat(ScenarioParser.parse(RandomHaScenario.of(seed).text())).isEqualTo(RandomHaScenario.of(seed));
+        }
+    }
+}

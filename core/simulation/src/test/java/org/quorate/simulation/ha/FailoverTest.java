@@ -1,0 +1,94 @@
+package org.quorate.simulation.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What an operator expects of the whole stack. The scripts' own checks and the invariants do most of the asserting. */
+final class FailoverTest {
+    private static final String TWO_SERVICES = """
+            service vm:100 on 3
+            service systemd:web.service on 3
+            """;
+
+    @Test
+    void servicesMoveWhenTheirNodeLosesPower() {
+        HaSimulation ha = HaScripts.run(TWO_SERVICES + """
+                at 80s kill 3
+                at 170s check service vm:100 down
+                at 380s check service vm:100 on 1,2
+                at 380s check service systemd:web.service on 1,2
+                duration 380s
+                """);
+
+        assertThat(ha.resets()).isZero();
+        assertThat(ha.worstRecoveryNanos()).isGreaterThan(100 * HaSimulation.SECOND);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "partition 1,2 | 3",
+                "cut from 3",
+                "crash 3",
+                "files 3 paused",
+                "mount 3 hangs",
+                "lrm 3 pauses before watchdog 1",
+                "ha 3 killed",
+                "mux 3 paused"
+            })
+    void aNodeThatCannotRenewItsLockIsResetAndItsServicesComeBack(String fault) {
+        HaSimulation ha = HaScripts.run(TWO_SERVICES + "at 80s " + fault + "\nat 180s check resets 1\nduration 320s\n");
+
+        assertThat(ha.services())
+                .allSatisfy(service -> assertThat(service.history().getLast())
+                        .matches(last -> last.nodeId() != 0 && last.fromNanos() > 80 * HaSimulation.SECOND));
+    }
+
+    @Test
+    void aRollingRestartAndClockStepsStopNothing() {
+        HaSimulation ha = HaScripts.run(TWO_SERVICES + """
+                at 60s ha 1 restarted
+                at 90s ha 2 restarted
+                at 120s ha 3 restarted
+                at 170s clock 3 back by 1h
+                at 190s clock 1 forward by 1h
+                duration 320s
+                """);
+
+        assertThat(ha.resets()).isZero();
+        assertThat(ha.services())
+                .allSatisfy(service -> assertThat(service.history()).hasSize(1));
+    }
+
+    @Test
+    void maintenanceMovesServicesAwayAndBack() {
+        HaSimulation ha = HaScripts.run(TWO_SERVICES + """
+                at 60s maintenance 3 on
+                at 150s check service vm:100 on 1,2
+                at 150s check service systemd:web.service on 1,2
+                at 150s maintenance 3 off
+                duration 240s
+                """);
+
+        assertThat(ha.services())
+                .allSatisfy(service -> assertThat(service.nodeId()).hasValue(3));
+    }
+
+    @Test
+    void twoNodesTakeOverOnlyAfterConfirmOff() {
+        HaSimulation ha = HaScripts.run("""
+                nodes 2
+                quorum two_node: 1
+                service vm:100 on 2
+                at 60s kill 2
+                at 400s check service vm:100 down
+                at 400s confirm-off 2
+                duration 410s
+                """);
+
+        assertThat(ha.service("vm:100").nodeId()).hasValue(1);
+    }
+}

@@ -1,0 +1,40 @@
+package org.quorate.simulation.ha;
+
+import org.jspecify.annotations.Nullable;
+import org.quorate.simulation.InvariantViolation;
+import org.quorate.simulation.VirtualCoroutineThreads;
+import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.ScenarioParser;
+import org.quorate.simulation.scenario.ScenarioRun;
+import org.quorate.simulation.scenario.ScenarioSyntaxException;
+
+/** Runs scripts that have an HA stack. */
+final class HaScripts {
+    private HaScripts() {}
+
+    /** Parses a script, for a ring that is as idle as in the random runs. */
+    static Scenario parse(String script) {
+        try {
+            return ScenarioParser.parse("totem seqno_unchanged_const: 1\ntraffic none\n" + script);
+        } catch (ScenarioSyntaxException wrong) {
+            throw new IllegalArgumentException("line " + wrong.line() + ": " + wrong.getMessage(), wrong);
+        }
+    }
+
+    /** Runs a script, and throws if an invariant or one of its checks fails. */
+    static HaSimulation run(String script) {
+        ScenarioRun run = new ScenarioRun(parse(script), new VirtualCoroutineThreads());
+        long _ = run.run();
+        return run.ha().orElseThrow();
+    }
+
+    /** Returns the name of the invariant that the scenario violates, or null if it passes. */
+    static @Nullable String violated(Scenario scenario) {
+        try {
+            long _ = new ScenarioRun(scenario, new VirtualCoroutineThreads()).run();
+            return null;
+        } catch (InvariantViolation violation) {
+            return violation.invariant();
+        }
+    }
+}
