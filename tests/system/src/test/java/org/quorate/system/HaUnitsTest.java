@@ -127,7 +127,7 @@ class HaUnitsTest extends BootedMachinesTestBase {
     }
 
     @Test
-    @MachineTestStep(from = "managedService", to = "bare")
+    @MachineTestStep(from = "managedService")
     @Order(6)
     void removingThePackageStopsTheUnitAndDisarmsTheDevice() {
         one.output("apt-get -y purge quorate");
@@ -143,6 +143,7 @@ class HaUnitsTest extends BootedMachinesTestBase {
         String theirs = two.output(withStandIns() + """
                 install_proxmox >&2
                 for name in pve-ha-crm watchdog-mux; do unit_of $name >/lib/systemd/system/$name.service; done
+                printf '[Unit]\\nConditionPathExists=/etc/corosync/corosync.conf\\n' >>/lib/systemd/system/corosync.service
                 systemctl daemon-reload; systemctl start pve-ha-crm watchdog-mux
                 """ + units);
         two.output("apt-get -y install /media/quorate-proxmox.deb && " + ProxmoxTestBase.RESTART);
