@@ -1,0 +1,356 @@
+package org.quorate.ha.fake;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.management.ManagementFactory;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.log.Level;
+import org.quorate.ha.HaException;
+import org.quorate.ha.HaPolicy;
+import org.quorate.ha.HaTimes;
+import org.quorate.ha.crm.Crm;
+import org.quorate.ha.lrm.ExitReason;
+import org.quorate.ha.lrm.Lrm;
+import org.quorate.ha.replay.InlineWorkers;
+import org.quorate.ha.spi.ClusterFileSystem;
+import org.quorate.ha.spi.ClusterView;
+import org.quorate.ha.spi.HaClock;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.HaEvent;
+import org.quorate.ha.spi.HaLog;
+import org.quorate.ha.spi.LoadFigures;
+import org.quorate.ha.spi.ResourceDriver;
+import org.quorate.ha.spi.VoteStatus;
+import org.quorate.ha.spi.Watchdog;
+import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.store.PveLocks;
+import org.quorate.ha.store.PveStore;
+import org.quorate.ha.watchdog.WatchdogMultiplexer;
+import org.quorate.ha.watchdog.WatchdogProtocol;
+
+/** One machine of a {@link FakeCluster}, with its daemons, its watchdog and its services. */
+public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, HaLog, ResourceDriver {
+    private static final Pattern GUEST_FILE = Pattern.compile("nodes/([^/]+)/(qemu-server|lxc)/(\\d+)\\.conf");
+
+    public final Set<String> running = new HashSet<>();
+    public Set<String> blocked = Set.of();
+    public boolean connected = true;
+    public boolean hasWatchdog = true;
+    public boolean writesFail;
+    public int resets;
+    public int starts;
+    public long wallClockOffsetSeconds;
+
+    /** The CPU time of the slowest round of this node's CRM. */
+    public long slowestCrmRoundNanos;
+
+    private final FakeCluster cluster;
+    private final String name;
+    private final HaPolicy policy;
+    private WatchdogMultiplexer multiplexer = new WatchdogMultiplexer((_, _) -> {});
+    private @Nullable Crm crm;
+    private @Nullable Lrm lrm;
+    private @Nullable ExitReason exit;
+    private boolean powered;
+    private long crmDue;
+    private long lrmDue;
+    private long fedAt;
+
+    FakeNode(FakeCluster cluster, String name, HaPolicy policy) {
+        this.cluster = cluster;
+        this.name = name;
+        this.policy = policy;
+    }
+
+    public void boot() {
+        powered = true;
+        multiplexer = new WatchdogMultiplexer((_, message) -> info(message));
+        startDaemons();
+    }
+
+    public void startDaemons() {
+        exit = null;
+        crm = new Crm(environment(1));
+        lrm = new Lrm(environment(2), this, new InlineWorkers());
+    }
+
+    public void powerOff() {
+        powered = false;
+        crm = null;
+        lrm = null;
+        running.clear();
+    }
+
+    /** Ends the LRM and then the CRM. Unless this is a restart of the daemons, the machine is then powered off. */
+    public void stop(ExitReason reason) {
+        exit = reason;
+        requireNonNull(lrm).requestExit(reason);
+    }
+
+    public boolean hasDaemons() {
+        return crm != null;
+    }
+
+    public boolean isArmed() {
+        return powered && multiplexer.isActive();
+    }
+
+    void tick() {
+        long now = cluster.nowMillis;
+        if (crm != null && now >= crmDue) {
+            long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+            crmDue = now + Math.max(HaTimes.IDLE_ROUND, crm.round());
+            slowestCrmRoundNanos = Math.max(
+                    slowestCrmRoundNanos, ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before);
+            if (crm.hasEnded()) {
+                crm = null;
+                if (exit != ExitReason.RESTART) {
+                    powerOff();
+                }
+            }
+        }
+        if (lrm != null && now >= lrmDue) {
+            lrmDue = now + lrm.round();
+            if (lrm.hasEnded()) {
+                lrm = null;
+                requireNonNull(crm).requestExit();
+            }
+        }
+        if (multiplexer.mayFeed(now)) {
+            fedAt = now;
+        } else if (powered && now - fedAt > HaTimes.DEVICE_TIMEOUT) {
+            resets++;
+            powerOff();
+        }
+    }
+
+    private HaEnvironment environment(int client) {
+        Watchdog watchdog = new Watchdog() {
+            @Override
+            public boolean isAvailable() {
+                return hasWatchdog;
+            }
+
+            @Override
+            public void open() {
+                multiplexer.connect(client, client, cluster.nowMillis);
+            }
+
+            @Override
+            public void update(long sinceMillis) {
+                send(WatchdogProtocol.update(sinceMillis));
+            }
+
+            @Override
+            public void close() {
+                send(WatchdogProtocol.close());
+                multiplexer.disconnect(client);
+            }
+
+            private void send(byte[] bytes) {
+                multiplexer.receive(client, bytes, bytes.length, cluster.nowMillis);
+            }
+        };
+        return new HaEnvironment(
+                policy,
+                this,
+                new PveStore(this, this::guestHomes, this, this::warn),
+                new PveLocks(this, this, this),
+                watchdog,
+                this,
+                this,
+                cluster.random);
+    }
+
+    private void require(boolean permitted) {
+        if (!permitted || !isQuorate()) {
+            throw new HaException("Permission denied");
+        }
+    }
+
+    @Override
+    public Optional<String> read(String path) {
+        return cluster.read(path);
+    }
+
+    @Override
+    public void write(String path, String content) {
+        require(!writesFail);
+        assertThat(content.length()).as("size of %s", path).isLessThanOrEqualTo(1 << 20);
+        cluster.write(path, content);
+    }
+
+    @Override
+    public void rename(String from, String to) {
+        require(cluster.files.containsKey(from));
+        cluster.files.put(to, requireNonNull(cluster.files.remove(from)));
+        Matcher guest = GUEST_FILE.matcher(to);
+        assertThat(guest.matches()).isTrue();
+        cluster.guestHomes.put((guest.group(2).equals("lxc") ? "ct:" : "vm:") + guest.group(3), guest.group(1));
+    }
+
+    @Override
+    public void delete(String path) {
+        require(true);
+        cluster.files.remove(path);
+        cluster.directories.remove(path);
+    }
+
+    @Override
+    public boolean createDirectory(String path) {
+        require(true);
+        return cluster.directories.putIfAbsent(path, new FakeCluster.Directory(name, epochSeconds(), cluster.nowMillis))
+                == null;
+    }
+
+    @Override
+    public OptionalLong modificationTime(String path) {
+        FakeCluster.Directory directory = cluster.directories.get(path);
+        return directory == null ? OptionalLong.empty() : OptionalLong.of(directory.modificationTime());
+    }
+
+    @Override
+    public void setModificationTime(String path, long seconds) {
+        require(cluster.directories.containsKey(path));
+        FakeCluster.Directory lock = requireNonNull(cluster.directories.get(path));
+        if (seconds == 0
+                && (cluster.locksExpireAtOnce || cluster.nowMillis - lock.renewedAtMillis() > HaTimes.LOCK_LIFETIME)) {
+            cluster.directories.remove(path);
+        }
+        require(lock.owner().equals(name) && seconds >= lock.modificationTime());
+        cluster.directories.put(path, new FakeCluster.Directory(name, seconds, cluster.nowMillis));
+    }
+
+    @Override
+    public String localNode() {
+        return name;
+    }
+
+    @Override
+    public void refresh() {
+        // This view is always current.
+    }
+
+    private boolean isPresent() {
+        return powered && connected;
+    }
+
+    /** A node that is cut off never has quorum, so with a relaxation the fake shows only one side of the partition. */
+    @Override
+    public boolean isQuorate() {
+        return isPresent()
+                && (cluster.relaxation != QuorumRelaxation.NONE || 2 * votes().presentVotes() > cluster.nodes.size());
+    }
+
+    @Override
+    public SortedMap<String, Boolean> members() {
+        SortedMap<String, Boolean> members = new TreeMap<>();
+        cluster.nodes.forEach(
+                (other, node) -> members.put(other, other.equals(name) || (connected && node.isPresent())));
+        return members;
+    }
+
+    @Override
+    public Map<String, String> guestHomes() {
+        return cluster.guestHomes;
+    }
+
+    @Override
+    public VoteStatus votes() {
+        return new VoteStatus(
+                cluster.nodes.size(),
+                cluster.nodes.values().stream().filter(FakeNode::isPresent).count(),
+                cluster.relaxation);
+    }
+
+    @Override
+    public Optional<String> version(String node) {
+        return Optional.of("9.1.0");
+    }
+
+    @Override
+    public LoadFigures loadFigures(String scheduler) {
+        return cluster.figures;
+    }
+
+    @Override
+    public long monotonicMillis() {
+        return cluster.nowMillis;
+    }
+
+    @Override
+    public long epochSeconds() {
+        return 1_800_000_000 + cluster.nowMillis / 1000 + wallClockOffsetSeconds;
+    }
+
+    @Override
+    public void sleep(long millis) {
+        // Rounds take no time.
+    }
+
+    @Override
+    public void log(Level level, String message) {
+        cluster.log.add(cluster.nowMillis / 1000 + " " + name + " " + message);
+    }
+
+    @Override
+    public void event(HaEvent event) {
+        info(event.text());
+    }
+
+    @Override
+    public void notifyFencing(String node, boolean succeeded, String text) {
+        info(text);
+    }
+
+    @Override
+    public boolean supports(String type) {
+        return true;
+    }
+
+    @Override
+    public Set<String> running(Collection<String> sids) {
+        return sids.stream().filter(running::contains).collect(Collectors.toSet());
+    }
+
+    @Override
+    public void start(String sid) {
+        starts++;
+        running.add(sid);
+        if (cluster.runningOn(sid).size() > 1) {
+            cluster.doubleRuns.add(sid);
+        }
+    }
+
+    @Override
+    public void stop(String sid, OptionalInt timeoutSeconds) {
+        running.remove(sid);
+    }
+
+    @Override
+    public boolean move(String sid, String target, boolean live) {
+        rename(PveStore.guestPath(sid, name), PveStore.guestPath(sid, target));
+        if (running.remove(sid) && live) {
+            cluster.node(target).running.add(sid);
+        }
+        return true;
+    }
+
+    @Override
+    public void block(Set<String> unitSids) {
+        blocked = unitSids;
+    }
+}
