@@ -11,7 +11,7 @@ import org.quorate.ha.HaException;
 /**
  * The resources of both files, by service id.
  *
- * @param digest changes whenever one of the files does
+ * @param digest the digests of both files, joined
  */
 public record Resources(SortedMap<String, Resource> bySid, String digest) {
     /** The cluster file system refuses larger files. */

@@ -95,8 +95,7 @@ public final class Crm {
         if (refreshed && env.isSafe()) {
             observe();
         }
-        demand = readDemand(refreshed);
-        changeState();
+        changeState(refreshed);
         work(refreshed);
         long elapsed = env.clock().monotonicMillis() - start;
         if (elapsed > 3 * HaTimes.ROUND) {
@@ -159,10 +158,13 @@ public final class Crm {
         return staleMaintenance || env.store().hasCommands() ? Demand.CLEANUP : Demand.NONE;
     }
 
-    private void changeState() {
+    private void changeState(boolean refreshed) {
         if (state == State.MASTER) {
-            stayMaster();
-        } else if (demand != Demand.WORK && demand != Demand.CLEANUP) {
+            stayMaster(refreshed);
+            return;
+        }
+        demand = readDemand(refreshed);
+        if (demand != Demand.WORK && demand != Demand.CLEANUP) {
             enter(State.WAIT_FOR_QUORUM);
         } else if (env.isSafe() && (exitRequested || !env.watchdog().isAvailable())) {
             enter(State.SLAVE);
@@ -187,7 +189,7 @@ public final class Crm {
         }
     }
 
-    private void stayMaster() {
+    private void stayMaster(boolean refreshed) {
         Locks.Outcome outcome = lock.take();
         // If the lock was free in between, another master may have outdated what this one remembers.
         if (outcome == Locks.Outcome.REFUSED || (outcome == Locks.Outcome.ACQUIRED && env.isSafe())) {
@@ -202,6 +204,7 @@ public final class Crm {
             enter(State.LOST_MANAGER_LOCK);
             return;
         }
+        demand = readDemand(refreshed);
         idleRounds = demand == Demand.NONE || demand == Demand.CLEANUP ? idleRounds + 1 : 0;
         if (idleRounds > MAX_IDLE_ROUNDS) {
             idleRounds = 0;
@@ -239,6 +242,7 @@ public final class Crm {
 
     private void work(boolean refreshed) {
         if (state == State.LOST_MANAGER_LOCK) {
+            demand = Demand.UNHEALTHY;
             lock.unguard();
             env.event(
                     HaEvent.Kind.LOST_MASTER,

@@ -9,6 +9,8 @@ import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.Disarm;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ServiceEntry;
@@ -108,14 +110,21 @@ final class Disarming {
                 entry.uid = Round.newUid(round.env);
             }
         });
-        boolean allReleased = status.nodes.keySet().stream()
-                .filter(status::isOnline)
-                .allMatch(node -> round.reports.modeOf(node) == LrmMode.DISARM);
+        boolean allReleased = status.nodes.keySet().stream().allMatch(this::hasReleased);
         if (allReleased && !disarm.complete()) {
             log.info("all LRMs disarmed, HA stack is now fully disarmed");
             status.disarm = new Disarm(disarm.mode(), true);
         }
         return allReleased || disarm.complete();
+    }
+
+    /** An LRM reports the mode {@code disarm} as soon as it knows of the request, and not at all in maintenance. Its guard says more. */
+    private boolean hasReleased(String node) {
+        GuardReport guard = round.env.isSafe() ? round.reports.of(node).guard() : null;
+        if (guard != null && round.env.view().members().getOrDefault(node, false)) {
+            return guard.state() == GuardState.RELEASED && round.reports.modeOf(node) != LrmMode.ACTIVE;
+        }
+        return !status.isOnline(node) || round.reports.modeOf(node) == LrmMode.DISARM;
     }
 
     private static void strip(ServiceEntry entry) {

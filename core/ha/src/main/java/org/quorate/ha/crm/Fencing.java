@@ -84,7 +84,7 @@ final class Fencing {
         }
         String success = "fencing: acknowledged - got agent lock for node '" + node + "'";
         env.log().info(success);
-        end(round, node, NodeState.UNKNOWN);
+        end(round, node);
         env.log().notifyFencing(node, true, success);
         env.event(HaEvent.Kind.FENCED, "", node, "Node " + node + " is fenced, so its services are recovered.");
         return true;
@@ -127,7 +127,7 @@ final class Fencing {
     /** Leaves the services with a node that has come back. That is always safe, because no other node has been given them. */
     private void withdraw(Round round, String node, SortedMap<String, ServiceEntry> services) {
         env.log().notice("node '" + node + "' is back before it could be fenced, and keeps its services");
-        end(round, node, NodeState.ONLINE);
+        end(round, node);
         services.forEach((sid, entry) -> {
             // A migration may have ended without the master learning of it.
             String home = Objects.requireNonNullElse(round.resource(sid).home(), node);
@@ -143,8 +143,9 @@ final class Fencing {
                 "Node " + node + " came back before it could be fenced, and keeps its services.");
     }
 
-    private void end(Round round, String node, NodeState state) {
-        round.nodes.set(node, state);
+    /** A node that is present comes online in the next round, in which placement counts it too. */
+    private void end(Round round, String node) {
+        round.nodes.set(node, NodeState.UNKNOWN);
         judge.requestEnded(node);
         waiting.remove(node);
     }

@@ -77,9 +77,9 @@ final class LrmReports {
             return true;
         }
         Report report = reports.get(node);
-        if (report == null
-                || report.status().effectiveMode() != LrmMode.ACTIVE
-                || readAtMillis - report.changedAtMillis() > HaTimes.FENCE_DELAY) {
+        // A recovery must be able to end while HA is being disarmed, because the disarming waits for it.
+        boolean willing = modeOf(node) == LrmMode.ACTIVE || modeOf(node) == LrmMode.DISARM;
+        if (report == null || !willing || readAtMillis - report.changedAtMillis() > HaTimes.FENCE_DELAY) {
             return false;
         }
         GuardReport guard = report.status().guard();

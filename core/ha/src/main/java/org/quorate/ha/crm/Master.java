@@ -157,7 +157,13 @@ final class Master {
             compiledDigests = digests;
         }
         return new Round(
-                env, nodes, reports, settings, resources, new NodeSelector(status, rules, usage, reports::canHost));
+                env,
+                authority,
+                nodes,
+                reports,
+                settings,
+                resources,
+                new NodeSelector(status, rules, usage, reports::canHost));
     }
 
     private void updateEntries(SortedMap<String, Resource> resources) {

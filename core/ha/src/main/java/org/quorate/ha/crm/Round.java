@@ -3,14 +3,17 @@ package org.quorate.ha.crm;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.placement.NodeSelector;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
@@ -25,15 +28,19 @@ final class Round {
     final HaSettings settings;
     final SortedMap<String, Resource> resources;
     final NodeSelector selector;
+    private final PartitionAuthority authority;
+    private @Nullable Boolean mayAssign;
 
     Round(
             HaEnvironment env,
+            PartitionAuthority authority,
             NodeStates nodes,
             LrmReports reports,
             HaSettings settings,
             SortedMap<String, Resource> resources,
             NodeSelector selector) {
         this.env = env;
+        this.authority = authority;
         this.nodes = nodes;
         this.reports = reports;
         this.settings = settings;
@@ -47,6 +54,17 @@ final class Round {
         byte[] bytes = new byte[16];
         env.random().nextBytes(bytes, 0, bytes.length);
         return Base64.getEncoder().withoutPadding().encodeToString(bytes);
+    }
+
+    /** Returns whether this master may give a service a node without the consent of its former one. With two_node, each side has a master. */
+    boolean mayAssign() {
+        if (mayAssign == null) {
+            mayAssign = !env.isSafe() || authority.isHeld(env.view().votes());
+            if (!mayAssign) {
+                log.warn("no service is placed, because " + FenceWait.NO_MAJORITY.reason());
+            }
+        }
+        return mayAssign;
     }
 
     /** Returns the resource. A service without one, which happens only while disarming, counts as disabled. */

@@ -157,6 +157,14 @@ final class ServiceSteps {
                 return;
             }
         }
+        if (round.env.isSafe()
+                && entry.custody == Custody.UNKNOWN
+                && wanted != RequestedState.STARTED
+                && round.status.isOnline(entry.node)) {
+            // An idle LRM does not look at a stopped service, so nothing else would ever prove that it does not run.
+            round.change(sid, entry, ServiceState.REQUEST_STOP);
+            return;
+        }
         if (wanted == RequestedState.DISABLED) {
             return;
         }
@@ -333,6 +341,9 @@ final class ServiceSteps {
                 && !ServiceIds.isUnit(sid)
                 && !entry.node.equals(round.resource(sid).home())) {
             followGuest();
+            return;
+        }
+        if (!round.mayAssign()) {
             return;
         }
         Optional<String> selected = round.select(sid, entry, NodeSelector.Preference.BEST);

@@ -31,7 +31,7 @@ final class UnitAdoption {
                         .filter(node -> answer(round, node, entry).isEmpty())
                         .toList();
                 missing.addAll(silent);
-                if (silent.isEmpty()) {
+                if (silent.isEmpty() && round.mayAssign()) {
                     place(
                             round,
                             sid,

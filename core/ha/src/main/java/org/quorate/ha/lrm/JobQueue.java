@@ -58,7 +58,7 @@ final class JobQueue {
     JobQueue(HaEnvironment env, ResourceDriver driver, Workers workers) {
         this.env = env;
         this.workers = workers;
-        agent = new ResourceAgent(env.node(), driver, env.log());
+        agent = new ResourceAgent(env.node(), env.policy(), driver, env.log());
     }
 
     SortedMap<String, JobResult> results() {

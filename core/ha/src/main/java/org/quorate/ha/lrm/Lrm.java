@@ -39,6 +39,7 @@ public final class Lrm {
     private boolean hasWritten;
     private boolean needed = true;
     private boolean exitRequested;
+    private boolean stopsServices;
     private boolean ended;
 
     public Lrm(HaEnvironment env, ResourceDriver driver, Workers workers) {
@@ -85,7 +86,8 @@ public final class Lrm {
         }
         exitRequested = true;
         ExitPlan plan = ExitPlan.of(reason, mode, env);
-        if (plan.stopsServices()) {
+        stopsServices = plan.stopsServices();
+        if (stopsServices) {
             queue.forgetFailedStops();
             status.servicesOn(node).forEach((sid, entry) -> {
                 if (entry.custody != Custody.PROBING) {
@@ -142,9 +144,7 @@ public final class Lrm {
         if (!exitRequested) {
             // The master waits for moves before it disarms. Proxmox's LRM does not, so that neither ever ends (spec 75
             // §16).
-            boolean disarms = status.disarm != null
-                    && !(env.isSafe()
-                            && status.servicesOn(node).values().stream().anyMatch(entry -> entry.state.isMove()));
+            boolean disarms = status.disarm != null && (!env.isSafe() || activeServices() == 0);
             mode = status.isMaintenanceRequested(node)
                     ? LrmMode.MAINTENANCE
                     : disarms ? LrmMode.DISARM : LrmMode.ACTIVE;
@@ -199,7 +199,12 @@ public final class Lrm {
     }
 
     private int activeServices() {
-        return status.activeServicesOf(node);
+        // While HA is disarmed, the master neither freezes services for a restart nor moves them away for maintenance.
+        return env.isSafe() && status.disarm != null
+                ? (int) status.servicesOn(node).values().stream()
+                        .filter(entry -> entry.state.isMove())
+                        .count()
+                : status.activeServicesOf(node);
     }
 
     private void changeState() {
@@ -251,7 +256,8 @@ public final class Lrm {
     }
 
     private void changeFromMaintenance() {
-        if (mode == LrmMode.DISARM && activeServices() == 0 && runQueue()) {
+        boolean disarms = mode == LrmMode.DISARM || (env.isSafe() && status.disarm != null);
+        if (disarms && activeServices() == 0 && runQueue()) {
             goIdle("HA disarm requested during maintenance, releasing agent lock and watchdog");
         } else if (activeServices() > 0 || !runQueue()) {
             if (!guard.renew()) {
@@ -347,7 +353,10 @@ public final class Lrm {
         if (!exitRequested) {
             return;
         }
-        if (activeServices() == 0 && guard.abandon()) {
+        // When a whole cluster shuts down, the slowest node loses quorum. It needs no reset if it can stop its services
+        // in time.
+        boolean stopped = env.isSafe() && stopsServices && runQueue() && !queue.hasFailedStop();
+        if ((stopped || activeServices() == 0) && guard.abandon()) {
             ended = true;
             return;
         }

@@ -5,6 +5,7 @@ import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
+import org.quorate.ha.HaPolicy;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.spi.HaLog;
@@ -13,7 +14,7 @@ import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.ServiceState;
 
 /** Carries out jobs with the driver (spec 75 §7.5). It has no state, because it runs on the workers. */
-record ResourceAgent(String node, ResourceDriver driver, HaLog log) {
+record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog log) {
     /** Does the job, and returns its exit code. */
     int execute(Job job, @Nullable Resource resource) {
         try {
@@ -41,7 +42,10 @@ record ResourceAgent(String node, ResourceDriver driver, HaLog log) {
                             + " is in an error state and needs manual intervention. Look up 'ERROR RECOVERY' in the documentation.");
             return JobResult.SUCCESS;
         }
-        if (!ServiceIds.isUnit(sid) && !node.equals(resource.home())) {
+        // A guest that has just migrated away counts as stopped for a shutdown. Proxmox fails that stop, and so resets
+        // the node.
+        boolean needsHome = !ServiceIds.isUnit(sid) && !(job.uid().isEmpty() && policy == HaPolicy.SAFE);
+        if (needsHome && !node.equals(resource.home())) {
             log.error("service '" + sid + "' not on this node");
             return JobResult.WRONG_NODE;
         }

@@ -32,6 +32,7 @@ final class SafeGuard implements Guard {
     private final LocalServices services;
     private final Function<@Nullable GuardReport, LrmStatus> status;
     private final String lock;
+    private final long startedAtMillis;
 
     /** What the next write reports. */
     private GuardState intended = GuardState.RELEASED;
@@ -43,6 +44,7 @@ final class SafeGuard implements Guard {
     private boolean promisedReset;
 
     private boolean open;
+    private boolean hasWritten;
     private String reportedObstacle = "";
 
     SafeGuard(
@@ -55,6 +57,7 @@ final class SafeGuard implements Guard {
         this.services = services;
         this.status = status;
         lock = Locks.agent(env.node());
+        startedAtMillis = env.clock().monotonicMillis();
     }
 
     @Override
@@ -65,8 +68,9 @@ final class SafeGuard implements Guard {
                 env.clock().sleep(1000);
             }
             try {
+                boolean wasOpen = open;
                 renewOnce();
-                if (!reportedObstacle.isEmpty() && promisedReset) {
+                if (!reportedObstacle.isEmpty() && wasOpen) {
                     env.event(HaEvent.Kind.AGENT_LOCK_REGAINED, "", env.node(), "The LRM updates its watchdog again.");
                 }
                 reportedObstacle = "";
@@ -147,13 +151,26 @@ final class SafeGuard implements Guard {
         promisedReset |= state == GuardState.ARMED;
         SortedSet<String> running = state == GuardState.RELEASED ? services.mayRun() : new TreeSet<>();
         GuardReport report = new GuardReport(state, open || env.watchdog().isAvailable(), running, services.probes());
+        require(
+                hasWritten || running.isEmpty() || !isResetPending(),
+                "the previous LRM died with its watchdog open, so the node is about to be reset");
         env.store().writeLrmStatus(env.node(), status.apply(report));
+        hasWritten = true;
         // A write in a minority with lowered votes never reaches the master of the majority, so it changes no promise.
         boolean changes = state != published || (promisedReset && state != GuardState.ARMED);
         if (changes && authority.isHeld(env.view().votes())) {
             published = state;
             promisedReset = state == GuardState.ARMED;
         }
+    }
+
+    /** The predecessor's promise is still true, and replacing it would keep the master from recovering the services after the reset. */
+    private boolean isResetPending() {
+        if (env.clock().monotonicMillis() - startedAtMillis > HaTimes.RESET_BOUND) {
+            return false;
+        }
+        GuardReport former = env.store().readLrmStatus(env.node()).guard();
+        return former != null && former.state() == GuardState.ARMED;
     }
 
     @Override

@@ -69,7 +69,7 @@ public final class Balancer {
             return Optional.empty();
         }
         Candidate best = best(candidates, loads, settings.topsis());
-        double after = imbalance(best.appliedTo(loads));
+        double after = truncated(imbalance(best.appliedTo(loads)));
         if ((before - after) / before < settings.margin()) {
             return Optional.empty();
         }
@@ -116,7 +116,7 @@ public final class Balancer {
             String leader = bundle.getKey();
             String node = requireNonNull(selector.status().services.get(leader)).node;
             SortedSet<String> targets = selector.targets(leader, node);
-            if (!targets.isEmpty() && !selector.usage().isCounted(leader)) {
+            if (!targets.isEmpty() && !(selector.usage().isCounted(leader) && nodes.contains(node))) {
                 log.warn("unable to score best balancing migration - leader '" + leader
                         + "' is not present in the cluster usage");
                 return List.of();
@@ -139,13 +139,18 @@ public final class Balancer {
                         .map(each -> Topsis.criteria(each.appliedTo(loads)))
                         .toList())
                 : candidates.stream()
-                        .mapToDouble(each -> -Math.floor(imbalance(each.appliedTo(loads)) * 1e15))
+                        .mapToDouble(each -> -truncated(imbalance(each.appliedTo(loads))))
                         .toArray();
         int best = 0;
         for (int i = 1; i < scores.length; i++) {
             best = scores[i] > scores[best] ? i : best;
         }
         return candidates.get(best);
+    }
+
+    /** Keeps 15 decimals, so that errors of rounding decide nothing. */
+    private static double truncated(double imbalance) {
+        return Math.floor(imbalance * 1e15) / 1e15;
     }
 
     /** Returns the standard deviation of the nodes' loads, divided by their mean. */

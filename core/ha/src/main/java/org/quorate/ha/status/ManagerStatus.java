@@ -22,6 +22,20 @@ public final class ManagerStatus {
     /** This is null unless Quorate's master wrote the file. */
     public @Nullable FencingReport fencing;
 
+    /** Returns a copy that shares nothing changeable with this one. */
+    public ManagerStatus copy() {
+        ManagerStatus copy = new ManagerStatus();
+        copy.masterNode = masterNode;
+        copy.timestamp = timestamp;
+        copy.nodes.putAll(nodes);
+        copy.services.putAll(services);
+        copy.services.replaceAll((_, entry) -> entry.copy());
+        copy.maintenanceRequests.putAll(maintenanceRequests);
+        copy.disarm = disarm;
+        copy.fencing = fencing;
+        return copy;
+    }
+
     public NodeState stateOf(String node) {
         return nodes.getOrDefault(node, NodeState.UNKNOWN);
     }

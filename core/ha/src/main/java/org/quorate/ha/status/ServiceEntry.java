@@ -37,6 +37,18 @@ public final class ServiceEntry {
         this.uid = uid;
     }
 
+    ServiceEntry copy() {
+        ServiceEntry copy = new ServiceEntry(state, node, uid);
+        copy.target = target;
+        copy.timeout = timeout;
+        copy.command = command;
+        copy.failedNodes = failedNodes;
+        copy.maintenanceNode = maintenanceNode;
+        copy.running = running;
+        copy.custody = custody;
+        return copy;
+    }
+
     /** Drops everything that belongs to one state only. */
     public void clearParameters() {
         target = null;

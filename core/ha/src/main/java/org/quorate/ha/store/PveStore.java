@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -45,6 +46,13 @@ public final class PveStore implements HaStore {
     private final Consumer<String> warnings;
     private final Map<SectionFormat, Parsed> parsed = new HashMap<>();
     private boolean locked;
+
+    /** A daemon reads these several times in each round, and with thousands of services parsing them is most of its work. */
+    private String statusText = "";
+
+    private ManagerStatus status = new ManagerStatus();
+    private Resources resources = new Resources(new TreeMap<>(), "");
+    private Map<String, String> homesOfResources = Map.of();
 
     /**
      * Creates a store for one thread.
@@ -165,12 +173,17 @@ public final class PveStore implements HaStore {
 
     @Override
     public ManagerStatus readManagerStatus() {
-        return ManagerStatusJson.parse(text(MANAGER_STATUS));
+        String text = text(MANAGER_STATUS);
+        if (!text.equals(statusText)) {
+            status = ManagerStatusJson.parse(text);
+            statusText = text;
+        }
+        return status.copy();
     }
 
     @Override
-    public void writeManagerStatus(ManagerStatus status) {
-        put(MANAGER_STATUS, ManagerStatusJson.format(status));
+    public void writeManagerStatus(ManagerStatus changed) {
+        put(MANAGER_STATUS, ManagerStatusJson.format(changed));
     }
 
     @Override
@@ -179,13 +192,20 @@ public final class PveStore implements HaStore {
     }
 
     @Override
-    public void writeLrmStatus(String node, LrmStatus status) {
-        put(lrmStatusPath(node), LrmStatusJson.format(status));
+    public void writeLrmStatus(String node, LrmStatus changed) {
+        put(lrmStatusPath(node), LrmStatusJson.format(changed));
     }
 
     @Override
     public Resources readResources() {
-        return Resources.of(read(SectionFormat.RESOURCES), read(SectionFormat.UNITS), guestHomes.get());
+        SectionFile guests = read(SectionFormat.RESOURCES);
+        SectionFile units = read(SectionFormat.UNITS);
+        Map<String, String> homes = guestHomes.get();
+        if (!resources.digest().equals(guests.digest() + units.digest()) || !homes.equals(homesOfResources)) {
+            resources = Resources.of(guests, units, homes);
+            homesOfResources = new HashMap<>(homes);
+        }
+        return resources;
     }
 
     @Override
@@ -290,7 +310,14 @@ public final class PveStore implements HaStore {
 
     @Override
     public SortedMap<String, OffConfirmation> readConfirmations() {
-        return OffConfirmationsJson.parse(text(CONFIRMATIONS));
+        String text = text(CONFIRMATIONS);
+        try {
+            return OffConfirmationsJson.parse(text);
+        } catch (HaException damaged) {
+            // This must not block the recovery of guarded nodes, and the next confirmation replaces the file.
+            warnings.accept("no node counts as confirmed off, because " + damaged.getMessage());
+            return new TreeMap<>();
+        }
     }
 
     @Override

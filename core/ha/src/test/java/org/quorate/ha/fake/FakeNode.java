@@ -87,6 +87,13 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
         lrm = new Lrm(environment(2), this, new InlineWorkers());
     }
 
+    /** Kills the daemons of a node that is not the master, while its LRM has the watchdog open. */
+    public void killDaemons() {
+        crm = null;
+        lrm = null;
+        multiplexer.disconnect(2);
+    }
+
     public void powerOff() {
         powered = false;
         crm = null;

@@ -11,13 +11,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.HaPolicy;
 import org.quorate.ha.config.RequestedState;
+import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.fake.FakeCluster;
 import org.quorate.ha.fake.FakeNode;
 import org.quorate.ha.lrm.ExitReason;
+import org.quorate.ha.status.Disarm;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.QuorumRelaxation;
 import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.store.PveStore;
 
 class SafePolicyTest {
     private static final String VM = "vm:100";
@@ -322,6 +325,86 @@ class SafePolicyTest {
             assertThat(awaitAwayFrom(VM, "n3")).isBetween(110, 150);
             nothingRanTwice();
         }
+    }
+
+    @Test
+    void aSideOfTwoNodeDoesNotPlaceAUnitThatTheOtherSideMayPlaceToo() {
+        cluster = FakeCluster.safe(2);
+        cluster.relaxation = QuorumRelaxation.TWO_NODE;
+        cluster.add(UNIT, "");
+        cluster.runUntil(() -> Stream.of("n1", "n2")
+                .map(node -> cluster.store().readLrmStatus(node).guard())
+                .allMatch(guard -> guard != null && !guard.probes().isEmpty()));
+        cluster.node("n2").connected = false;
+        cluster.run(300);
+        assertThat(cluster.stateOf(UNIT)).isEqualTo(ServiceState.REQUEST_START);
+    }
+
+    private void disarm(String mode) {
+        cluster.store().queueCommand("disarm-ha " + mode);
+        cluster.runUntil(() -> new Disarm(mode, true).equals(cluster.status().disarm));
+        assertThat(Stream.of("n1", "n2", "n3").map(cluster::node)).noneMatch(FakeNode::isArmed);
+    }
+
+    @Test
+    void aRestartWhileDisarmedEndsWithoutArming() {
+        runGuestOn("n3");
+        disarm("ignore");
+        cluster.node("n3").stop(ExitReason.RESTART);
+        assertThat(cluster.runUntil(() -> !cluster.node("n3").hasDaemons())).isLessThan(20);
+        assertThat(cluster.node("n3").isArmed()).isFalse();
+    }
+
+    @Test
+    void disarmingEndsDuringAFencing() {
+        runGuestOn("n3");
+        cluster.node("n3").powerOff();
+        cluster.runUntil(() -> cluster.stateOf(VM) == ServiceState.FENCE);
+        disarm("freeze");
+    }
+
+    @Test
+    void disarmingReleasesANodeThatIsStuckInMaintenance() {
+        cluster.write(SectionFormat.RULES.path(), "node-affinity: pin\n\tnodes n3\n\tresources vm:100\n\tstrict\n");
+        runGuestOn("n3");
+        cluster.store().queueCommand("enable-node-maintenance n3");
+        cluster.run(40);
+        disarm("ignore");
+    }
+
+    @Test
+    void aNodeThatLosesQuorumWhileItShutsDownIsNotReset() {
+        runGuestOn("n3");
+        cluster.node("n3").stop(ExitReason.SHUTDOWN);
+        cluster.node("n3").connected = false;
+        cluster.runUntil(() -> !cluster.node("n3").hasDaemons());
+        assertThat(cluster.node("n3").resets).isZero();
+    }
+
+    @Test
+    void aShutdownRightAfterAMigrationIsNoFailedStop() {
+        runGuestOn("n3");
+        cluster.store().queueCommand("migrate " + VM + " n2");
+        cluster.runUntil(() -> cluster.runningOn(VM).contains("n2"));
+        cluster.node("n3").stop(ExitReason.SHUTDOWN);
+        cluster.runUntil(() -> !cluster.node("n3").hasDaemons());
+        assertThat(cluster.log).anyMatch(line -> line.endsWith("n3 The LRM has closed its watchdog."));
+    }
+
+    @Test
+    void anLrmThatIsStartedAfterACrashDoesNotCancelTheTakeover() {
+        runGuestOn("n3");
+        cluster.node("n3").killDaemons();
+        cluster.node("n3").startDaemons();
+        assertThat(awaitAwayFrom(VM, "n3")).isLessThan(150);
+    }
+
+    @Test
+    void aDamagedFileOfConfirmationsBlocksNoRecovery() {
+        runGuestOn("n3");
+        cluster.write(PveStore.CONFIRMATIONS, "{");
+        cluster.node("n3").powerOff();
+        assertThat(awaitAwayFrom(VM, "n3")).isLessThan(150);
     }
 
     @Test

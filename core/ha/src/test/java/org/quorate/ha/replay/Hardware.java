@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.ha.HaException;
+import org.quorate.ha.Keyword;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.lrm.ExitReason;
 
@@ -44,6 +45,9 @@ final class Hardware {
             this.description = description;
             powered = description.path("power").asText().equals("on");
             connected = description.path("network").asText().equals("on");
+            goingDown = Keyword.find(
+                            ExitReason.class, description.path("shutdown").asText())
+                    .orElse(null);
             version = description.path("pve-manager-version").asText("9.0.0~2");
             description.path("cfs").forEachEntry((part, works) -> {
                 if (!works.asBoolean()) {
@@ -115,7 +119,11 @@ final class Hardware {
         SortedMap<String, String> texts = new TreeMap<>();
         object.forEachEntry((key, value) -> {
             if (!value.isNull()) {
-                texts.put(key, value.isBoolean() ? String.valueOf(value.asInt()) : value.asText());
+                texts.put(
+                        key,
+                        value.isBoolean()
+                                ? String.valueOf(value.asInt())
+                                : value.isNumber() ? value.decimalValue().toPlainString() : value.asText());
             }
         });
         return texts;

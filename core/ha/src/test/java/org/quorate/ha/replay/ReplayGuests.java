@@ -93,6 +93,7 @@ record ReplayGuests(Hardware hardware, Hardware.Machine machine, HaLog log) impl
         hardware.service(sid).put("node", target);
         log.info("service " + sid + " - end " + task + " to node '" + target + "'");
         machine.running.remove(sid);
+        hardware.machine(target).running.remove(sid);
         return true;
     }
 

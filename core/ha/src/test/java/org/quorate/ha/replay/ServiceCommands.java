@@ -16,7 +16,8 @@ final class ServiceCommands {
         switch (action) {
             case "started", "stopped", "disabled", "ignored" ->
                 hardware.service(sid).put("state", action);
-            case "migrate", "relocate", "stop" ->
+            case "stop" -> hardware.commands.add("stop " + sid + " " + argument(arguments, 0, "0"));
+            case "migrate", "relocate" ->
                 hardware.commands.add(action + " " + sid + " " + argument(arguments, 0, null));
             case "manual-migrate" -> hardware.service(sid).put("node", argument(arguments, 0, null));
             case "lock" -> hardware.service(sid).put("lock", argument(arguments, 0, "backup"));
