@@ -65,10 +65,7 @@ final class ConfiguredVotes {
     VoteStatus judge(Collection<Integer> members, VoteInfo reported) {
         long configured = 0;
         long present = 0;
-        List<String> nodes = keys.keySet().stream()
-                .filter(key -> key.startsWith(NODE) && key.endsWith(".nodeid"))
-                .map(key -> key.substring(0, key.length() - "nodeid".length()))
-                .toList();
+        List<String> nodes = nodePrefixes();
         if (nodes.isEmpty()) {
             throw new HaException("corosync.conf lists no node with a nodeid");
         }
@@ -89,6 +86,21 @@ final class ConfiguredVotes {
         boolean isLowered = 2 * (reported.quorum() - surplus) <= configured;
         return new VoteStatus(
                 configured, Math.min(present, reported.totalVotes()), relaxation(reported.flags(), isLowered));
+    }
+
+    /** Returns whether the node list has all of these ids. */
+    boolean listsAll(Collection<Integer> members) {
+        return nodePrefixes().stream()
+                .map(node -> (int) number(node + "nodeid", 0))
+                .toList()
+                .containsAll(members);
+    }
+
+    private List<String> nodePrefixes() {
+        return keys.keySet().stream()
+                .filter(key -> key.startsWith(NODE) && key.endsWith(".nodeid"))
+                .map(key -> key.substring(0, key.length() - "nodeid".length()))
+                .toList();
     }
 
     /** An option counts if it is in the file or in force, because the two differ until corosync has restarted. */

@@ -23,17 +23,36 @@ final class VoteQuery {
      */
     static VoteStatus run(Supplier<Cluster> connector, Optional<String> corosyncConf) {
         try (Cluster cluster = connector.get()) {
-            ConfiguredVotes configured =
-                    corosyncConf.map(ConfiguredVotes::parse).orElseGet(() -> inForce(cluster));
             List<Integer> members = cluster.quorum().nodes();
             VoteInfo reported = cluster.votes().local();
             if (!members.equals(cluster.quorum().nodes())) {
                 throw new HaException("the membership is changing");
             }
-            return configured.judge(members, reported);
+            return judge(corosyncConf, () -> inForce(cluster), members, reported);
         } catch (ClusterException e) {
             throw new HaException("corosync did not answer - " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * Prefers the cluster's file, because a node's own copy may have been edited to regain quorum. A mistake in that file
+     * reaches all nodes at once and must not reset them, so the configuration in force then decides.
+     */
+    static VoteStatus judge(
+            Optional<String> corosyncConf,
+            Supplier<ConfiguredVotes> inForce,
+            List<Integer> members,
+            VoteInfo reported) {
+        Optional<VoteStatus> byFile;
+        try {
+            byFile = corosyncConf
+                    .map(ConfiguredVotes::parse)
+                    .filter(file -> file.listsAll(members))
+                    .map(file -> file.judge(members, reported));
+        } catch (HaException invalid) {
+            byFile = Optional.empty();
+        }
+        return byFile.orElseGet(() -> inForce.get().judge(members, reported));
     }
 
     private static ConfiguredVotes inForce(Cluster cluster) {

@@ -7,6 +7,7 @@ import static org.quorate.ha.status.QuorumRelaxation.NONE;
 import static org.quorate.ha.status.QuorumRelaxation.TWO_NODE;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.client.VoteInfo;
@@ -43,6 +44,20 @@ class ConfiguredVotesTest {
                 .isEqualTo(new VoteStatus(2, 2, TWO_NODE));
         assertThat(cluster("", 1, 1, 1).judge(List.of(1, 2), reported(2, 2, VoteInfo.Flag.LAST_MAN_STANDING)))
                 .isEqualTo(new VoteStatus(3, 2, LAST_MAN_STANDING));
+    }
+
+    @Test
+    void theConfigurationInForceDecidesOnlyIfTheClustersFileHasAMistake() {
+        String file = "nodelist {\nnode {\nnodeid: 1\n}\nnode {\nnodeid: 2\n}\n}\n";
+        List<String> mistakes = List.of("", file + "}", file.replace("2", "two"), file.replace("1", "11"));
+        for (String mistake : mistakes) {
+            assertThat(judgeSingleNode(mistake)).isEqualTo(new VoteStatus(1, 1, NONE));
+        }
+        assertThat(judgeSingleNode(file)).isEqualTo(new VoteStatus(2, 1, LOWERED_EXPECTED_VOTES));
+    }
+
+    private static VoteStatus judgeSingleNode(String file) {
+        return VoteQuery.judge(Optional.of(file), () -> cluster("", 1), List.of(1), reported(1, 1));
     }
 
     @Test
