@@ -61,6 +61,10 @@ final class ServiceSteps {
         if (entry.custody == Custody.UNKNOWN && (result.isPresent() || entry.running)) {
             round.setCustody(entry, Custody.LRM);
         }
+        if (hasLeftUnreported()) {
+            followGuest();
+            return;
+        }
         switch (entry.state) {
             case REQUEST_START -> requestStart();
             case REQUEST_STOP -> requestStop();
@@ -78,6 +82,18 @@ final class ServiceSteps {
         if (settled && round.reports.modeOf(entry.node) == LrmMode.RESTART) {
             round.change(sid, entry, ServiceState.FREEZE);
         }
+    }
+
+    /** A migration can end without its result, if the LRM dies just then. Proxmox puts the guest into the error state for that. */
+    private boolean hasLeftUnreported() {
+        String home = round.resource(sid).home();
+        boolean working =
+                entry.state.isMove() || entry.state == ServiceState.STARTED || entry.state == ServiceState.REQUEST_STOP;
+        return round.env.isSafe()
+                && working
+                && result.orElse(JobResult.SUCCESS) != JobResult.SUCCESS
+                && home != null
+                && !home.equals(entry.node);
     }
 
     private void fenceIfLost() {
@@ -377,7 +393,7 @@ final class ServiceSteps {
     }
 
     /**
-     * Handles a guest whose file has left the fenced node, because a migration or an earlier recovery got that far. It may run on its new
+     * Handles a guest whose file has left its node, because a migration or an earlier recovery got that far. It may run on its new
      * node, so it stays there. Proxmox fails the whole round instead, again and again.
      */
     private void followGuest() {

@@ -15,6 +15,7 @@ import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.StrayReport;
 
 /** Finds out what runs on this node, and keeps units from running anywhere but where the master wants them. */
 final class LocalServices {
@@ -22,6 +23,7 @@ final class LocalServices {
     private final ResourceDriver driver;
     private final JobQueue queue;
     private SortedMap<String, Boolean> probes = new TreeMap<>();
+    private StrayReport strays = StrayReport.NONE;
 
     LocalServices(HaEnvironment env, ResourceDriver driver, JobQueue queue) {
         this.env = env;
@@ -29,9 +31,14 @@ final class LocalServices {
         this.queue = queue;
     }
 
-    /** Returns the answers to the master's probes, as of the last {@link #confineUnits}. */
+    /** Returns the answers to the master's probes, as of the last {@link #confine}. */
     SortedMap<String, Boolean> probes() {
         return probes;
+    }
+
+    /** Returns the services that belong elsewhere but run here, as of the last {@link #confine}. */
+    StrayReport strays() {
+        return strays;
     }
 
     /**
@@ -43,7 +50,9 @@ final class LocalServices {
         SortedSet<String> running = new TreeSet<>(queue.busyServices());
         List<String> asked = new ArrayList<>();
         env.store().readManagerStatus().services.forEach((sid, entry) -> {
-            if (entry.node.equals(env.node()) || env.node().equals(entry.target)) {
+            if (entry.node.equals(env.node())
+                    || env.node().equals(entry.target)
+                    || strays.sids().contains(sid)) {
                 // A guest whose type has no driver here may have been started by Proxmox's tools.
                 (driver.supports(ServiceIds.type(sid)) ? asked : running).add(sid);
             }
@@ -55,45 +64,61 @@ final class LocalServices {
     }
 
     /**
-     * Blocks the managed units, answers the probes, and queues a stop for each unit that runs here although it belongs elsewhere.
+     * Blocks the managed units, answers the probes, and looks for services that run here although they belong elsewhere.
      *
      * @return whether any resource is configured
      * @throws HaException if the configuration cannot be read or the driver fails
      */
-    boolean confineUnits(ManagerStatus status) {
+    boolean confine(ManagerStatus status) {
         probes = new TreeMap<>();
         Collection<Resource> resources = env.store().readResources().bySid().values();
-        if (!driver.supports(ServiceIds.UNIT_TYPE)) {
-            return !resources.isEmpty();
-        }
+        boolean suspended = status.disarm != null && status.disarm.ignoresServices();
         SortedSet<String> units = new TreeSet<>();
-        if (status.disarm == null || !status.disarm.ignoresServices()) {
-            resources.stream()
-                    .filter(Resource::isManaged)
-                    .map(Resource::sid)
-                    .filter(ServiceIds::isUnit)
-                    .forEach(units::add);
-        }
-        driver.block(units);
         SortedMap<String, ServiceEntry> foreign = new TreeMap<>();
-        for (String sid : units) {
-            ServiceEntry entry = status.services.get(sid);
-            if (entry != null && (entry.custody == Custody.PROBING || !entry.node.equals(env.node()))) {
-                foreign.put(sid, entry);
+        for (Resource resource : resources) {
+            String sid = resource.sid();
+            if (!suspended && resource.isManaged() && driver.supports(ServiceIds.type(sid))) {
+                if (ServiceIds.isUnit(sid)) {
+                    units.add(sid);
+                }
+                ServiceEntry entry = status.services.get(sid);
+                if (entry != null && isForeign(resource, entry)) {
+                    foreign.put(sid, entry);
+                }
             }
         }
+        if (driver.supports(ServiceIds.UNIT_TYPE)) {
+            driver.block(units);
+        }
+        examine(foreign);
+        return !resources.isEmpty();
+    }
+
+    private boolean isForeign(Resource resource, ServiceEntry entry) {
+        boolean arriving = env.node().equals(resource.home())
+                || (env.node().equals(entry.target) && !ServiceIds.isUnit(resource.sid()));
+        return entry.custody == Custody.PROBING || !(entry.node.equals(env.node()) || arriving);
+    }
+
+    private void examine(SortedMap<String, ServiceEntry> foreign) {
         Set<String> running = foreign.isEmpty() ? Set.of() : driver.running(foreign.keySet());
+        SortedSet<String> found = new TreeSet<>();
         foreign.forEach((sid, entry) -> {
             boolean busy = queue.busyServices().contains(sid);
             if (entry.custody == Custody.PROBING) {
                 if (!busy) {
                     probes.put(entry.uid, running.contains(sid));
                 }
-            } else if (running.contains(sid) && !busy) {
-                env.log().warn("service '" + sid + "' runs here, but belongs to node '" + entry.node + "'");
-                queue.add(Job.stop(sid));
+            } else if (busy || running.contains(sid)) {
+                found.add(sid);
+                // A guest may have begun to migrate here since the status was read, so it is stopped only at the second
+                // look.
+                if (!busy && (ServiceIds.isUnit(sid) || strays.sids().contains(sid))) {
+                    env.log().warn("service '" + sid + "' runs here, but belongs to node '" + entry.node + "'");
+                    queue.add(Job.stop(sid));
+                }
             }
         });
-        return !resources.isEmpty();
+        strays = new StrayReport(env.clock().monotonicMillis(), found);
     }
 }

@@ -15,6 +15,7 @@ import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.LrmState;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ServiceState;
 
 /**
  * The local resource manager, which starts, stops and moves the services of one node while it holds that node's agent lock (spec 75 §7).
@@ -30,6 +31,7 @@ public final class Lrm {
     private final JobQueue queue;
     private final LocalServices services;
     private final PartitionAuthority authority;
+    private final RejoinGate gate;
     private final Guard guard;
     private ManagerStatus status = new ManagerStatus();
     private LrmState state = LrmState.WAIT_FOR_AGENT_LOCK;
@@ -49,6 +51,7 @@ public final class Lrm {
         queue = new JobQueue(env, driver, workers);
         services = new LocalServices(env, driver, queue);
         authority = new PartitionAuthority(env);
+        gate = new RejoinGate(env, authority);
         guard = env.isSafe()
                 ? new SafeGuard(env, authority, services, this::statusWith)
                 : new ProxmoxGuard(env, this::statusWith);
@@ -117,7 +120,7 @@ public final class Lrm {
         boolean current = read();
         if (env.isSafe()) {
             authority.notePresentNodes();
-            confineUnits(refreshed && current);
+            confine(refreshed && current);
         }
         changeState();
         switch (state) {
@@ -165,14 +168,15 @@ public final class Lrm {
         }
     }
 
-    private void confineUnits(boolean filesAreCurrent) {
+    private void confine(boolean filesAreCurrent) {
         needed = true;
         try {
             if (filesAreCurrent && env.view().isQuorate()) {
-                needed = services.confineUnits(status);
+                needed = services.confine(status);
+                gate.update();
             }
         } catch (HaException failure) {
-            log.error("unable to check the managed units - " + failure.getMessage());
+            log.error("unable to check the managed services - " + failure.getMessage());
         }
     }
 
@@ -191,7 +195,13 @@ public final class Lrm {
                 return false;
             }
             env.view().refresh();
-            return queue.run(status, job -> guard.permits(job, status));
+            if (env.view().isQuorate()) {
+                gate.update();
+            }
+            return queue.run(
+                    status,
+                    job -> guard.permits(job, status)
+                            && (job.state() != ServiceState.STARTED || gate.admits(job.sid())));
         } catch (HaException failure) {
             log.error("got unexpected error - " + failure.getMessage());
             return false;
@@ -347,6 +357,7 @@ public final class Lrm {
     }
 
     private void workWithoutLock() {
+        boolean done = env.isSafe() && runQueue();
         if (env.isSafe()) {
             write();
         }
@@ -355,7 +366,7 @@ public final class Lrm {
         }
         // When a whole cluster shuts down, the slowest node loses quorum. It needs no reset if it can stop its services
         // in time.
-        boolean stopped = env.isSafe() && stopsServices && runQueue() && !queue.hasFailedStop();
+        boolean stopped = stopsServices && done && !queue.hasFailedStop();
         if ((stopped || activeServices() == 0) && guard.abandon()) {
             ended = true;
             return;

@@ -150,7 +150,8 @@ final class SafeGuard implements Guard {
         }
         promisedReset |= state == GuardState.ARMED;
         SortedSet<String> running = state == GuardState.RELEASED ? services.mayRun() : new TreeSet<>();
-        GuardReport report = new GuardReport(state, open || env.watchdog().isAvailable(), running, services.probes());
+        GuardReport report = new GuardReport(
+                state, open || env.watchdog().isAvailable(), running, services.probes(), services.strays());
         require(
                 hasWritten || running.isEmpty() || !isResetPending(),
                 "the previous LRM died with its watchdog open, so the node is about to be reset");

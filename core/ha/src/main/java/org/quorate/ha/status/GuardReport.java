@@ -11,4 +11,14 @@ import java.util.SortedSet;
  * @param probes for the uid of each entry that is being probed, whether its unit runs here; the unit is blocked on this node
  */
 public record GuardReport(
-        GuardState state, boolean hasWatchdog, SortedSet<String> running, SortedMap<String, Boolean> probes) {}
+        GuardState state,
+        boolean hasWatchdog,
+        SortedSet<String> running,
+        SortedMap<String, Boolean> probes,
+        StrayReport strays) {
+    /** Creates the report of a node on which no foreign service runs. */
+    public GuardReport(
+            GuardState state, boolean hasWatchdog, SortedSet<String> running, SortedMap<String, Boolean> probes) {
+        this(state, hasWatchdog, running, probes, StrayReport.NONE);
+    }
+}

@@ -41,7 +41,11 @@ public final class LrmStatusJson {
         // A state of a later release must prove nothing, and this is the one state that proves nothing.
         GuardState state = Json.keyword(GuardState.class, json.path("guard")).orElse(GuardState.ARMED_WITHOUT_MAJORITY);
         return new GuardReport(
-                state, json.path("watchdog").asInt() != 0, new TreeSet<>(Json.texts(json.path("running"))), probes);
+                state,
+                json.path("watchdog").asInt() != 0,
+                new TreeSet<>(Json.texts(json.path("running"))),
+                probes,
+                new StrayReport(json.path("check").asLong(), new TreeSet<>(Json.texts(json.path("strays")))));
     }
 
     /** Returns the content of the file, in one line. */
@@ -63,6 +67,8 @@ public final class LrmStatusJson {
                     .put("guard", guard.state().word())
                     .put("watchdog", guard.hasWatchdog() ? 1 : 0);
             Json.putTexts(report, "running", guard.running());
+            report.put("check", guard.strays().check());
+            Json.putTexts(report, "strays", guard.strays().sids());
             guard.probes()
                     .forEach((uid, runs) -> report.withObjectProperty("probes").put(uid, runs ? 1 : 0));
         }

@@ -1,0 +1,105 @@
+package org.quorate.ha.lrm;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.ha.HaTimes;
+import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.StrayReport;
+
+/**
+ * Holds starts back while the files may have been rolled back. When a node that was confirmed off rejoins, its version of {@code /etc/pve}
+ * can win, and then gives it services that were recovered meanwhile. So after its own start, and after a time without a majority, an LRM
+ * waits until each other LRM has compared the present files with what it runs.
+ */
+final class RejoinGate {
+    /** The first check that is seen may have been made before the files were merged. The one after it was not. */
+    private static final int CHECKS = 2;
+
+    private static final class Peer {
+        final long sinceMillis;
+        long lastCheck;
+        int checks;
+
+        Peer(long sinceMillis, long lastCheck) {
+            this.sinceMillis = sinceMillis;
+            this.lastCheck = lastCheck;
+        }
+    }
+
+    private final HaEnvironment env;
+    private final PartitionAuthority authority;
+    private final SortedMap<String, Peer> awaited = new TreeMap<>();
+    private final SortedMap<String, String> strays = new TreeMap<>();
+    private Set<String> present = Set.of();
+    private boolean suspicious = true;
+    private boolean known;
+
+    RejoinGate(HaEnvironment env, PartitionAuthority authority) {
+        this.env = env;
+        this.authority = authority;
+    }
+
+    /** Returns whether the service may be started here. */
+    boolean admits(String sid) {
+        return known && awaited.isEmpty() && !strays.containsKey(sid);
+    }
+
+    /**
+     * Looks at the other nodes. The LRM calls this in each round in which it has quorum, and before it begins jobs.
+     *
+     * @throws HaException if a file or the votes cannot be read; nothing is admitted then
+     */
+    void update() {
+        known = false;
+        SortedSet<String> now = new TreeSet<>(env.view().members().keySet());
+        now.removeIf(node -> node.equals(env.node()) || !env.view().members().getOrDefault(node, false));
+        boolean exclusive = env.view().votes().isExclusive();
+        if (suspicious && !present.containsAll(now)) {
+            for (String node : now) {
+                report(node)
+                        .ifPresent(
+                                report -> awaited.put(node, new Peer(env.clock().monotonicMillis(), report.check())));
+            }
+        }
+        present = now;
+        SortedSet<String> watched = new TreeSet<>(awaited.keySet());
+        watched.addAll(strays.values());
+        watched.forEach(this::watch);
+        suspicious = !exclusive || !awaited.isEmpty();
+        known = true;
+    }
+
+    private Optional<StrayReport> report(String node) {
+        return Optional.ofNullable(env.store().readLrmStatus(node).guard()).map(GuardReport::strays);
+    }
+
+    private void watch(String node) {
+        boolean off = !env.view().members().containsKey(node) || authority.isConfirmedOff(node);
+        StrayReport report = off ? StrayReport.NONE : report(node).orElse(StrayReport.NONE);
+        strays.entrySet()
+                .removeIf(
+                        stray -> stray.getValue().equals(node) && !report.sids().contains(stray.getKey()));
+        for (String sid : report.sids()) {
+            if (strays.put(sid, node) == null) {
+                env.log().warn("service '" + sid + "' is not started here while it runs on node '" + node + "'");
+            }
+        }
+        Peer peer = awaited.get(node);
+        if (peer != null) {
+            peer.checks += report.check() == peer.lastCheck ? 0 : 1;
+            peer.lastCheck = report.check();
+            // An LRM that ran services and has been silent for this long was reset, unless it does without a majority.
+            boolean silent = env.clock().monotonicMillis() - peer.sinceMillis > HaTimes.RESET_BOUND
+                    && (present.contains(node) || env.view().votes().isExclusive());
+            if (off || peer.checks >= CHECKS || silent) {
+                awaited.remove(node);
+            }
+        }
+    }
+}
