@@ -112,6 +112,7 @@ final class RealClusterEnvironment implements ScriptEnvironment {
             case ScenarioAction.DiskFault ignored -> throw refused(action);
             case ScenarioAction.FileSystemAction ignored -> throw refused(action);
             case ScenarioAction.QdeviceAction ignored -> throw refused(action);
+            case ScenarioAction.HaAction ignored -> throw refused(action);
             case ScenarioAction.Repair ignored -> throw refused(action);
             case ScenarioAction.Capture ignored -> throw refused(action);
             case ScenarioAction.Replay ignored -> throw refused(action);
