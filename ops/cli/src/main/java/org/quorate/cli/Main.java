@@ -3,6 +3,7 @@ package org.quorate.cli;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -26,6 +27,8 @@ import org.quorate.cli.local.ExecCommand;
 import org.quorate.cli.local.LocalNodeCommands;
 import org.quorate.cli.local.PartitionCommands;
 import org.quorate.cli.local.UpCommand;
+import org.quorate.cli.playground.LocalHaNode;
+import org.quorate.cli.playground.LocalHaProcess;
 import org.quorate.cli.pvecm.PvecmHelp;
 import org.quorate.cli.pvesh.Pvesh;
 import org.quorate.cli.recording.RecordCommand;
@@ -164,6 +167,7 @@ public final class Main implements Runnable, ToolCatalog {
                     new KeygenTool(new DaemonTargetOptions().toolEnvironment()).run(words.subList(1, words.size()));
                 case "pvesh" -> Pvesh.runHere(words.subList(1, words.size()));
                 case "ha-manager" -> HaTarget.runHere(words.subList(1, words.size()));
+                case LocalHaProcess.COMMAND -> runLocalHaNode(words.subList(1, words.size()));
                 case "version", "--version" -> {
                     System.out.println(ProductVersion.withName());
                     yield ExitCode.OK;
@@ -175,6 +179,17 @@ public final class Main implements Runnable, ToolCatalog {
             };
         } catch (CommandFailure failure) {
             return report(System.err, failure);
+        }
+    }
+
+    private static int runLocalHaNode(List<String> arguments) throws CommandFailure {
+        try {
+            return LocalHaNode.run(arguments) ? ExitCode.OK : ExitCode.ERROR;
+        } catch (IOException failed) {
+            throw new CommandFailure(String.valueOf(failed.getMessage()));
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            return ExitCode.ERROR;
         }
     }
 

@@ -15,8 +15,11 @@ final class LocalClusterShutdown {
 
     private LocalClusterShutdown() {}
 
-    /** Stops all processes, pmxcfs first, and returns the number of nodes that were running. */
+    /** Stops all processes from the top of the stack down, and returns the number of nodes that were running. */
     static int of(LocalClusterDirectory directory) throws CommandFailure, InterruptedException {
+        for (LocalClusterDaemon node : directory.nodes()) {
+            LocalHaCluster.kill(node);
+        }
         for (LocalClusterDaemon node : directory.nodes()) {
             node.files().processes().forEach(ProcessHandle::destroy);
         }

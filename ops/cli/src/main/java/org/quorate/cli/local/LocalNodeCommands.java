@@ -42,13 +42,11 @@ public final class LocalNodeCommands {
         public Integer call() throws CommandFailure, InterruptedException {
             LocalClusterDaemon node = LocalClusterOption.node(local.playground(), id);
             if (node.process().isPresent()) {
-                if (!node.files().wasStarted() || node.files().process().isPresent()) {
-                    throw new CommandFailure(ExitCode.ALREADY_UP, node.name() + " is already running");
-                }
-                System.out.println("pmxcfs of " + node.name() + " started, process "
-                        + local.startPmxcfs(node).pid());
+                startMissingProcesses(node);
                 return ExitCode.OK;
             }
+            // The daemon alone may have been killed, and a node that boots runs no service.
+            LocalHaCluster.kill(node);
             Process started = local.start(node);
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             while (System.nanoTime() < deadline) {
@@ -62,6 +60,10 @@ public final class LocalNodeCommands {
                     if (node.files().wasStarted()) {
                         ProcessHandle _ = local.startPmxcfs(node);
                     }
+                    if (node.ha().wasStarted()) {
+                        ProcessHandle _ = local.startHa(node);
+                        LocalHaCluster.awaitFiles(node);
+                    }
                     return ExitCode.OK;
                 } catch (ClusterAccessException notYet) {
                     TimeUnit.MILLISECONDS.sleep(50);
@@ -69,6 +71,23 @@ public final class LocalNodeCommands {
             }
             throw new CommandFailure(
                     ExitCode.TIMEOUT, node.name() + " does not answer yet; see " + local.command("logs " + id));
+        }
+
+        private void startMissingProcesses(LocalClusterDaemon node) throws CommandFailure {
+            boolean lacksFiles =
+                    node.files().wasStarted() && node.files().process().isEmpty();
+            boolean lacksHa = node.ha().wasStarted() && node.ha().process().isEmpty();
+            if (!lacksFiles && !lacksHa) {
+                throw new CommandFailure(ExitCode.ALREADY_UP, node.name() + " is already running");
+            }
+            if (lacksFiles) {
+                System.out.println("pmxcfs of " + node.name() + " started, process "
+                        + local.startPmxcfs(node).pid());
+            }
+            if (lacksHa) {
+                System.out.println("the HA manager of " + node.name() + " started, process "
+                        + local.startHa(node).pid());
+            }
         }
     }
 
@@ -88,12 +107,24 @@ public final class LocalNodeCommands {
             LocalClusterDirectory directory = local.playground();
             LocalClusterDaemon node = LocalClusterOption.node(directory, id);
             LocalClusterSnapshot before = LocalClusterSnapshot.of(directory);
-            end(node, local.daemon(node));
-            membershipWait.show(directory, before, now -> now.isWithout(id));
+            ServiceMoveWaiter moves = new ServiceMoveWaiter(local, directory);
+            LocalHaCluster ha = new LocalHaCluster(directory);
+            end(node, local.daemon(node), ha);
+            if (membershipWait.show(directory, before, now -> now.isWithout(id)) && ha.isEnabled()) {
+                if (confirmsOff() && ha.confirmOff(node)) {
+                    moves.print(
+                            node.name() + " is confirmed off and its locks are freed, because this command killed it.");
+                }
+                moves.show(node);
+            }
             return ExitCode.OK;
         }
 
-        abstract void end(LocalClusterDaemon node, ProcessHandle daemon) throws CommandFailure, InterruptedException;
+        /** Returns whether the command tells the HA manager that the node is off, which the node had no time to do. */
+        abstract boolean confirmsOff();
+
+        abstract void end(LocalClusterDaemon node, ProcessHandle daemon, LocalHaCluster ha)
+                throws CommandFailure, InterruptedException;
     }
 
     /** {@code quorate stop N}. */
@@ -104,9 +135,17 @@ public final class LocalNodeCommands {
                             + " For a real node, use 'systemctl stop corosync'.")
     public static final class Stop extends StopOrKillCommand {
         @Override
-        void end(LocalClusterDaemon node, ProcessHandle daemon) throws CommandFailure, InterruptedException {
+        boolean confirmsOff() {
+            return false;
+        }
+
+        @Override
+        void end(LocalClusterDaemon node, ProcessHandle daemon, LocalHaCluster ha)
+                throws CommandFailure, InterruptedException {
+            ha.shutDown(node);
             LocalClusterOption.stopPmxcfs(node, true, STOP_PATIENCE);
-            if (!LocalClusterDaemon.stop(daemon, STOP_PATIENCE)) {
+            // Without quorum, the node's watchdog may have ended the daemon by now.
+            if (!LocalClusterDaemon.stop(daemon, STOP_PATIENCE) && daemon.isAlive()) {
                 throw new CommandFailure(
                         ExitCode.TIMEOUT,
                         node.name() + " has not stopped after " + STOP_PATIENCE.toSeconds() + " s; kill it with "
@@ -120,10 +159,18 @@ public final class LocalNodeCommands {
     @Command(
             name = "kill",
             description = "Kill a node of the local test cluster (SIGKILL) to simulate a crash."
+                    + " After 'quorate up --ha', show its services move to other nodes."
                     + " For a real node, use 'systemctl stop corosync' instead.")
     public static final class Kill extends StopOrKillCommand {
         @Override
-        void end(LocalClusterDaemon node, ProcessHandle daemon) throws CommandFailure, InterruptedException {
+        boolean confirmsOff() {
+            return true;
+        }
+
+        @Override
+        void end(LocalClusterDaemon node, ProcessHandle daemon, LocalHaCluster ha)
+                throws CommandFailure, InterruptedException {
+            LocalHaCluster.kill(node);
             LocalClusterOption.stopPmxcfs(node, false, STOP_PATIENCE);
             if (!LocalClusterDaemon.kill(daemon, STOP_PATIENCE)) {
                 throw new CommandFailure(node.name() + " could not be killed");
@@ -174,7 +221,10 @@ public final class LocalNodeCommands {
         @Override
         public Integer call() throws CommandFailure {
             LocalClusterDaemon node = LocalClusterOption.node(local.playground(), id);
-            for (Path file : List.of(node.output(), node.log())) {
+            List<Path> files = node.ha().wasStarted()
+                    ? List.of(node.output(), node.log(), node.ha().log())
+                    : List.of(node.output(), node.log());
+            for (Path file : files) {
                 try {
                     System.out.write(Files.readAllBytes(file));
                 } catch (IOException none) {

@@ -14,7 +14,10 @@ import picocli.CommandLine.Option;
 final class MembershipChangeWaiter {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    @Option(names = "--no-wait", description = "Return immediately, without waiting up to 30 s for the new membership.")
+    @Option(
+            names = "--no-wait",
+            description =
+                    "Return immediately, without waiting up to 30 s for the new membership, or for HA services to move.")
     private boolean noWait;
 
     /**
@@ -22,12 +25,13 @@ final class MembershipChangeWaiter {
      *
      * @param before the state before the command
      * @param end whether a state is the expected final one
+     * @return whether that state was reached, which is never the case with {@code --no-wait}
      */
-    void show(LocalClusterDirectory directory, LocalClusterSnapshot before, Predicate<LocalClusterSnapshot> end)
+    boolean show(LocalClusterDirectory directory, LocalClusterSnapshot before, Predicate<LocalClusterSnapshot> end)
             throws InterruptedException {
         System.out.flush();
         if (noWait) {
-            return;
+            return false;
         }
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         LocalClusterSnapshot now = LocalClusterSnapshot.of(directory);
@@ -35,12 +39,13 @@ final class MembershipChangeWaiter {
             if (System.nanoTime() - deadline > 0) {
                 System.err.println("quorate: after " + PATIENCE.toSeconds() + " s the nodes have not settled:");
                 System.err.print(now.table());
-                return;
+                return false;
             }
             TimeUnit.MILLISECONDS.sleep(100);
             now = LocalClusterSnapshot.of(directory);
         }
         // The command has already printed which node it stopped.
         now.sinceWithoutStops(before).forEach(System.out::println);
+        return true;
     }
 }

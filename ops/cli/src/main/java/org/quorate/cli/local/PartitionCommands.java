@@ -47,6 +47,7 @@ public final class PartitionCommands {
             LocalClusterDirectory directory = local.playground();
             Map<Integer, Integer> groupOf = parse(groups, directory.nodes().size());
             LocalClusterSnapshot before = LocalClusterSnapshot.of(directory);
+            ServiceMoveWaiter moves = new ServiceMoveWaiter(local, directory);
             for (LocalClusterDaemon node : running(local, directory)) {
                 List<Integer> cut = new ArrayList<>();
                 for (Map.Entry<Integer, Integer> other : groupOf.entrySet()) {
@@ -57,7 +58,9 @@ public final class PartitionCommands {
                 block(node, cut.stream().mapToInt(Integer::intValue).toArray());
             }
             System.out.println("partitioned: " + groups + " (simulated; " + local.command("heal") + " ends it)");
-            membershipWait.show(directory, before, now -> now.isGrouped(id -> groupOf.getOrDefault(id, -1)));
+            if (membershipWait.show(directory, before, now -> now.isGrouped(id -> groupOf.getOrDefault(id, -1)))) {
+                moves.show();
+            }
             return ExitCode.OK;
         }
 
@@ -107,11 +110,14 @@ public final class PartitionCommands {
         public Integer call() throws CommandFailure, InterruptedException {
             LocalClusterDirectory directory = local.playground();
             LocalClusterSnapshot before = LocalClusterSnapshot.of(directory);
+            ServiceMoveWaiter moves = new ServiceMoveWaiter(local, directory);
             for (LocalClusterDaemon node : running(local, directory)) {
                 block(node, new int[0]);
             }
             System.out.println("healed");
-            membershipWait.show(directory, before, now -> now.isGrouped(_ -> 0));
+            if (membershipWait.show(directory, before, now -> now.isGrouped(_ -> 0))) {
+                moves.show();
+            }
             return ExitCode.OK;
         }
     }

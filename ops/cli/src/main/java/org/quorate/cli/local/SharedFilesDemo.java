@@ -40,8 +40,10 @@ final class SharedFilesDemo {
     /**
      * Starts pmxcfs and prints the demonstration. If a step is not possible on this machine, it prints why, and fails
      * only if the disk is full.
+     *
+     * @param withSteps whether to suggest commands that end the quorum; with HA, they would get the remaining node reset
      */
-    void show() throws CommandFailure, InterruptedException {
+    void show(boolean withSteps) throws CommandFailure, InterruptedException {
         if (!wanted) {
             return;
         }
@@ -57,6 +59,7 @@ final class SharedFilesDemo {
         try {
             awaitReady(started);
             writeAndRead(mounted);
+            System.out.print(withSteps ? stepsToTry(mounted) : "");
         } catch (IOException failed) {
             String message = "Shared files: " + failed.getMessage() + "; see "
                     + localClusterDirectory.nodes().getFirst().files().log();
@@ -110,7 +113,6 @@ final class SharedFilesDemo {
             System.out.println("  $ quorate fs cat --node " + last.id() + local.option() + " " + FILE);
         }
         System.out.println("  " + content);
-        System.out.print(stepsToTry(mounted));
     }
 
     /**

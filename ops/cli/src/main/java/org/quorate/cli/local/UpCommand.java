@@ -45,12 +45,25 @@ public final class UpCommand implements Callable<Integer> {
     @Option(names = "--no-files", description = "Do not start the cluster file system.")
     private boolean noFiles;
 
+    @Option(
+            names = "--ha",
+            description = "Also start the HA manager, with a faster clock and emulated watchdogs, and a sample service"
+                    + " that moves when its node is killed.")
+    private boolean ha;
+
     @Option(names = "--no-follow", description = "Return once there is quorum, also on a terminal.")
     private boolean noFollow;
 
     @Override
     public Integer call() throws CommandFailure, InterruptedException {
-        boolean isNew = local.openPlayground() == null;
+        LocalClusterDirectory existing = local.openPlayground();
+        boolean isNew = existing == null;
+        // A cluster that had HA keeps it.
+        ha |= existing != null && new LocalHaCluster(existing).isEnabled();
+        if (ha && noFiles) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--no-files is not possible with HA, whose manager needs the cluster file system");
+        }
         LocalClusterDirectory localClusterDirectory = playground();
         List<Process> started = new ArrayList<>();
         int status;
@@ -91,7 +104,10 @@ public final class UpCommand implements Callable<Integer> {
         int status =
                 LocalClusterOption.quorumStatus(localClusterDirectory.nodes().getFirst());
         System.out.println();
-        new SharedFilesDemo(local, localClusterDirectory, !noFiles).show();
+        new SharedFilesDemo(local, localClusterDirectory, !noFiles).show(!ha);
+        if (ha) {
+            new HaDemo(local, localClusterDirectory).show();
+        }
         System.out.print(new UpCommandHints(local, localClusterDirectory));
         return status;
     }

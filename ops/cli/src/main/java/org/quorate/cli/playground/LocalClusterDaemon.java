@@ -5,10 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.ControlClient;
 
@@ -19,6 +21,8 @@ public final class LocalClusterDaemon {
 
     /** The environment variable from which the launcher takes the process name. */
     static final String PROCESS_NAME = "QUORATE_PROCESS_NAME";
+
+    private static final Duration KILL_PATIENCE = Duration.ofSeconds(10);
 
     private final int id;
     private final Path directory;
@@ -67,6 +71,11 @@ public final class LocalClusterDaemon {
         return new LocalPmxcfsProcess(this, directory);
     }
 
+    /** Returns the node's HA daemons. */
+    public LocalHaProcess ha() {
+        return new LocalHaProcess(this);
+    }
+
     /** Returns the directory of the IPC sockets, which is the only place where corosync clients can find this node. */
     public Path clientSockets() {
         return directory.resolve(CLIENT_SOCKETS);
@@ -76,7 +85,7 @@ public final class LocalClusterDaemon {
         return directory.resolve("state");
     }
 
-    private Path pidFile() {
+    Path pidFile() {
         return directory.resolve("corosync.pid");
     }
 
@@ -112,6 +121,31 @@ public final class LocalClusterDaemon {
             return commandLine.contains(bytes);
         } catch (IOException gone) {
             return false;
+        }
+    }
+
+    /** Returns this user's processes whose command line has these arguments in a row. */
+    static List<ProcessHandle> processesWith(String... arguments) {
+        String text = "\0" + String.join("\0", arguments) + "\0";
+        return ProcessHandle.allProcesses()
+                .filter(process -> hasText(process.pid(), text)
+                        && UnixOwnerIds.userOf(Path.of("/proc/" + process.pid())) == UnixOwnerIds.user())
+                .toList();
+    }
+
+    /**
+     * Sends SIGKILL to the processes until the search finds none.
+     *
+     * @throws IOException if one is left after 10 s
+     */
+    static void killAll(Supplier<List<ProcessHandle>> search) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + KILL_PATIENCE.toNanos();
+        for (List<ProcessHandle> found = search.get(); !found.isEmpty(); found = search.get()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IOException("process " + found.getFirst().pid() + " could not be killed");
+            }
+            found.forEach(ProcessHandle::destroyForcibly);
+            TimeUnit.MILLISECONDS.sleep(20);
         }
     }
 

@@ -45,7 +45,7 @@ public final class LocalPmxcfsProcess {
         return directory.resolveSibling("pmxcfs.log");
     }
 
-    private Path pidFile() {
+    Path pidFile() {
         return directory.resolve("pid");
     }
 

@@ -7,11 +7,13 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
+import org.quorate.cli.playground.HaEventTail;
 import org.quorate.cli.playground.LocalClusterDaemon;
 import org.quorate.cli.playground.LocalClusterDirectory;
 import org.quorate.cli.playground.LocalClusterSnapshot;
@@ -170,6 +172,19 @@ public final class LocalClusterOption {
         }
     }
 
+    /** Starts the node's HA daemons, which wait for its pmxcfs by themselves. */
+    public ProcessHandle startHa(LocalClusterDaemon node) throws CommandFailure {
+        String launcher = System.getProperty("org.quorate.launcher");
+        if (launcher == null) {
+            throw new CommandFailure("the HA manager can only be started through the quorate launcher");
+        }
+        try {
+            return node.ha().start(Path.of(launcher)).toHandle();
+        } catch (IOException failed) {
+            throw new CommandFailure("cannot start the HA manager on " + node.name() + ": " + failed.getMessage());
+        }
+    }
+
     /** Stops the node's pmxcfs if it is running, either cleanly or with SIGKILL. */
     public static void stopPmxcfs(LocalClusterDaemon node, boolean inOrder, Duration patience)
             throws CommandFailure, InterruptedException {
@@ -193,13 +208,20 @@ public final class LocalClusterOption {
     }
 
     /** Prints every change until the process is terminated. */
-    public static void follow(LocalClusterDirectory localClusterDirectory) throws InterruptedException {
+    public static void follow(LocalClusterDirectory localClusterDirectory) throws CommandFailure, InterruptedException {
         DateTimeFormatter clock = DateTimeFormatter.ofPattern("HH:mm:ss");
         LocalClusterSnapshot before = LocalClusterSnapshot.of(localClusterDirectory);
+        HaEventTail events = new HaEventTail(localClusterDirectory);
         while (true) {
             TimeUnit.MILLISECONDS.sleep(200);
             LocalClusterSnapshot now = LocalClusterSnapshot.of(localClusterDirectory);
-            for (String line : now.since(before)) {
+            List<String> lines = new ArrayList<>(now.since(before));
+            try {
+                lines.addAll(events.next());
+            } catch (IOException failed) {
+                throw new CommandFailure("cannot read the HA events: " + failed.getMessage());
+            }
+            for (String line : lines) {
                 System.out.println(LocalTime.now(ZoneId.systemDefault()).format(clock) + "  " + line);
             }
             before = now;

@@ -1,0 +1,101 @@
+package org.quorate.cli.playground;
+
+import java.io.File;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import org.quorate.ha.HaException;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.spi.ResourceDriver;
+
+/**
+ * Runs every {@code systemd:} service of a local node as a sample: a shell loop that appends a line to a shared log each second. The
+ * machine's systemd is never involved. The sample takes no lock, so the log would show a service that runs twice.
+ */
+final class SampleDriver implements ResourceDriver {
+    private static final String NAME = "quorate-sample";
+    private static final String SCRIPT = """
+            while now=$(date +%T); do
+                printf '%s %s runs on %s as process %s\\n' "$now" "$2" "${1##*/}" $$
+                sleep 1
+            done
+            """;
+
+    private final LocalClusterDaemon node;
+
+    SampleDriver(LocalClusterDaemon node) {
+        this.node = node;
+    }
+
+    /** Returns the processes of all samples on this node. */
+    List<ProcessHandle> processes() {
+        return LocalClusterDaemon.processesWith(NAME, node.directory().toString());
+    }
+
+    List<ProcessHandle> processesOf(String sid) {
+        return processes().stream().filter(each -> isOf(each, sid)).toList();
+    }
+
+    @Override
+    public boolean supports(String type) {
+        return type.equals(ServiceIds.UNIT_TYPE);
+    }
+
+    @Override
+    public Set<String> running(Collection<String> sids) {
+        Set<String> running = new TreeSet<>();
+        for (ProcessHandle process : processes()) {
+            sids.stream().filter(sid -> isOf(process, sid)).forEach(running::add);
+        }
+        return running;
+    }
+
+    private static boolean isOf(ProcessHandle process, String sid) {
+        return LocalClusterDaemon.hasText(process.pid(), "\0" + sid + "\0");
+    }
+
+    @Override
+    public void start(String sid) {
+        try {
+            Process sample = new ProcessBuilder(
+                            "sh", "-c", SCRIPT, NAME, node.directory().toString(), sid)
+                    .redirectInput(new File("/dev/null"))
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                            node.ha().sampleLog().toFile()))
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+            // The kernel shows the new command line a moment later, and until then the service would not count as
+            // running.
+            while (sample.isAlive() && !isOf(sample.toHandle(), sid)) {
+                Thread.yield();
+            }
+        } catch (IOException failed) {
+            throw new HaException("cannot start the sample process: " + failed.getMessage(), failed);
+        }
+    }
+
+    @Override
+    public void stop(String sid, OptionalInt timeoutSeconds) {
+        try {
+            LocalClusterDaemon.killAll(() -> processesOf(sid));
+        } catch (IOException survives) {
+            throw new HaException(String.valueOf(survives.getMessage()), survives);
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            throw new HaException("interrupted while stopping " + sid, stop);
+        }
+    }
+
+    @Override
+    public boolean move(String sid, String target, boolean live) {
+        throw new HaException("a local cluster has no guests, so " + sid + " cannot be moved");
+    }
+
+    @Override
+    public void block(Set<String> unitSids) {
+        // Nothing but this driver starts a sample.
+    }
+}
