@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param master the node that last wrote the manager's status; empty if none has
  * @param masterMs when it did so; 0 if it never has
  * @param masterIsQuorate whether Quorate wrote that status, and not Proxmox's manager
- * @param disarm {@code disarming} or {@code disarmed}; empty while HA is armed
+ * @param disarm "disarming" or "disarmed"; empty while HA is armed
  * @param noTakeover why the master does not take a watchdog as proof that a node is off; empty if it does
  * @param nodes the nodes, sorted by name
  * @param states the number of services in each state
