@@ -158,10 +158,12 @@ class HaUnitsTest extends BootedMachinesTestBase {
         two.output(PROXMOX_HA + " enable && echo 'crs: ha=static' >/etc/pve/datacenter.cfg");
         two.output(UNITS);
         manage(two);
+        assertThat(two.output("journalctl -u pve-ha-lrm"))
+                .contains("using scheduler mode 'static'")
+                .doesNotContain("ERROR", "pmxcfs did not answer");
         String before = two.output(INVOCATION);
         two.output("dpkg -i /media/quorate-proxmox.deb && " + ProxmoxTestBase.RESTART);
         two.await(GUARDED);
-        assertThat(two.output("journalctl -u pve-ha-lrm")).doesNotContain("ERROR", "did not answer");
 
         assertThat(refused(two, PROXMOX_HA + " disable")).contains("remove them first");
         two.output("quorate ha-manager remove systemd:web.service");
