@@ -2,7 +2,6 @@ package org.quorate.ha;
 
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** An enumerated value that files and messages spell as its name in lower case. */
 public interface Keyword {
@@ -15,8 +14,12 @@ public interface Keyword {
 
     /** Returns the constant of {@code type} that is spelled {@code word}, if there is one. */
     static <K extends Enum<K> & Keyword> Optional<K> find(Class<K> type, String word) {
-        return Stream.of(type.getEnumConstants())
-                .filter(each -> each.word().equals(word))
-                .findFirst();
+        for (K each : type.getEnumConstants()) {
+            // A large status has thousands of these, so the spelling is built only for the likely match.
+            if (each.name().length() == word.length() && each.word().equals(word)) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
     }
 }

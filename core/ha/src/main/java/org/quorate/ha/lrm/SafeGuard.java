@@ -15,6 +15,7 @@ import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 
@@ -229,6 +230,6 @@ final class SafeGuard implements Guard {
                 && !suspended
                 && job.state() != ServiceState.FENCE
                 && (!job.needsGuard()
-                        || (published != GuardState.RELEASED && !managerStatus.requestsFencingOf(env.node())));
+                        || (published != GuardState.RELEASED && managerStatus.stateOf(env.node()) != NodeState.FENCE));
     }
 }

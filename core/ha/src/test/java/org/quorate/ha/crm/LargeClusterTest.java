@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,8 @@ class LargeClusterTest {
             })
     void allServicesStartAndThoseOfALostNodeAreRecovered(String scheduler) {
         FakeCluster cluster = FakeCluster.safe(NODES);
+        // Each CRM parses the status in each round, which costs minutes if one thread does it for all nodes.
+        IntStream.rangeClosed(4, NODES).forEach(node -> cluster.node("n" + node).dropCrm());
         cluster.write("datacenter.cfg", "crs: " + scheduler + "\n");
         Map<String, Load> nodes = new HashMap<>();
         Map<String, Load> services = new HashMap<>();
@@ -43,11 +46,11 @@ class LargeClusterTest {
         }
         cluster.figures = new LoadFigures(nodes, services, Map.of());
         cluster.write(SectionFormat.RULES.path(), rules.toString());
-        cluster.run(60);
+        cluster.run(35);
         assertThat(cluster.status().servicesOn("n2")).hasSizeGreaterThan(100);
 
         cluster.node("n2").powerOff();
-        cluster.run(170);
+        cluster.run(150);
 
         assertThat(cluster.status().services.values())
                 .hasSize(SERVICES)

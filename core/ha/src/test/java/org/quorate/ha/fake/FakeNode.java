@@ -94,6 +94,11 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
         multiplexer.disconnect(2);
     }
 
+    /** Removes the CRM before its first round. */
+    public void dropCrm() {
+        crm = null;
+    }
+
     public void powerOff() {
         powered = false;
         crm = null;
