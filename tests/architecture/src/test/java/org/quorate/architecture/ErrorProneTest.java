@@ -59,6 +59,7 @@ class ErrorProneTest {
         Outcome outcome = compile(sources);
 
         assertThat(outcome.exit()).as(outcome.output()).isZero();
+        assertThat(outcome.output()).doesNotContain("warning:");
     }
 
     @Test
@@ -109,7 +110,8 @@ class ErrorProneTest {
         Files.readAllLines(SourceModule.ROOT.resolve(".mvn/jvm.config")).stream()
                 .filter(option -> option.startsWith("--add-"))
                 .forEach(option -> command.add("-J" + option));
-        command.addAll(List.of("-cp", classPath, "-processorpath", classPath, "-proc:none", "-Werror", CHECKERS));
+        // With -Werror, the first warning would hide the findings in all later files.
+        command.addAll(List.of("-cp", classPath, "-processorpath", classPath, "-proc:none", CHECKERS));
         // Maven has written the classes already, so the compiler stops after the checks.
         command.addAll(List.of(
                 "-XDcompilePolicy=byfile",
