@@ -44,11 +44,12 @@ public final class RandomHaScenario {
         RandomSource random = RandomSource.seeded(seed);
         int kind = random.nextInt(20);
         int nodes = kind < 3 ? 2 : kind < 18 ? 3 : kind - 14;
+        List<HaSetup.Shutdown> policies = List.of(HaSetup.Shutdown.values());
         HaSetup ha = HaSetup.DEFAULT
-                .withShutdown(HaSetup.Shutdown.values()[random.nextInt(HaSetup.Shutdown.values().length)])
+                .withShutdown(policies.get(random.nextInt(policies.size())))
                 .with(new HaSetup.Service("vm:101", 1 + random.nextInt(nodes), true))
                 .with(new HaSetup.Service("vm:102", 1 + random.nextInt(nodes), random.nextInt(2) == 0))
-                .with(new HaSetup.Service("systemd:web.service", 1 + random.nextInt(nodes), random.nextInt(4) > 0));
+                .with(new HaSetup.Service("systemd:web.service", 1 + random.nextInt(nodes), random.nextInt(3) > 0));
         ha = random.nextInt(5) == 0 ? ha.withWallClockLocks() : ha;
         ScenarioSetup setup = ScenarioSetup.DEFAULT
                 .withNodes(nodes)
@@ -110,15 +111,12 @@ public final class RandomHaScenario {
         int node = node();
         String service = oneOf(services).id();
         switch (random.nextInt(11)) {
-            case 0, 1 ->
-                services.stream()
-                        .filter(each -> !each.isManaged())
-                        .forEach(each -> add(new HaScenarioActions.OnService(each.id(), ServiceVerb.MANAGED)));
+            case 0, 1 -> addServices();
             case 2 ->
                 add(
                         new HaScenarioActions.OnService(service, ServiceVerb.IGNORED),
                         new HaScenarioActions.OnService(service, ServiceVerb.MANAGED));
-            case 3, 4, 5 -> add(new HaScenarioActions.Migrate(service, node));
+            case 3, 4, 5 -> migrate();
             case 6 -> add(on(MachineVerb.MAINTENANCE_ON, drainedNode), on(MachineVerb.MAINTENANCE_OFF, drainedNode));
             case 7 -> add(on(MachineVerb.HA_RESTARTED, node));
             case 8 -> add(on(oneOf(List.of(MachineVerb.SHUTDOWN, MachineVerb.REBOOT)), node), on(NodeVerb.START, node));
@@ -128,6 +126,28 @@ public final class RandomHaScenario {
                         new HaScenarioActions.Arm());
             default -> add(new HaScenarioActions.OnService(service, ServiceVerb.CRASHES));
         }
+    }
+
+    /** Adds the services that are not managed from the beginning. Some of them no longer run by then. */
+    private void addServices() {
+        for (HaSetup.Service service : services) {
+            if (!service.isManaged()) {
+                if (random.nextInt(3) == 0) {
+                    add(new HaScenarioActions.OnService(service.id(), ServiceVerb.CRASHES));
+                }
+                add(new HaScenarioActions.OnService(service.id(), ServiceVerb.MANAGED));
+                victim = random.nextInt(2) == 0 ? service.nodeId() : victim;
+            }
+        }
+    }
+
+    /** Moves a service, and aims the next faults at the time of the move and at one of its likely ends. */
+    private void migrate() {
+        HaSetup.Service service = oneOf(services);
+        int target = 1 + (service.nodeId() + random.nextInt(Math.max(1, setup.nodes() - 1))) % setup.nodes();
+        add(new HaScenarioActions.Migrate(service.id(), target));
+        victim = random.nextInt(3) == 0 ? target : service.nodeId();
+        atMillis += random.nextInt(15_000);
     }
 
     private void addFault() {
@@ -167,6 +187,15 @@ public final class RandomHaScenario {
                 new ScenarioAction.Heal());
         if (random.nextInt(4) == 0) {
             addAfter(10_000 + random.nextInt(60_000), new ScenarioAction.ExpectedVotes(few.size(), node));
+        } else if (random.nextInt(4) == 0) {
+            // The operator does what the status advises: pulls the plug, confirms that, and later repairs the node.
+            int offMillis = span();
+            int backMillis = offMillis + span();
+            addAfter(offMillis, on(NodeVerb.KILL, node));
+            addAfter(offMillis + 1, on(MachineVerb.CONFIRM_OFF, node));
+            addAfter(backMillis, new ScenarioAction.Heal());
+            addAfter(backMillis + 1, on(NodeVerb.START, node));
+            atMillis += offMillis;
         }
     }
 

@@ -77,6 +77,47 @@ final class FailoverTest {
                 .allSatisfy(service -> assertThat(service.nodeId()).hasValue(3));
     }
 
+    /** Both nodes have said that they do not run the unit, and after the partition each has a master that knows it. */
+    @Test
+    void neitherOfTwoQuorateHalvesPlacesANewUnit() {
+        HaSimulation ha = HaScripts.run("""
+                nodes 2
+                quorum two_node: 1
+                service vm:100 on 1
+                service vm:101 on 2
+                service systemd:web.service on 1 unmanaged
+                at 20s service systemd:web.service crashes
+                at 40s service systemd:web.service managed
+                at 55s partition 1 | 2
+                duration 300s
+                """);
+
+        assertThat(ha.service("systemd:web.service").nodeId()).isEmpty();
+    }
+
+    /** Node 1 has made more changes during the partition, so its tree wins, and that tree knows of no recovery. */
+    @Test
+    void aRecoveryThatAMergeForgetsStartsNoSecondInstance() {
+        HaSimulation ha = HaScripts.run("""
+                nodes 2
+                quorum two_node: 1
+                service vm:100 on 1
+                service vm:101 on 2
+                at 1s ha 2 killed
+                at 20s ha 2 started
+                at 25s migrate vm:101 to 1
+                at 70s partition 1 | 2
+                at 300s kill 1
+                at 301s confirm-off 1
+                at 320s check service vm:100 on 2
+                at 320s heal
+                at 320s start 1
+                duration 520s
+                """);
+
+        assertThat(ha.service("vm:100").nodeId()).hasValue(1);
+    }
+
     @Test
     void twoNodesTakeOverOnlyAfterConfirmOff() {
         HaSimulation ha = HaScripts.run("""

@@ -45,8 +45,8 @@ final class HaCheckersTest {
                 ha locks wall-clock
                 service vm:100 on 1
                 service vm:101 on 3
-                at 1s crm 3 paused
-                at 30s crm 3 resumed
+                at 1s ha 3 killed
+                at 20s ha 3 started
                 at 60s partition 1,2 | 3
                 at 77s clock 1 forward by 100s
                 at 77s clock 2 forward by 100s
@@ -76,6 +76,35 @@ final class HaCheckersTest {
                         at 60s partition 1,2 | 3
                         duration 400s
                         """))).isEqualTo("SingleInstance");
+    }
+
+    /** The source reboots before it has reported the migration, and Proxmox's master then gives the guest up. */
+    @Test
+    void aServiceThatStaysDownIsNoticed() {
+        Scenario scenario = HaScripts.parse("""
+                service vm:100 on 1
+                at 1s ha 1 killed
+                at 20s ha 1 started
+                at 40s migrate vm:100 to 2
+                at 45s lrm 1 paused
+                at 70s kill 1
+                at 71s start 1
+                at 230s service vm:100 crashes
+                """);
+
+        assertThat(HaScripts.violated(asProxmox(scenario))).isEqualTo("BoundedRecovery");
+        assertThat(HaScripts.violated(scenario)).isNull();
+    }
+
+    @Test
+    void aResetLongAfterTheLastFaultIsNoticed() {
+        assertThat(HaScripts.violated(HaScripts.parse("""
+                        service vm:100 on 1
+                        at 30s watchdog 1 late by 140s
+                        at 30s ha 1 killed
+                        at 31s ha 1 started
+                        duration 200s
+                        """))).isEqualTo("NoNeedlessReset");
     }
 
     @Test
