@@ -36,7 +36,7 @@ final class DryRunForecast {
 
     /** Returns manager_status as it is once a node is fenced. No time passes in a forecast, so its master never gets that far. */
     static String statusAfterFencing(HaSnapshot snapshot, String node) {
-        ManagerStatus status = ManagerStatusJson.parse(ManagerStatusJson.format(snapshot.status()));
+        ManagerStatus status = snapshot.status().copy();
         status.nodes.replace(node, NodeState.FENCE, NodeState.UNKNOWN);
         status.servicesOn(node).forEach((sid, entry) -> {
             boolean isDisabled = snapshot.resource(sid)

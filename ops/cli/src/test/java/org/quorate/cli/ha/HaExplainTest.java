@@ -93,6 +93,13 @@ final class HaExplainTest {
     }
 
     @Test
+    void anInstanceOnAnotherNodeIsReported() throws IOException {
+        cluster.write("nodes/node2/lrm_status", "{\"timestamp\": 1, \"quorate\": {\"strays\": [\"" + WEB + "\"]}}");
+        assertThat(explain(WEB)).contains("The LRM of node2 has found it running there");
+        assertThat(explain(DB)).doesNotContain("has found it");
+    }
+
+    @Test
     void aFailedServiceSaysHowToClearTheError() throws IOException {
         cluster.changeEntry(WEB, entry -> {
             entry.state = ServiceState.ERROR;

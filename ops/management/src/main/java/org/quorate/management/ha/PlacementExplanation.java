@@ -175,7 +175,7 @@ final class PlacementExplanation {
             return Optional.empty();
         }
         LrmStatus lrm = snapshot.lrm(node);
-        if (lrm.effectiveMode() != LrmMode.ACTIVE) {
+        if (lrm.effectiveMode() != LrmMode.ACTIVE && lrm.effectiveMode() != LrmMode.DISARM) {
             return Optional.of("its LRM has the mode " + lrm.effectiveMode().word());
         }
         if (lrm.timestamp()

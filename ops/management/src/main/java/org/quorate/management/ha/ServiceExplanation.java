@@ -103,6 +103,12 @@ final class ServiceExplanation {
             return because("is queued", "No master has taken it over yet. An active master does that within 10 s.");
         }
         String summary = ofEntry(resource, entry);
+        snapshot.lrms().forEach((node, lrm) -> {
+            if (lrm.guard() != null && lrm.guard().strays().sids().contains(sid)) {
+                reasons.add("The LRM of " + node + " has found it running there, although it belongs to " + entry.node
+                        + ". See 'journalctl -u quorate-ha' on " + node + '.');
+            }
+        });
         if (!entry.command.isEmpty()) {
             reasons.add("The command '" + String.join(" ", entry.command) + "' is pending.");
         }
