@@ -373,6 +373,27 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         one.await("! test -e /etc/corosync/qdevice && ! systemctl is-active corosync-qdevice");
     }
 
+    /** This is the only real run of the HA manager outside of the long tests. It comes last, because it arms watchdogs. */
+    @Test
+    @MachineTestStep(from = "twoNodesAndAServer")
+    @Order(15)
+    void anHaServiceRunsUnderAWatchdogAndIsRelocated() throws IOException {
+        ServiceLog log = HaTestService.install(room, List.of("app.service"));
+        assertThat(room.all()).allMatch(machine -> !machine.watchdogEvents().contains("armed"));
+        one.output("! systemctl is-active quorate-ha watchdog-mux && ha-manager add systemd:app.service");
+        Deadline.seconds(60).await("the service to start", () -> !log.runs().isEmpty(), one::journal);
+        BootedMachine source = log.runs().getFirst().node().equals(one.toString()) ? one : two;
+        BootedMachine target = source.equals(one) ? two : one;
+        assertThat(source.watchdogEvents()).containsExactly("armed");
+        refused(target, "systemctl start app.service");
+
+        one.output("ha-manager relocate systemd:app.service " + target);
+        Deadline.seconds(60).await("the service to move", () -> log.runs().size() > 1, one::journal);
+        source.output("! systemctl is-active app.service");
+        assertThat(log.runs()).extracting(ServiceLog.Run::node).containsExactly(source.toString(), target.toString());
+        assertThat(log.overlaps()).isEmpty();
+    }
+
     /** Asserts that docs/operating/pvecm.md shows this output. */
     private static void assertInTheManual(String output) throws IOException {
         UnaryOperator<String> steady = text -> text.replaceAll(

@@ -1,0 +1,31 @@
+package org.quorate.system;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Installs {@code logging-service.sh} as units of systemd. */
+final class HaTestService {
+    private static final String UNIT = """
+            [Service]
+            ExecStart=/bin/bash /media/logging-service.sh %n
+
+            [Install]
+            WantedBy=multi-user.target
+            """;
+
+    private HaTestService() {}
+
+    /** Installs the units on all machines without starting them, and returns the log that they will write. */
+    static ServiceLog install(MachinePool pool, List<String> units) throws IOException {
+        Files.copy(
+                Path.of("src/test/resources/ha/logging-service.sh"),
+                pool.media().resolve("logging-service.sh"));
+        Files.writeString(pool.media().resolve("logging.service"), UNIT);
+        for (BootedMachine machine : pool.all()) {
+            units.forEach(unit -> machine.output("cp /media/logging.service /etc/systemd/system/" + unit));
+        }
+        return new ServiceLog(pool.shared().resolve("services.log"));
+    }
+}
