@@ -1,5 +1,7 @@
 package org.quorate.simulation.ha;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.VirtualCoroutineThreads;
@@ -23,15 +25,27 @@ final class HaScripts {
 
     /** Runs a script, and throws if an invariant or one of its checks fails. */
     static HaSimulation run(String script) {
-        ScenarioRun run = new ScenarioRun(parse(script), new VirtualCoroutineThreads());
-        long _ = run.run();
+        return run(parse(script));
+    }
+
+    /** On a virtual thread, control passes to a daemon without the kernel's scheduler, which is slow under load. */
+    private static HaSimulation run(Scenario scenario) {
+        ScenarioRun run = new ScenarioRun(scenario, new VirtualCoroutineThreads());
+        try {
+            CompletableFuture.runAsync(run::run, Thread::startVirtualThread).join();
+        } catch (CompletionException failed) {
+            if (failed.getCause() instanceof AssertionError violation) {
+                throw violation;
+            }
+            throw failed;
+        }
         return run.ha().orElseThrow();
     }
 
     /** Returns the name of the invariant that the scenario violates, or null if it passes. */
     static @Nullable String violated(Scenario scenario) {
         try {
-            long _ = new ScenarioRun(scenario, new VirtualCoroutineThreads()).run();
+            run(scenario);
             return null;
         } catch (InvariantViolation violation) {
             return violation.invariant();
