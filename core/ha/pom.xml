@@ -14,6 +14,7 @@
   <description>The logic of the HA manager, without files, processes or clocks.</description>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <!-- Applications get this module through the testkit's simulation, but do not simulate HA. Modules that read its files name Jackson. -->
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><optional>true</optional></dependency>
   </dependencies>
 </project>

@@ -1,7 +1,7 @@
 /** Implements the logic of the HA manager, without files, processes or clocks. */
 module org.quorate.ha {
     requires transitive org.quorate.base;
-    requires com.fasterxml.jackson.databind;
+    requires static com.fasterxml.jackson.databind;
     requires static transitive org.jspecify;
 
     exports org.quorate.ha;
