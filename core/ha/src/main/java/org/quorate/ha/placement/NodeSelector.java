@@ -50,7 +50,7 @@ public record NodeSelector(
             return Optional.of(entry.node);
         }
         if (preference == Preference.NEXT) {
-            entry.failedNodes.forEach(candidates::remove);
+            candidates.removeIf(node -> entry.failedNodes.contains(node));
         }
         candidates.removeAll(barred);
         Optional<String> withPartners =

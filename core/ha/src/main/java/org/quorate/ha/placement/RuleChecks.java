@@ -14,7 +14,7 @@ import org.quorate.ha.config.Rule;
 /** Finds the rules that cannot be satisfied together (spec 75 §6.2). All checks see all rules, so a bad rule takes others along. */
 public final class RuleChecks {
     private final SortedMap<String, List<String>> findings = new TreeMap<>();
-    private final SortedMap<String, List<Rule.NodeAffinity>> nodeRulesBySid = new TreeMap<>();
+    private final Map<String, List<Rule.NodeAffinity>> nodeRulesBySid = new TreeMap<>();
     private final List<Rule> rules;
     private final List<Rule.ResourceAffinity> negatives;
     private final List<PositiveCluster> clusters;

@@ -43,7 +43,7 @@ public interface HaStore {
     /** Adds the rules that the groups imply to rules.cfg. */
     void addRulesOf(Groups groups);
 
-    /** Removes the property {@code group} from all resources. */
+    /** Takes all resources out of their groups. */
     void ungroupResources(Groups groups);
 
     void deleteGroups();

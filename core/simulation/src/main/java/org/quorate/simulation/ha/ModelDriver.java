@@ -97,7 +97,7 @@ final class ModelDriver implements ResourceDriver {
         if (!reaches(to, boot)) {
             return false;
         }
-        // The guest stands still from here until the target resumes it, which no LRM of the target takes part in.
+        // The guest is paused from here until the target resumes it, which no LRM of the target takes part in.
         boolean wasRunning = guest.host() == machine;
         guest.endOn(machine, "is handed over to node " + to.nodeId());
         mount.rename(guest.configurationOn(machine), guest.configurationOn(to));

@@ -18,7 +18,7 @@ final class SimulatedWatchdogDevice {
         this.reset = reset;
     }
 
-    /** Starts the timeout anew. Opening the device does that too, and so does closing it without the magic character. */
+    /** Starts the timeout again. Opening the device does that too, and so does closing it without the magic character. */
     void feed() {
         isArmed = true;
         fedNanos = cluster.nowNanos();

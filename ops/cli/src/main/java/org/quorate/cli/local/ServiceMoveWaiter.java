@@ -26,7 +26,6 @@ final class ServiceMoveWaiter {
     private static final long PATIENCE_MILLIS = 2 * (HaTimes.LOCK_LIFETIME + HaTimes.FENCE_DELAY);
 
     private final LocalClusterOption local;
-    private final LocalClusterDirectory directory;
     private final LocalHaCluster ha;
     private final HaEventTail events;
     private final List<LocalClusterDaemon> runningBefore;
@@ -35,7 +34,6 @@ final class ServiceMoveWaiter {
     /** Starts the clock of the printed times, so this is called before the command acts. */
     ServiceMoveWaiter(LocalClusterOption local, LocalClusterDirectory directory) {
         this.local = local;
-        this.directory = directory;
         this.ha = new LocalHaCluster(directory);
         this.events = new HaEventTail(directory);
         this.runningBefore = directory.running();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.spi.ResourceDriver;
@@ -70,7 +71,7 @@ final class SampleDriver implements ResourceDriver {
             // The kernel shows the new command line a moment later, and until then the service would not count as
             // running.
             while (sample.isAlive() && !isOf(sample.toHandle(), sid)) {
-                Thread.yield();
+                LockSupport.parkNanos(1_000_000);
             }
         } catch (IOException failed) {
             throw new HaException("cannot start the sample process: " + failed.getMessage(), failed);

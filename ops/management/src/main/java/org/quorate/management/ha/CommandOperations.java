@@ -27,7 +27,7 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         CompiledRules rules = files.compiledRules();
         ObjectNode result = ApiJson.object().put("sid", sid).put("requested-node", node);
         rules.positivePartners(sid).stream()
-                .filter(entries::containsKey)
+                .filter(partner -> entries.containsKey(partner))
                 .forEach(partner ->
                         result.withArrayProperty("comigrated-resources").add(partner));
         for (String partner : rules.negativePartners(sid)) {

@@ -55,7 +55,16 @@ public final class JournalWriter implements AutoCloseable {
         if (lost > 0) {
             print(out, new Line(Level.WARNING, lost + " lines were dropped, because the journal did not accept them"));
         }
-        int priority = Math.min(line.level.ordinal(), Level.DEBUG.ordinal());
+        int priority = switch (line.level) {
+            case EMERG -> 0;
+            case ALERT -> 1;
+            case CRIT -> 2;
+            case ERROR -> 3;
+            case WARNING -> 4;
+            case NOTICE -> 5;
+            case INFO -> 6;
+            case DEBUG, TRACE -> 7;
+        };
         line.text.lines().forEach(part -> out.println("<" + priority + ">" + part));
         out.flush();
     }
