@@ -46,7 +46,7 @@ final class SimulateCommandTest {
 
     @Test
     void showsWhereTheServicesOfADeadNodeGo() throws IOException {
-        String scenario = file("plug.scn", "at 40s kill 3\n");
+        String scenario = file("plug.scn", "at 70s kill 3\n");
 
         assertThat(Main.execute("simulate", "--ha", "--scenario", scenario)).isEqualTo(ExitCode.OK);
         assertThat(output())
