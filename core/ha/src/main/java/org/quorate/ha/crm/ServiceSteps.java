@@ -340,7 +340,9 @@ final class ServiceSteps {
     }
 
     private void frozen() {
-        if (round.reports.modeOf(entry.node) == LrmMode.ACTIVE) {
+        LrmMode mode = round.reports.modeOf(entry.node);
+        // Proxmox leaves the services frozen if their node comes back from a reboot straight into maintenance.
+        if (mode == LrmMode.ACTIVE || (mode == LrmMode.MAINTENANCE && round.env.isSafe())) {
             round.change(sid, entry, round.onward(sid));
         }
     }

@@ -305,7 +305,10 @@ public final class Lrm {
     private void workActive(boolean refreshed) {
         try {
             if (read()) {
-                if (exitRequested) {
+                // An LRM that has just regained its lock is active for one round, although it is to wait until its
+                // services have moved.
+                boolean draining = mode == LrmMode.MAINTENANCE && env.isSafe();
+                if (exitRequested && !draining) {
                     finishForExit();
                 } else if (!refreshed) {
                     log.notice("temporary inconsistent cluster state (cfs restart?), skip round");

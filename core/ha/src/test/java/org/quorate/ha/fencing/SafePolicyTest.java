@@ -408,6 +408,33 @@ class SafePolicyTest {
     }
 
     @Test
+    void aShutdownThatBeginsWithoutTheLockStillMovesTheServicesFirst() {
+        cluster.write("datacenter.cfg", "ha: shutdown_policy=migrate\n");
+        runGuestOn("n3");
+        FakeNode node = cluster.node("n3");
+        node.connected = false;
+        cluster.run(15);
+        node.connected = true;
+        node.stop(ExitReason.SHUTDOWN);
+        cluster.runUntil(() -> !node.hasDaemons());
+        assertThat(cluster.runningOn(VM)).hasSize(1).doesNotContain("n3");
+    }
+
+    @Test
+    void frozenServicesLeaveANodeThatRebootsIntoMaintenance() {
+        runGuestOn("n3");
+        FakeNode node = cluster.node("n3");
+        cluster.store().queueCommand("enable-node-maintenance n3");
+        node.stop(ExitReason.REBOOT);
+        cluster.runUntil(() -> !node.hasDaemons());
+        assertThat(cluster.stateOf(VM)).isEqualTo(ServiceState.FREEZE);
+        cluster.run(30);
+        // The master has the request, but the node's first report is overwritten before the master reads it.
+        node.boot();
+        assertThat(awaitAwayFrom(VM, "n3")).isLessThan(90);
+    }
+
+    @Test
     void anUnguardedLrmOfProxmoxIsNotRecoveredEither() {
         cluster = new FakeCluster(List.of(HaPolicy.SAFE, HaPolicy.SAFE, HaPolicy.PROXMOX));
         addRunningGuestAndCutOffItsNode();
