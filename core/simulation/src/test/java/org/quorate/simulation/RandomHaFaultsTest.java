@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.simulation.FailingSeedSearch.RunKind;
 import org.quorate.simulation.scenario.RandomHaScenario;
 import org.quorate.simulation.scenario.Scenario;
@@ -31,6 +33,17 @@ final class RandomHaFaultsTest {
 
         System.out.println(result.summary());
         assertThat(result.failures()).isEmpty();
+    }
+
+    /**
+     * In the first five, expected votes that were lowered by hand outlast their ring. In the next four, a clock by which
+     * locks age is set back. In the last, a disarmed node shuts down while its guest runs.
+     */
+    @ParameterizedTest
+    @ValueSource(longs = {1661, 2916, 4086, 5385, 9300, 3169, 3771, 7271, 7966, 7028})
+    @Tag("soak")
+    void theCheckersDemandNoMoreThanIsGuaranteed(long seed) throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(seed, 1, RunKind.HA, 1).failures()).isEmpty();
     }
 
     @Test

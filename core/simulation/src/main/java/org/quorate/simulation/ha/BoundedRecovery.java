@@ -88,7 +88,7 @@ public final class BoundedRecovery {
         for (ModelService service : all.services()) {
             updateSuspects(service, now);
             HaMachine host = service.host();
-            if ((host != null && group.has(host)) || !canRun(service) || mustWait(service)) {
+            if ((host != null && group.has(host)) || !canRun(service) || mustWait(service) || awaitsDelayedLock()) {
                 lastExcusedNanos.put(service, now);
                 continue;
             }
@@ -159,6 +159,11 @@ public final class BoundedRecovery {
                 && !all.operator().hasDisarmed()
                 && !members.stream().allMatch(all.operator()::hasDrained)
                 && SimulatedOperator.isConfiguredAsStarted(service, members.getFirst());
+    }
+
+    /** The member with the lowest id decides when a lock has expired. */
+    private boolean awaitsDelayedLock() {
+        return group.members().getFirst().delaysALock();
     }
 
     /** Returns whether a node that is gone may still run the service, for all that the others can know. */

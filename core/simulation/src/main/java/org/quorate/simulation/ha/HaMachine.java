@@ -3,7 +3,9 @@ package org.quorate.simulation.ha;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
@@ -11,6 +13,7 @@ import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.config.Member;
 import org.quorate.ha.lrm.ExitReason;
+import org.quorate.ha.spi.Locks;
 import org.quorate.services.votequorum.VotequorumInfo;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.files.SimulatedFileSystem;
@@ -44,6 +47,7 @@ public final class HaMachine {
     private final int links;
     private final SimulatedWatchdogDevice device;
     private final List<Runnable> blockedOnMount = new ArrayList<>();
+    private final DelayedLocks delayedLocks = new DelayedLocks();
     private @Nullable SimulatedMultiplexer multiplexer;
     private @Nullable SimulatedHaProcess managers;
 
@@ -223,7 +227,10 @@ public final class HaMachine {
         hasHandedOver = managers != null
                 && managers.exitReason() == ExitReason.SHUTDOWN
                 && all.setup().shutdown() != HaSetup.Shutdown.FREEZE
-                && all.isWhole(this);
+                && all.isWhole(this)
+                // An LRM that is disarmed leaves its services running, so the others cannot know when they end.
+                && all.services().stream()
+                        .noneMatch(each -> each.host() == this && all.operator().hasAdded(each));
     }
 
     void managersEnded(SimulatedHaProcess process) {
@@ -294,6 +301,9 @@ public final class HaMachine {
     /** Steps the wall clock forward, or back if the number is negative. */
     public void stepWallClock(int seconds) {
         files.stepWallClock(seconds);
+        if (seconds < 0 && all.setup().wallClockLocks()) {
+            delayedLocks.onClockSetBack(all.nowNanos(), -seconds * HaSimulation.SECOND, locks());
+        }
     }
 
     void repair() {
@@ -427,6 +437,26 @@ public final class HaMachine {
         return info != null
                 && !info.has(relaxed)
                 && 2 * info.quorum() > WorkingGroup.votes(all.machines()) + info.qdeviceVotes();
+    }
+
+    /** Returns whether this machine keeps a lock from expiring, because its clock was set back after the last renewal. */
+    boolean delaysALock() {
+        return delayedLocks.isAnyDelayed(all.nowNanos(), this::locks);
+    }
+
+    /** Returns the time of the last renewal of each lock in this machine's tree, by the lock's name. */
+    private Map<String, Integer> locks() {
+        SimulatedPmxcfsProcess process = files.process();
+        Map<String, Integer> locks = new HashMap<>();
+        List<String> names = new ArrayList<>(List.of(Locks.MASTER));
+        all.machines().forEach(machine -> names.add(Locks.agent(machine.name())));
+        for (String lock : names) {
+            Entry entry = process == null ? null : process.tree().find(TreePath.of("priv/lock/" + lock));
+            if (entry != null) {
+                locks.put(lock, entry.mtime());
+            }
+        }
+        return locks;
     }
 
     /** Returns the content of a file in this machine's tree, or null if there is none. This never blocks. */

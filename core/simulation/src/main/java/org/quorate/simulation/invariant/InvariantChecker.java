@@ -100,7 +100,7 @@ public final class InvariantChecker implements SimulationObserver {
 
     /**
      * Records that an operator has set the expected votes on a node. The consequences are the operator's responsibility
-     * until the node's ring changes.
+     * until the votes of a larger ring have raised them again.
      */
     public void onVotesSetByHand(SimulatedNode node) {
         NodeIncarnation process = process(node);

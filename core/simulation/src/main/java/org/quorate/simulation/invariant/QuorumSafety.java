@@ -1,6 +1,7 @@
 package org.quorate.simulation.invariant;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,8 @@ import org.quorate.engine.NodeEvent;
 import org.quorate.qdevice.SettingValueParser;
 import org.quorate.services.ServiceEngines;
 import org.quorate.services.votequorum.VotequorumInfo;
+import org.quorate.simulation.SimulatedNode;
+import org.quorate.totem.ConfigurationChange;
 
 /**
  * Checks quorum safety (spec 30 §4): two partitions without a common member are never both quorate. A node counts as
@@ -33,8 +36,8 @@ import org.quorate.services.votequorum.VotequorumInfo;
  *   <li>a quorum device with {@code handover: off}, with the algorithm {@code test}, or with {@code lms} and
  *       {@code wait_for_all};
  *   <li>no quorum provider: every node is always quorate;
- *   <li>an operator who lowers the expected votes manually: the ring in which that happens is not compared with others,
- *       but later rings are.
+ *   <li>an operator who lowers the expected votes manually, but only for the nodes of that partition, while their
+ *       quorum is half of the configured votes or less, and until they have been in a ring whose votes raise it again.
  * </ul>
  */
 final class QuorumSafety extends Invariant {
@@ -44,7 +47,9 @@ final class QuorumSafety extends Invariant {
     /** The membership in which each node was last quorate, whether or not it still is. */
     private final Map<Integer, Component> lastQuorate = new HashMap<>();
 
-    private final Set<RingId> setByHand = new HashSet<>();
+    /** The nodes that may still have the expected votes that an operator has set. */
+    private final Set<Integer> setByHand = new HashSet<>();
+
     private boolean isPromised = true;
 
     @Override
@@ -59,6 +64,7 @@ final class QuorumSafety extends Invariant {
             return;
         }
         isPromised &= isGuaranteedBy(process.node().node().cmap());
+        trackVotesSetByHand(process, changed.members());
         if (changed.quorate() && changed.members().isEmpty()) {
             violated(process + " is quorate without members");
         }
@@ -69,14 +75,14 @@ final class QuorumSafety extends Invariant {
         Component mine = new Component(changed.ringId(), new HashSet<>(changed.members()));
         quorate.put(process, mine);
         lastQuorate.put(process.nodeId(), mine);
-        if (!isPromised || setByHand.contains(mine.ring) || isLoweredByOption(process)) {
+        if (!isPromised || isLoweredByHand(process) || isLoweredByOption(process)) {
             return;
         }
         List<NodeIncarnation> others = new ArrayList<>(quorate.keySet());
         for (NodeIncarnation other : others) {
             Component theirs = quorate.get(other);
             if (theirs != null
-                    && !setByHand.contains(theirs.ring)
+                    && !isLoweredByHand(other)
                     && theirs.members.stream().noneMatch(mine.members::contains)
                     && !hasBeenLeftBehind(other, theirs)
                     && !isLoweredByOption(other)
@@ -111,12 +117,40 @@ final class QuorumSafety extends Invariant {
     }
 
     void onVotesSetByHand(NodeIncarnation process) {
-        setByHand.add(process.ring());
+        setByHand.add(process.nodeId());
+        ConfigurationChange regular = process.regular();
+        if (regular != null) {
+            Arrays.stream(regular.members()).forEach(setByHand::add);
+        }
+    }
+
+    /**
+     * A lowered value outlasts the ring in which it was set, and reaches nodes that join. It ends where the votes that
+     * are present give a quorum of more than half, because the expected votes are never fewer than those.
+     */
+    private void trackVotesSetByHand(NodeIncarnation process, List<Integer> members) {
+        if (members.stream().noneMatch(setByHand::contains)) {
+            return;
+        }
+        long present = process.node().cluster().nodes().stream()
+                .filter(node -> members.contains(node.nodeId()))
+                .mapToInt(SimulatedNode::configuredVotes)
+                .sum();
+        if (2 * (present / 2 + 1) > process.clusterVotes()) {
+            setByHand.remove(process.nodeId());
+        } else {
+            setByHand.add(process.nodeId());
+        }
+    }
+
+    private boolean isLoweredByHand(NodeIncarnation process) {
+        return setByHand.contains(process.nodeId()) && isLowered(process);
     }
 
     @Override
     void onGone(NodeIncarnation process) {
         quorate.remove(process);
+        setByHand.remove(process.nodeId());
     }
 
     /**
