@@ -23,8 +23,10 @@ module org.quorate.client {
             org.quorate.qdevice.daemons,
             org.quorate.testkit;
     exports org.quorate.client.oneshot to
+            org.quorate.ha.daemons,
             org.quorate.tools;
     exports org.quorate.client.request to
+            org.quorate.ha.daemons,
             org.quorate.tools;
 
     uses org.quorate.client.DaemonConnector;

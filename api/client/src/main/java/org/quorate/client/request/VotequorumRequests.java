@@ -1,5 +1,9 @@
 package org.quorate.client.request;
 
+import java.util.EnumSet;
+import java.util.Set;
+import org.quorate.base.StatusCode;
+import org.quorate.client.VoteInfo;
 import org.quorate.ipc.message.VotequorumMessages;
 
 /** The requests of the service votequorum (spec 40 §13). Node IDs are unsigned. */
@@ -7,11 +11,50 @@ public record VotequorumRequests<E extends Exception>(IpcServiceCaller<E> calls)
     /** Returns the votes of a node. ID 0 stands for the local node. */
     public VotequorumMessages.InfoResponse info(int nodeId) throws E {
         return calls.call(
-                nodeId == 0
-                        ? "reading the votes of the local node"
-                        : "reading the votes of node " + Integer.toUnsignedString(nodeId),
+                reading(nodeId),
                 new VotequorumMessages.NumberRequest(VotequorumMessages.GET_INFO, nodeId),
                 VotequorumMessages.InfoResponse::decode);
+    }
+
+    private static String reading(int nodeId) {
+        return nodeId == 0
+                ? "reading the votes of the local node"
+                : "reading the votes of node " + Integer.toUnsignedString(nodeId);
+    }
+
+    /** Returns the answer of {@link #info} as the API has it. */
+    public VoteInfo voteInfo(int nodeId) throws E {
+        VotequorumMessages.InfoResponse answer = info(nodeId);
+        VoteInfo.State[] states = VoteInfo.State.values();
+        if (answer.state() < 1 || answer.state() > states.length) {
+            throw calls.failure(
+                    StatusCode.MESSAGE_ERROR,
+                    reading(nodeId) + ": the answer contains the unknown node state " + answer.state(),
+                    null);
+        }
+        return new VoteInfo(
+                answer.nodeId(),
+                states[answer.state() - 1],
+                answer.votes(),
+                answer.expectedVotes(),
+                answer.highestExpected(),
+                answer.totalVotes(),
+                answer.quorum(),
+                flags(answer.flags()),
+                answer.deviceVotes(),
+                answer.deviceName());
+    }
+
+    private static Set<VoteInfo.Flag> flags(int bits) {
+        Set<VoteInfo.Flag> flags = EnumSet.noneOf(VoteInfo.Flag.class);
+        int bit = 1;
+        for (VoteInfo.Flag flag : VoteInfo.Flag.values()) {
+            if ((bits & bit) != 0) {
+                flags.add(flag);
+            }
+            bit <<= 1;
+        }
+        return flags;
     }
 
     public void setExpected(int votes) throws E {

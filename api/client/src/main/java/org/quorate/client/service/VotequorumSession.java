@@ -1,7 +1,5 @@
 package org.quorate.client.service;
 
-import java.util.EnumSet;
-import java.util.Set;
 import org.quorate.client.ClusterException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.VoteInfo;
@@ -9,7 +7,6 @@ import org.quorate.client.Votes;
 import org.quorate.client.connection.CorosyncService;
 import org.quorate.client.connection.NodeEndpoint;
 import org.quorate.client.request.VotequorumRequests;
-import org.quorate.ipc.message.VotequorumMessages;
 
 /** Implements {@link Votes} with the votequorum service (spec 40 §13). */
 final class VotequorumSession implements Votes, AutoCloseable {
@@ -30,7 +27,7 @@ final class VotequorumSession implements Votes, AutoCloseable {
 
     @Override
     public VoteInfo local() {
-        return info("reading the votes of the local node", LOCAL);
+        return requests.voteInfo(LOCAL);
     }
 
     @Override
@@ -38,38 +35,7 @@ final class VotequorumSession implements Votes, AutoCloseable {
         if (nodeId == LOCAL) {
             throw new IllegalArgumentException("0 is not a valid node ID");
         }
-        return info("reading the votes of node " + Integer.toUnsignedString(nodeId), nodeId);
-    }
-
-    private VoteInfo info(String what, int nodeId) {
-        VotequorumMessages.InfoResponse answer = requests.info(nodeId);
-        VoteInfo.State[] states = VoteInfo.State.values();
-        if (answer.state() < 1 || answer.state() > states.length) {
-            throw new ClusterException(what + ": the answer contains the unknown node state " + answer.state());
-        }
-        return new VoteInfo(
-                answer.nodeId(),
-                states[answer.state() - 1],
-                answer.votes(),
-                answer.expectedVotes(),
-                answer.highestExpected(),
-                answer.totalVotes(),
-                answer.quorum(),
-                flags(answer.flags()),
-                answer.deviceVotes(),
-                answer.deviceName());
-    }
-
-    private static Set<VoteInfo.Flag> flags(int bits) {
-        Set<VoteInfo.Flag> flags = EnumSet.noneOf(VoteInfo.Flag.class);
-        int bit = 1;
-        for (VoteInfo.Flag flag : VoteInfo.Flag.values()) {
-            if ((bits & bit) != 0) {
-                flags.add(flag);
-            }
-            bit <<= 1;
-        }
-        return flags;
+        return requests.voteInfo(nodeId);
     }
 
     @Override

@@ -8,15 +8,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.quorate.base.RandomSource;
-import org.quorate.client.Cluster;
-import org.quorate.client.ConnectOptions;
-import org.quorate.client.ReconnectPolicy;
 import org.quorate.ha.HaPolicy;
 import org.quorate.ha.daemons.HaDaemon;
 import org.quorate.ha.daemons.history.HaHistory;
@@ -36,10 +32,6 @@ import org.quorate.ha.store.PveStore;
  * and the path to the files differ. SIGTERM counts as a shutdown of the node.
  */
 public final class LocalHaNode {
-    private static final ConnectOptions COROSYNC = ConnectOptions.DEFAULT
-            .withReconnect(ReconnectPolicy.NEVER)
-            .withConnectTimeout(Duration.ofSeconds(3))
-            .withCallTimeout(Duration.ofSeconds(3));
 
     /** A local cluster has no guests, and its nodes announce neither a version nor a size. */
     private static final class EmptyStatus implements StatusService {
@@ -129,7 +121,7 @@ public final class LocalHaNode {
                 files,
                 // A pmxcfs that has not reached its daemon yet leaves this member out.
                 () -> files.read(".members").orElse("").contains("\"quorate\": 1"),
-                () -> Cluster.connect(node.clientSockets(), COROSYNC),
+                node.clientSockets(),
                 new EmptyStatus());
         return new HaEnvironment(
                 HaPolicy.SAFE,

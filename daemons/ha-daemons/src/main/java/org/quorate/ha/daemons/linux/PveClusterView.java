@@ -1,14 +1,14 @@
 package org.quorate.ha.daemons.linux;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import org.quorate.client.Cluster;
+import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.spi.ClusterView;
@@ -23,7 +23,7 @@ public final class PveClusterView implements ClusterView {
     private final String node;
     private final ClusterFileSystem files;
     private final BooleanSupplier quorate;
-    private final Supplier<Cluster> connector;
+    private final @Nullable Path clientSockets;
     private final StatusService status;
 
     // The LRM's workers read these too.
@@ -34,18 +34,18 @@ public final class PveClusterView implements ClusterView {
      * Creates a view that knows no node until it is refreshed.
      *
      * @param quorate tells whether the file system has quorum
-     * @param connector opens a new connection to the cluster daemon
+     * @param clientSockets the directory of the cluster daemon's sockets, or null for the daemon of this machine
      */
     public PveClusterView(
             String node,
             ClusterFileSystem files,
             BooleanSupplier quorate,
-            Supplier<Cluster> connector,
+            @Nullable Path clientSockets,
             StatusService status) {
         this.node = node;
         this.files = files;
         this.quorate = quorate;
-        this.connector = connector;
+        this.clientSockets = clientSockets;
         this.status = status;
     }
 
@@ -120,7 +120,7 @@ public final class PveClusterView implements ClusterView {
         if (nodeList().isEmpty()) {
             return new VoteStatus(1, 1, QuorumRelaxation.NONE);
         }
-        return VoteQuery.run(connector, files.read(COROSYNC_CONF));
+        return VoteQuery.run(clientSockets, files.read(COROSYNC_CONF));
     }
 
     @Override

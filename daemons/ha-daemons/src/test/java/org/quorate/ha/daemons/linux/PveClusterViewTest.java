@@ -50,14 +50,7 @@ class PveClusterViewTest implements StatusService {
                 pve-vm-9.0/100:9:web:running:0:1:4:2.5e-1:300:200
                 pve-vm-9.0/101:0:db:stopped:0:1:2:U:500:U
                 """);
-        view = new PveClusterView(
-                "a",
-                files,
-                files::isQuorate,
-                () -> {
-                    throw new HaException("corosync was asked");
-                },
-                this);
+        view = new PveClusterView("a", files, files::isQuorate, mount.resolve("no sockets"), this);
         view.refresh();
     }
 
