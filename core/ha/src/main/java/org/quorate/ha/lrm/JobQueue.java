@@ -24,6 +24,7 @@ import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.ha.spi.Workers;
 import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 
 /** The LRM's jobs, at most one for each service, and their results (spec 75 §7.5). */
@@ -92,14 +93,15 @@ final class JobQueue {
         }
     }
 
-    /** Queues what the master asks of this node. */
-    void fill(ManagerStatus status) {
+    /** Queues what the master asks of this node, as far as the filter accepts it. */
+    void fill(ManagerStatus status, Predicate<ServiceEntry> filter) {
         retries.keySet().retainAll(status.services.keySet());
         status.servicesOn(env.node()).forEach((sid, entry) -> {
             boolean passive = entry.state == ServiceState.RECOVERY
                     || entry.state == ServiceState.FREEZE
                     || entry.state == ServiceState.REQUEST_START;
             if (!passive
+                    && filter.test(entry)
                     && !entry.uid.isEmpty()
                     && (!results.containsKey(entry.uid) || entry.state == ServiceState.STOPPED)) {
                 add(Job.of(sid, entry));
@@ -172,6 +174,11 @@ final class JobQueue {
         String sid = job.sid();
         if (job.uid().isEmpty()) {
             stopFailed |= exitCode != JobResult.SUCCESS;
+            return;
+        }
+        // Without a result, the next round tries again. Proxmox reports it, and its master then gives up a service that
+        // still runs, because one query of its state has failed.
+        if (exitCode == JobResult.NOT_EXECUTED && !job.state().isMove() && env.isSafe()) {
             return;
         }
         if (job.state() == ServiceState.STARTED && exitCode == JobResult.FAILURE) {

@@ -1,5 +1,6 @@
 package org.quorate.ha.lrm;
 
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
@@ -15,6 +16,7 @@ import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.LrmState;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceState;
 
 /**
@@ -41,6 +43,7 @@ public final class Lrm {
     private boolean hasWritten;
     private boolean needed = true;
     private boolean exitRequested;
+    private boolean restarts;
     private boolean stopsServices;
     private boolean ended;
 
@@ -89,6 +92,7 @@ public final class Lrm {
         }
         exitRequested = true;
         ExitPlan plan = ExitPlan.of(reason, mode, env);
+        restarts = reason == ExitReason.RESTART;
         stopsServices = plan.stopsServices();
         if (stopsServices) {
             queue.forgetFailedStops();
@@ -124,7 +128,7 @@ public final class Lrm {
         }
         changeState();
         switch (state) {
-            case WAIT_FOR_AGENT_LOCK -> workWaiting();
+            case WAIT_FOR_AGENT_LOCK -> workWaiting(current);
             case ACTIVE -> workActive(refreshed);
             case MAINTENANCE -> workInMaintenance();
             case LOST_AGENT_LOCK -> workWithoutLock();
@@ -151,8 +155,23 @@ public final class Lrm {
             mode = status.isMaintenanceRequested(node)
                     ? LrmMode.MAINTENANCE
                     : disarms ? LrmMode.DISARM : LrmMode.ACTIVE;
+        } else if (restarts
+                && mode == LrmMode.MAINTENANCE
+                && env.isSafe()
+                && activeServices() > 0
+                && hasNothingToMove()) {
+            log.notice("the remaining services cannot leave this node, freeze them");
+            mode = LrmMode.RESTART;
         }
         return true;
+    }
+
+    /** The master orders the moves in the round in which it records the maintenance. What it leaves here has no other node. */
+    private boolean hasNothingToMove() {
+        return status.stateOf(node) == NodeState.MAINTENANCE
+                && status.services.values().stream()
+                        .noneMatch(entry ->
+                                entry.state.isMove() && (entry.node.equals(node) || node.equals(entry.target)));
     }
 
     private boolean write() {
@@ -210,11 +229,23 @@ public final class Lrm {
 
     private int activeServices() {
         // While HA is disarmed, the master neither freezes services for a restart nor moves them away for maintenance.
-        return env.isSafe() && status.disarm != null
-                ? (int) status.servicesOn(node).values().stream()
-                        .filter(entry -> entry.state.isMove())
-                        .count()
-                : status.activeServicesOf(node);
+        if (env.isSafe() && status.disarm != null) {
+            return countOwn(ServiceState::isMove);
+        }
+        // It does neither with a service for which it finds no node. Such a service is proven not to run.
+        int stranded = env.isSafe() && exitRequested ? countOwn(each -> each == ServiceState.RECOVERY) : 0;
+        return status.activeServicesOf(node) - stranded;
+    }
+
+    private int countOwn(Predicate<ServiceState> isCounted) {
+        return (int) status.servicesOn(node).values().stream()
+                .filter(entry -> isCounted.test(entry.state))
+                .count();
+    }
+
+    /** Queues what the master asks for, but does not start again what was stopped for a shutdown. */
+    private void fillQueue() {
+        queue.fill(status, entry -> !(stopsServices && env.isSafe()) || entry.state != ServiceState.STARTED);
     }
 
     private void changeState() {
@@ -288,13 +319,17 @@ public final class Lrm {
         }
     }
 
-    private void workWaiting() {
+    private void workWaiting(boolean hasStatus) {
         if (env.isSafe()) {
+            // A service that went from the error state to disabled may still run.
+            queue.fill(status, entry -> entry.state == ServiceState.STOPPED && entry.custody == Custody.LRM);
             // Stops need no lock. The write tells the master what they achieved, and a failed renewal may have left the
             // watchdog open.
             boolean done = runQueue() && guard.letGo();
             write();
-            ended = exitRequested && done;
+            // Without the files there is nobody to tell, and the last report covers whatever still runs.
+            ended = exitRequested
+                    && (done || (!hasStatus && queue.busyServices().isEmpty() && guard.abandon()));
         } else if (exitRequested) {
             ended = true;
         } else {
@@ -313,7 +348,7 @@ public final class Lrm {
                 } else if (!refreshed) {
                     log.notice("temporary inconsistent cluster state (cfs restart?), skip round");
                 } else {
-                    queue.fill(status);
+                    fillQueue();
                     runQueue();
                 }
             }
@@ -353,8 +388,10 @@ public final class Lrm {
         if (activeServices() == 0 && runQueue() && guard.letGo() && exitRequested) {
             ended = true;
         } else {
-            queue.fill(status);
-            runQueue();
+            fillQueue();
+            if (runQueue() && stopsServices && env.isSafe() && hasNothingToMove()) {
+                ended = queue.hasFailedStop() || guard.letGo();
+            }
         }
         write();
     }

@@ -50,6 +50,8 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     public boolean connected = true;
     public boolean hasWatchdog = true;
     public boolean writesFail;
+    public boolean isMounted = true;
+    public int failingQueries;
     public int resets;
     public int starts;
     public long wallClockOffsetSeconds;
@@ -195,6 +197,9 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     @Override
     public Optional<String> read(String path) {
+        if (!isMounted) {
+            throw new HaException("the cluster file system is not mounted");
+        }
         return cluster.read(path);
     }
 
@@ -263,7 +268,8 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     /** A node that is cut off never has quorum, so with a relaxation the fake shows only one side of the partition. */
     @Override
     public boolean isQuorate() {
-        return isPresent()
+        return isMounted
+                && isPresent()
                 && (cluster.relaxation != QuorumRelaxation.NONE || 2 * votes().presentVotes() > cluster.nodes.size());
     }
 
@@ -335,6 +341,10 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     @Override
     public Set<String> running(Collection<String> sids) {
+        if (failingQueries > 0) {
+            failingQueries--;
+            throw new HaException("cannot find out which units run");
+        }
         return sids.stream().filter(running::contains).collect(Collectors.toSet());
     }
 
