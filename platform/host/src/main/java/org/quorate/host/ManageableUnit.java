@@ -54,6 +54,10 @@ public final class ManageableUnit {
         if (stem.indexOf('@') == stem.length() - 1) {
             return Optional.of("'" + unit + "' is a template; name an instance, such as '" + stem + "main.service'");
         }
+        // systemd applies the drop-ins of such a name to every unit that begins with it.
+        if (stem.split("@", -1)[0].endsWith("-")) {
+            return Optional.of("'" + unit + "' stands for all units that begin with its name; name one unit");
+        }
         if (INFRASTRUCTURE.contains(stem)) {
             return Optional.of(
                     "'" + unit + "' cannot be an HA resource, because the HA manager needs it on every node");

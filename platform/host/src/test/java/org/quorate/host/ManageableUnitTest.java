@@ -26,6 +26,8 @@ class ManageableUnitTest {
                 .contains("at most 253");
         assertThat(ManageableUnit.problem("a.socket").orElseThrow()).contains("only services");
         assertThat(ManageableUnit.problem("getty@.service").orElseThrow()).contains("is a template");
+        assertThat(ManageableUnit.problem("pve-.service").orElseThrow()).contains("stands for all units");
+        assertThat(ManageableUnit.problem("pve-@main.service").orElseThrow()).contains("stands for all units");
         assertThat(ManageableUnit.problem("corosync.service").orElseThrow()).contains("needs it on every node");
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,6 +79,7 @@ class HaUnitsTest extends BootedMachinesTestBase {
         one.output("systemctl start web.socket && echo hello >/run/web.fifo");
         one.await("systemctl is-failed web.socket");
         one.output("! pidof sleep");
+        assertThat(one.output("systemctl show -p Restart web")).isEqualTo("Restart=no\n");
 
         one.output("ha-manager set systemd:web.service --state started");
         one.await(INVOCATION + " && " + GUARDED);
@@ -95,6 +97,20 @@ class HaUnitsTest extends BootedMachinesTestBase {
         one.output("! systemctl is-active quorate-ha && systemctl start quorate-ha");
         one.await(GUARDED);
         assertThat(one.output(INVOCATION)).isEqualTo(before);
+    }
+
+    /** systemd holds the start of corosync back until the manager has stopped, and the manager needs corosync to stop. */
+    @Test
+    @MachineTestStep(from = "managedService", to = "managedService")
+    @Order(3)
+    void allDaemonsRestartInOneCommand() {
+        String before = one.output(INVOCATION);
+        for (String units : List.of("corosync pve-cluster quorate-ha", "quorate-ha pve-cluster corosync")) {
+            one.output("systemctl restart " + units);
+            one.await(GUARDED);
+        }
+        assertThat(one.output(INVOCATION)).isEqualTo(before);
+        assertThat(one.watchdogEvents()).doesNotContain("expired");
     }
 
     @Test
@@ -133,6 +149,15 @@ class HaUnitsTest extends BootedMachinesTestBase {
         one.output("apt-get -y purge quorate");
         one.output("! pidof sleep && ! pidof quorate-ha && ! pidof watchdog-mux && ! systemctl start web");
         assertThat(one.watchdogEvents()).endsWith("disarmed").doesNotContain("expired");
+    }
+
+    @Test
+    @MachineTestStep(from = "managedService")
+    @Order(6)
+    void removingThePackageStopsAUnitThatWasLeftFrozen() {
+        one.output("systemctl stop quorate-ha && systemctl is-active web");
+        one.output("apt-get -y purge quorate");
+        one.output("! systemctl is-active web");
     }
 
     @Test

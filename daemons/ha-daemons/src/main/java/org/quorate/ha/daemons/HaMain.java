@@ -6,17 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
-import org.quorate.client.Cluster;
-import org.quorate.client.ConnectOptions;
-import org.quorate.client.ReconnectPolicy;
 import org.quorate.ha.HaPolicy;
+import org.quorate.ha.HaTimes;
 import org.quorate.ha.daemons.guest.GuestDriver;
 import org.quorate.ha.daemons.guest.ProxmoxPerl;
 import org.quorate.ha.daemons.history.HaHistory;
@@ -31,6 +28,7 @@ import org.quorate.ha.daemons.log.JournalWriter;
 import org.quorate.ha.daemons.systemd.SystemTransition;
 import org.quorate.ha.daemons.systemd.Systemctl;
 import org.quorate.ha.daemons.systemd.SystemdDriver;
+import org.quorate.ha.daemons.systemd.WaitingStarts;
 import org.quorate.ha.lrm.ExitReason;
 import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.HaClock;
@@ -64,15 +62,11 @@ public final class HaMain {
     /** The package creates this file before it stops the manager for good. */
     private static final Path LEAVING = RUN.resolve("leaving");
 
-    /** The timeouts are short, because a daemon that waits for corosync does not update its watchdog. */
-    private static final ConnectOptions COROSYNC = ConnectOptions.DEFAULT
-            .withReconnect(ReconnectPolicy.NEVER)
-            .withConnectTimeout(Duration.ofSeconds(3))
-            .withCallTimeout(Duration.ofSeconds(3));
-
     private final JournalWriter journal = new JournalWriter(System.out, _ -> {});
     private final MountedFileSystem files = new MountedFileSystem(ETC_PVE);
     private final HaClock clock = new SystemHaClock();
+
+    private volatile boolean isMachineGoingDown;
 
     private HaMain() {}
 
@@ -110,11 +104,15 @@ public final class HaMain {
         Thread.ofPlatform().daemon().name("signals").start(() -> {
             awaitRequestToEnd(signals);
             daemon.requestExit(exitReason());
+            releaseWaitingStarts();
         });
         SystemdNotify.fromEnvironment().ready();
         HaDaemon.Outcome outcome = daemon.run(this::isNeeded);
         if (outcome == HaDaemon.Outcome.IDLE) {
             journal.log(Level.INFO, "the cluster has no HA resources, so the manager exits until one is added");
+        }
+        // A soft reboot keeps /run, and the file would keep the manager from starting again.
+        if (outcome == HaDaemon.Outcome.IDLE || isMachineGoingDown) {
             Files.deleteIfExists(HaAutostart.STARTED_MARKER);
         }
         return outcome != HaDaemon.Outcome.FAILED;
@@ -138,8 +136,7 @@ public final class HaMain {
     }
 
     private HaEnvironment environment(String node, HaLog log) {
-        ClusterView view = new PveClusterView(
-                node, files, files::isQuorate, () -> Cluster.connect(COROSYNC), new Pve2StatusService());
+        ClusterView view = new PveClusterView(node, files, files::isQuorate, null, new Pve2StatusService());
         return new HaEnvironment(
                 HaPolicy.SAFE,
                 view,
@@ -177,12 +174,28 @@ public final class HaMain {
         }
     }
 
+    /** Runs until the process ends, because corosync or pmxcfs can go down at any time before that. */
+    private void releaseWaitingStarts() {
+        while (true) {
+            try {
+                WaitingStarts.release(Systemctl.LOCAL)
+                        .forEach(unit ->
+                                journal.log(Level.INFO, "starting " + unit + ", which the manager needs to end"));
+            } catch (IOException e) {
+                journal.log(Level.WARNING, "cannot check whether a start waits for the manager - " + e.getMessage());
+            }
+            clock.sleep(HaTimes.IDLE_ROUND);
+        }
+    }
+
     private ExitReason exitReason() {
         if (Files.exists(LEAVING)) {
             return ExitReason.SHUTDOWN;
         }
         try {
-            return switch (SystemTransition.query(Systemctl.LOCAL)) {
+            SystemTransition transition = SystemTransition.query(Systemctl.LOCAL);
+            isMachineGoingDown = transition != SystemTransition.NONE;
+            return switch (transition) {
                 case NONE -> ExitReason.RESTART;
                 case SHUTDOWN -> ExitReason.SHUTDOWN;
                 case REBOOT -> ExitReason.REBOOT;

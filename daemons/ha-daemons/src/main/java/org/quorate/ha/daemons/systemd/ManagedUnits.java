@@ -1,6 +1,7 @@
 package org.quorate.ha.daemons.systemd;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,8 +20,8 @@ import org.quorate.host.ManageableUnit;
  * unit.
  *
  * <p>A unit is <em>refused</em> if {@link ManageableUnit} rejects its name, or if the name is an alias, behind which
- * there could be another resource or a unit of the cluster itself. A refused unit is never touched: it does not count as
- * running, and its start fails with the reason.
+ * there could be another resource or a unit of the cluster itself. A refused unit is never touched, and its start fails with
+ * the reason. It counts as running only if it was managed here before its name became an alias.
  */
 final class ManagedUnits {
     /** How long a start may take. After that the unit's own timeouts decide, and it counts as running meanwhile. */
@@ -94,7 +95,11 @@ final class ManagedUnits {
         for (Map.Entry<String, UnitStatus> entry :
                 UnitStatus.query(systemctl, wellNamed(units)).entrySet()) {
             UnitStatus status = entry.getValue();
-            if (status.id().equals(entry.getKey()) && status.mayRun(cgroupRoot)) {
+            // An upgrade can turn the name into an alias while the unit runs. The drop-in shows that it was the unit's
+            // own.
+            boolean isOwn = status.id().equals(entry.getKey())
+                    || Files.exists(BlockedUnits.dropIn(unitDirectory, entry.getKey()));
+            if (isOwn && status.mayRun(cgroupRoot)) {
                 running.add(entry.getKey());
             }
         }

@@ -11,16 +11,13 @@ public enum SystemTransition {
 
     /** Reads the transition from the queued jobs. As in Proxmox VE, kexec counts as a shutdown. */
     public static SystemTransition query(Systemctl systemctl) throws IOException {
-        List<String> units = systemctl
-                .run(Systemctl.ANSWER_TIME, List.of("list-jobs", "--full", "--no-legend"))
-                .lines()
-                .map(line -> line.strip().split("\\s+", -1))
-                .filter(columns -> columns.length > 2 && columns[2].equals("start"))
-                .map(columns -> columns[1])
+        List<String> units = SystemdJob.list(systemctl).stream()
+                .filter(job -> job.type().equals("start"))
+                .map(SystemdJob::unit)
                 .toList();
         if (!units.contains("shutdown.target")) {
             return NONE;
         }
-        return units.contains("reboot.target") ? REBOOT : SHUTDOWN;
+        return units.contains("reboot.target") || units.contains("soft-reboot.target") ? REBOOT : SHUTDOWN;
     }
 }

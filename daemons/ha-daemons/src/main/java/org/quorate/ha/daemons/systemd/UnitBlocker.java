@@ -67,6 +67,10 @@ final class UnitBlocker {
                 [Unit]
                 AssertPathExists=%s
                 Before=quorate-ha-services.target
+                [Service]
+                # The manager restarts the unit, and moves it if it keeps failing. systemd's restarts would hide the failures.
+                Restart=no
+                RestartForceExitStatus=
                 """.formatted(permits.resolve(unit)).getBytes(UTF_8);
     }
 }

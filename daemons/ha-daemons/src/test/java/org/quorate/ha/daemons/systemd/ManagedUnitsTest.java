@@ -72,7 +72,7 @@ class ManagedUnitsTest {
                 stopHangs = false;
                 populate(unit, 0);
             }
-            default -> assertThat(words.getFirst()).isIn("daemon-reload", "reset-failed");
+            default -> assertThat(words.getFirst()).isIn("daemon-reload", "reset-failed", "restart");
         }
         return Optional.of("");
     }
@@ -80,6 +80,33 @@ class ManagedUnitsTest {
     private void populate(String unit, int populated) throws IOException {
         Path group = Files.createDirectories(root.resolve("cgroup").resolve(unit));
         Files.writeString(group.resolve("cgroup.events"), "populated " + populated + "\nfrozen 0\n");
+    }
+
+    @Test
+    void aUnitWhoseNameBecomesAnAliasStillRuns() throws IOException {
+        states.put("alias.service", "active");
+        assertThat(units.running(List.of("alias.service"))).isEmpty();
+
+        new UnitBlocker(root.resolve("units"), root.resolve("permits")).block("alias.service");
+        assertThat(units.running(List.of("alias.service"))).containsExactly("alias.service");
+    }
+
+    @Test
+    void aSoftRebootIsAReboot() throws IOException {
+        jobs = "6 soft-reboot.target start waiting\n7 shutdown.target start waiting\n";
+        assertThat(SystemTransition.query(this::systemctl)).isEqualTo(SystemTransition.REBOOT);
+    }
+
+    @Test
+    void onlyTheWaitingStartsOfTheClusterStackAreReleased() throws IOException {
+        states.put("pve-cluster.service", "active");
+        jobs = "1 corosync.service start waiting\n2 pve-cluster.service restart waiting\n3 web.service start waiting\n";
+        assertThat(WaitingStarts.release(this::systemctl)).containsExactly("corosync.service");
+        assertThat(actions()).containsExactly("start --no-block --job-mode=ignore-dependencies -- corosync.service");
+
+        states.put("pve-cluster.service", "activating");
+        jobs = "1 corosync.service stop waiting\n2 pve-cluster.service restart waiting\n";
+        assertThat(WaitingStarts.release(this::systemctl)).containsExactly("pve-cluster.service");
     }
 
     private List<String> actions() {
