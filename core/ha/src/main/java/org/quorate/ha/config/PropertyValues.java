@@ -17,6 +17,9 @@ public final class PropertyValues {
     /** The greatest length of a comment, in characters. */
     public static final int MAX_COMMENT_LENGTH = 4096;
 
+    /** In the file, a character takes up to three bytes of UTF-8, and each byte is written as {@code %XX}. */
+    private static final int MAX_ENCODED_CHARACTER = 9;
+
     private static final Pattern NODE = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(:[0-9]{1,9})?");
     private static final Pattern SERVICE = Pattern.compile("[a-z]+:\\S+");
 
@@ -45,7 +48,7 @@ public final class PropertyValues {
             case "resources" -> requireList(value, SERVICE, "ha resource id");
             default ->
                 require(
-                        value.length() <= 3 * MAX_COMMENT_LENGTH,
+                        value.length() <= MAX_ENCODED_CHARACTER * MAX_COMMENT_LENGTH,
                         "value may only be " + MAX_COMMENT_LENGTH + " characters long");
         }
         return value;

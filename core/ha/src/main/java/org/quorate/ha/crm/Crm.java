@@ -112,15 +112,21 @@ public final class Crm {
             lockWatch.observe(Locks.MASTER);
             members.keySet().forEach(node -> lockWatch.observe(Locks.agent(node)));
             if (state == State.MASTER) {
-                SortedSet<String> returned =
-                        new TreeSet<>(env.store().readConfirmations().keySet());
-                returned.removeIf(node -> !members.getOrDefault(node, false));
-                if (!returned.isEmpty() && env.view().isQuorate()) {
-                    env.store().removeConfirmations(returned);
-                }
+                endConfirmations(members);
             }
         } catch (HaException failure) {
             log.warn("unable to check the locks and the confirmations of other nodes - " + failure.getMessage());
+        }
+    }
+
+    /** Without resources the daemons exit, and nobody would notice that a node has returned. All confirmations end then. */
+    private void endConfirmations(SortedMap<String, Boolean> members) {
+        SortedSet<String> ending = new TreeSet<>(env.store().readConfirmations().keySet());
+        if (!ending.isEmpty() && !env.store().readResources().bySid().isEmpty()) {
+            ending.removeIf(node -> !members.getOrDefault(node, false));
+        }
+        if (!ending.isEmpty() && env.view().isQuorate()) {
+            env.store().removeConfirmations(ending);
         }
     }
 

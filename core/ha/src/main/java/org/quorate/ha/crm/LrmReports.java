@@ -6,9 +6,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
-import org.quorate.ha.ServiceIds;
+import org.quorate.ha.placement.HostFitness;
 import org.quorate.ha.spi.HaEnvironment;
-import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ServiceEntry;
@@ -71,18 +70,9 @@ final class LrmReports {
         return exitCode == null ? OptionalInt.empty() : OptionalInt.of(exitCode);
     }
 
-    /** Returns whether the node's LRM would start the service. Proxmox's master does not ask, and may strand a service there. */
     boolean canHost(String sid, String node) {
-        if (!env.isSafe()) {
-            return true;
-        }
         Report report = reports.get(node);
-        // A recovery must be able to end while HA is being disarmed, because the disarming waits for it.
-        boolean willing = modeOf(node) == LrmMode.ACTIVE || modeOf(node) == LrmMode.DISARM;
-        if (report == null || !willing || readAtMillis - report.changedAtMillis() > HaTimes.FENCE_DELAY) {
-            return false;
-        }
-        GuardReport guard = report.status().guard();
-        return guard == null ? !ServiceIds.isUnit(sid) : guard.hasWatchdog();
+        boolean isSilent = report == null || readAtMillis - report.changedAtMillis() > HaTimes.FENCE_DELAY;
+        return !env.isSafe() || HostFitness.obstacle(sid, of(node), isSilent).isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 import org.quorate.base.RandomSource;
 import org.quorate.ha.HaPolicy;
 import org.quorate.ha.crm.DryRun;
+import org.quorate.ha.placement.HostFitness;
 import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.status.Custody;
@@ -30,6 +32,9 @@ import org.quorate.ha.store.PveStore;
 public final class Forecast {
     /** A move takes two rounds, and can make a partner move. */
     private static final int ROUNDS = 12;
+
+    /** No time passes in a forecast, so a silent LRM is given the mode for which the master passes it over at once. */
+    private static final LrmStatus SILENT = new LrmStatus(null, LrmMode.UNKNOWN, 1, new TreeMap<>(), null);
 
     /**
      * What would happen to one service.
@@ -86,16 +91,34 @@ public final class Forecast {
         PveStore store = new PveStore(copy, copy::guestHomes, copy, _ -> {});
         DryRun master = new DryRun(
                 new HaEnvironment(HaPolicy.SAFE, copy, store, copy, copy, copy, copy, RandomSource.seeded(0)));
+        Set<String> silent = silentNodes(store, view);
+        silent.forEach(node -> store.writeLrmStatus(node, SILENT));
         for (int round = 0; round < ROUNDS; round++) {
             master.round();
             ManagerStatus status = store.readManagerStatus();
             view.members().forEach((node, present) -> {
-                if (present) {
+                if (present && !silent.contains(node)) {
                     store.writeLrmStatus(node, obey(node, store.readLrmStatus(node), status, copy));
                 }
             });
         }
         return store.readManagerStatus().services;
+    }
+
+    /** Returns the members whose LRM has run, but no longer reports. All LRMs are silent while there is no service. */
+    private static Set<String> silentNodes(PveStore store, ClusterView view) {
+        ManagerStatus status = store.readManagerStatus();
+        Set<String> silent = new TreeSet<>();
+        for (String node : view.members().keySet()) {
+            LrmStatus lrm = store.readLrmStatus(node);
+            if (view.members().getOrDefault(node, false)
+                    && !status.services.isEmpty()
+                    && !lrm.equals(LrmStatus.MISSING)
+                    && HostFitness.seemsSilent(lrm, status)) {
+                silent.add(node);
+            }
+        }
+        return silent;
     }
 
     private static LrmStatus obey(String node, LrmStatus former, ManagerStatus status, ClusterCopy copy) {

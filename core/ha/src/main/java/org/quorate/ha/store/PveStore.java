@@ -144,11 +144,16 @@ public final class PveStore implements HaStore {
 
     /** Writes a configuration file. The caller must have read it within the same {@link #locked}. */
     public void write(SectionFile file) {
+        requireWritable(file);
+        put(file.format().path(), file.text());
+    }
+
+    /** Refuses a file that {@link #write} would refuse, so that a change of two files can fail before the first. */
+    public static void requireWritable(SectionFile file) {
         if (file.hasIncompleteSection()) {
             // Proxmox refuses with these words, after a warning that names the section.
             throw new HaException("unknown section type ''");
         }
-        put(file.format().path(), file.text());
     }
 
     /** Appends a line for the master to crm_commands. */

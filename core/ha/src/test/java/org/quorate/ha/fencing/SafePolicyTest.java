@@ -96,6 +96,19 @@ class SafePolicyTest {
     }
 
     @Test
+    void aConfirmationEndsWithTheLastResource() {
+        runGuestOn("n1");
+        cluster.node("n3").powerOff();
+        cluster.store().confirmOff("n3", "root");
+        cluster.run(30);
+        assertThat(cluster.store().readConfirmations()).containsOnlyKeys("n3");
+
+        cluster.write("ha/resources.cfg", "");
+        cluster.run(30);
+        assertThat(cluster.store().readConfirmations()).isEmpty();
+    }
+
+    @Test
     void anUnguardedNodeThatComesBackKeepsItsGuestRunning() {
         addRunningGuestAndCutOffItsNode();
         assertWaits("n3", FenceWait.UNGUARDED);

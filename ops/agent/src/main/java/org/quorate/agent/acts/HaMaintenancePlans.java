@@ -107,7 +107,8 @@ final class HaMaintenancePlans {
     }
 
     private Optional<HaClusterState> commandable() {
-        return facts.haState().filter(state -> facts.isTreeWritable() && !state.isDisarmed());
+        return facts.haState()
+                .filter(state -> state.serviceCount() > 0 && facts.isTreeWritable() && !state.isDisarmed());
     }
 
     private void requireMaster(HaClusterState state) throws OperationException {

@@ -3,6 +3,7 @@ package org.quorate.cli.ha;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 import org.quorate.ha.HaException;
@@ -11,6 +12,8 @@ import org.quorate.ha.plan.Forecast;
 import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.spi.VoteStatus;
+import org.quorate.ha.status.FenceWait;
+import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.NodeState;
@@ -35,14 +38,17 @@ final class DryRunForecast {
     }
 
     /** Returns manager_status as it is once a node is fenced. No time passes in a forecast, so its master never gets that far. */
-    static String statusAfterFencing(HaSnapshot snapshot, String node) {
+    static String statusAfterFencing(HaSnapshot snapshot, String node, Set<String> confirmedOff) {
         ManagerStatus status = snapshot.status().copy();
+        if (awaitsOtherConfirmations(snapshot, node, confirmedOff)) {
+            return ManagerStatusJson.format(status);
+        }
         status.nodes.replace(node, NodeState.FENCE, NodeState.UNKNOWN);
         status.servicesOn(node).forEach((sid, entry) -> {
             boolean isDisabled = snapshot.resource(sid)
                     .filter(resource -> resource.state() == RequestedState.DISABLED)
                     .isPresent();
-            boolean isLeftAlone = entry.state == ServiceState.FREEZE
+            boolean isLeftAlone = (status.disarm != null && entry.state != ServiceState.FENCE)
                     || entry.state == ServiceState.ERROR
                     || (entry.state == ServiceState.STOPPED && isDisabled);
             if (!isLeftAlone) {
@@ -51,6 +57,15 @@ final class DryRunForecast {
             }
         });
         return ManagerStatusJson.format(status);
+    }
+
+    /** A master without a majority recovers nothing until every absent node is confirmed off. */
+    private static boolean awaitsOtherConfirmations(HaSnapshot snapshot, String node, Set<String> confirmedOff) {
+        FencingReport fencing = snapshot.status().fencing;
+        return fencing != null
+                && fencing.waiting().get(node) == FenceWait.NO_MAJORITY
+                && snapshot.members().presence().entrySet().stream()
+                        .anyMatch(each -> !each.getValue() && !confirmedOff.contains(each.getKey()));
     }
 
     /** Returns what happens to the service, such as {@code move from a to b}. */

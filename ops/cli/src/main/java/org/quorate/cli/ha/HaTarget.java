@@ -15,6 +15,9 @@ import org.quorate.cli.pvecm.TerminalConsole;
 import org.quorate.cli.selection.HostClusterDetector;
 import org.quorate.cli.selection.LocalClusterOption;
 import org.quorate.client.Cluster;
+import org.quorate.client.ClusterException;
+import org.quorate.client.ConnectOptions;
+import org.quorate.client.ReconnectPolicy;
 import org.quorate.ha.daemons.linux.Pve2StatusService;
 import org.quorate.ha.daemons.linux.PveClusterView;
 import org.quorate.ha.spi.ClusterView;
@@ -84,7 +87,7 @@ public final class HaTarget {
         LinuxManagedHost.INSTANCE.etcPve().requireMount();
         HaHost host = HaHost.of(LinuxManagedHost.INSTANCE);
         ClusterView view = new PveClusterView(
-                LinuxManagedHost.INSTANCE.name(), host.files(), () -> true, Cluster::connect, new Pve2StatusService());
+                LinuxManagedHost.INSTANCE.name(), host.files(), () -> true, null, new Pve2StatusService());
         // A forecast asks in each of its rounds.
         Map<String, LoadFigures> figures = new HashMap<>();
         return new HaCommandLine.Node(
@@ -108,6 +111,16 @@ public final class HaTarget {
                 LinuxManagedHost.INSTANCE.time(),
                 ZoneId.systemDefault(),
                 new PmxcfsClusterLogWriter(daemon.clientSockets().toString()),
-                Optional::empty);
+                Optional::empty,
+                () -> ringOf(daemon));
+    }
+
+    private static List<Integer> ringOf(LocalClusterDaemon daemon) throws OperationException {
+        try (Cluster cluster =
+                Cluster.connect(daemon.clientSockets(), ConnectOptions.DEFAULT.withReconnect(ReconnectPolicy.NEVER))) {
+            return cluster.quorum().nodes();
+        } catch (ClusterException e) {
+            throw new OperationException("corosync: " + e.getMessage());
+        }
     }
 }

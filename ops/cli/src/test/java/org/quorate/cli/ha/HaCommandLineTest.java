@@ -7,6 +7,7 @@ import static org.quorate.cli.ha.HaFixture.WEB;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,10 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.ha.config.PropertyValues;
+import org.quorate.ha.status.Disarm;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.OffConfirmationsJson;
 import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.PveStore;
 import org.quorate.management.linux.LinuxManagedHost;
 
@@ -161,7 +165,90 @@ final class HaCommandLineTest {
     }
 
     @Test
+    void confirmOffRefusesWhatWouldOutlastTheNodesReturnOrIsWrong() throws IOException {
+        cluster.setMembers(true, false);
+        assertThat(refusal("confirm-off node3")).contains("has no HA resource");
+        cluster.runWebAndDatabase();
+        cluster.ring = List.of(1, 2, 3);
+        assertThat(refusal("confirm-off node3")).contains("is in corosync's ring");
+        assertThat(cluster.read(PveStore.CONFIRMATIONS)).isEmpty();
+    }
+
+    @Test
+    void aChangeFailsIfTheFileSystemStopsWhileItWaitsForTheLock() throws IOException {
+        Path lock = Files.createDirectory(mount.resolve("priv/lock/domain-ha"));
+        cluster.duringPause = () -> assertThat(List.of(lock, mount.resolve(".members")))
+                .allMatch(file -> file.toFile().delete());
+        assertThat(refusal("crm-command disarm-ha freeze")).contains("not mounted");
+        assertThat(lock).doesNotExist();
+        assertThat(cluster.read(PveStore.COMMANDS)).isEmpty();
+    }
+
+    @Test
+    void aRemovalThatCannotPurgeTheRulesChangesNothing() throws IOException {
+        cluster.runWebAndDatabase();
+        cluster.write(
+                "ha/rules.cfg",
+                "node-affinity: broken\n\tnodes node1\n\nnode-affinity: home\n\tnodes node1\n\tresources " + WEB
+                        + "\n");
+        assertThat(refusal("remove " + WEB)).contains("delete resource failed");
+        assertThat(cluster.read("ha/quorate-resources.cfg")).contains("web.service");
+    }
+
+    @Test
+    void theLongestCommentSurvivesItsEncoding() throws IOException {
+        cluster.runWebAndDatabase();
+        String comment = "\u8a9e".repeat(PropertyValues.MAX_COMMENT_LENGTH);
+        assertThat(cluster.run(
+                        "rules add node-affinity home --nodes node1 --resources " + WEB + " --comment " + comment))
+                .isEqualTo(SILENT);
+        assertThat(cluster.run("rules set node-affinity home --nodes node2")).isEqualTo(SILENT);
+        assertThat(cluster.read("ha/rules.cfg")).contains("%E8%AA%9E".repeat(PropertyValues.MAX_COMMENT_LENGTH));
+    }
+
+    @Test
+    void aMoveIsNotBlockedByAPartnerThatLeaves() throws IOException {
+        cluster.runWebAndDatabase();
+        cluster.run("rules add resource-affinity apart --affinity negative --resources " + DB + ',' + WEB);
+        assertThat(refusal("relocate " + WEB + " node3")).contains("negative affinity");
+        cluster.changeEntry(DB, entry -> {
+            entry.state = ServiceState.RELOCATE;
+            entry.target = "node2";
+        });
+        assertThat(cluster.run("relocate " + WEB + " node3")).isEqualTo(SILENT);
+    }
+
+    @Test
+    void aDryRunPassesOverASilentLrm() throws IOException {
+        cluster.runWebAndDatabase();
+        cluster.write(
+                "nodes/node2/lrm_status", cluster.read("nodes/node2/lrm_status").replace("" + HaFixture.NOW, "1"));
+        assertThat(cluster.run("relocate " + WEB + " node2 --dry-run").out()).contains("No service would");
+    }
+
+    @Test
+    void aDryRunOfConfirmOffRecoversFrozenServicesUnlessHaIsDisarmed() throws IOException {
+        cluster.runWebAndDatabase();
+        cluster.setMembers(true, false);
+        cluster.write("nodes/node3/lrm_status", "{\"state\": \"active\", \"mode\": \"restart\", \"timestamp\": 1}");
+        cluster.changeEntry(DB, entry -> entry.state = ServiceState.FREEZE);
+        assertThat(cluster.run("confirm-off node3 --dry-run").out()).contains(DB + ": move from node3 to node2");
+
+        cluster.changeStatus(status -> status.disarm = new Disarm("freeze", true));
+        assertThat(cluster.run("confirm-off node3 --dry-run").out()).contains("No service would");
+    }
+
+    @Test
+    void aDryRunOfConfirmOffInAMinorityWaitsForTheOtherNodes() throws IOException {
+        cluster.runWebAndDatabase();
+        cluster.loseNode3(FenceWait.NO_MAJORITY);
+        cluster.write(".members", cluster.read(".members").replace("2, \"online\": 1", "2, \"online\": 0"));
+        assertThat(cluster.run("confirm-off node3 --dry-run").out()).contains("No service would");
+    }
+
+    @Test
     void confirmOffAsksOnATerminal() throws IOException {
+        cluster.runWebAndDatabase();
         cluster.setMembers(true, false);
         cluster.isTerminal = true;
         assertThat(refusal("confirm-off node3")).endsWith("nothing was confirmed\n");

@@ -43,6 +43,8 @@ public final class HaFixture {
 
     final List<String> clusterLog = new ArrayList<>();
     Optional<String> watchdogProblem = Optional.empty();
+    List<Integer> ring = List.of(1, 2);
+    Runnable duringPause = () -> {};
     boolean isTerminal;
     boolean answersYes;
 
@@ -165,6 +167,7 @@ public final class HaFixture {
             @Override
             public void pause(Duration time) {
                 nanos += time.toNanos();
+                duringPause.run();
             }
         };
         return new HaHost(
@@ -172,6 +175,7 @@ public final class HaFixture {
                 clock,
                 ZoneOffset.UTC,
                 clusterLog::add,
-                () -> watchdogProblem);
+                () -> watchdogProblem,
+                () -> ring);
     }
 }

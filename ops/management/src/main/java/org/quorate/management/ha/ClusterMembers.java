@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -20,10 +21,22 @@ import org.quorate.management.peer.ApiJson;
  */
 public record ClusterMembers(
         String localNode, boolean isQuorate, SortedMap<String, Boolean> presence, Map<String, String> guestHomes) {
+    static final String FILE = ".members";
+
+    static HaException notMounted() {
+        return new HaException("pve configuration filesystem (pmxcfs) not mounted");
+    }
+
+    /** Returns the id that a node has in corosync, or nothing if it is not a node of the cluster. */
+    static OptionalInt idOf(ClusterFileSystem files, String node) {
+        JsonNode id = json(files, FILE).path("nodelist").path(node).path("id");
+        return id.isIntegralNumber() ? OptionalInt.of((int) id.asLong()) : OptionalInt.empty();
+    }
+
     static ClusterMembers read(ClusterFileSystem files) {
-        JsonNode members = json(files, ".members");
+        JsonNode members = json(files, FILE);
         if (!members.has("nodename")) {
-            throw new HaException("pve configuration filesystem (pmxcfs) not mounted");
+            throw notMounted();
         }
         String localNode = members.path("nodename").asText();
         // A node outside a cluster has no list, and always has quorum.

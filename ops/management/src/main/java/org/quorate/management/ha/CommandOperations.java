@@ -2,12 +2,14 @@ package org.quorate.management.ha;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.placement.CompiledRules;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ServiceEntry;
+import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.keys.LoginTickets;
@@ -32,7 +34,8 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
                         result.withArrayProperty("comigrated-resources").add(partner));
         for (String partner : rules.negativePartners(sid)) {
             ServiceEntry entry = entries.get(partner);
-            if (entry != null && entry.node.equals(node)) {
+            // The master lets the move pass if the partner is on its way to another node.
+            if (entry != null && entry.node.equals(node) && (entry.target == null || entry.target.equals(node))) {
                 result.withArrayProperty("blocking-resources")
                         .addObject()
                         .put("sid", partner)
@@ -81,15 +84,35 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
             throw new HaException("cannot confirm that node '" + node + "' is off, because this node has no quorum;"
                     + " if all absent nodes are powered off, lower the expected votes with 'pvecm expected' first");
         }
+        // Only a master notices that the node returns, and without resources there is none.
+        if (files.store.readResources().bySid().isEmpty()) {
+            throw new HaException(
+                    "the cluster has no HA resource, so nothing waits for node '" + node + "'; add the resource first");
+        }
         files.change("", () -> {
             // The wait for the lock can be long enough for the node to return.
             requireAbsent(ClusterMembers.read(host.files()), node);
+            requireOutsideRing(node);
             files.store.confirmOff(node, LoginTickets.ROOT);
         });
         try {
             host.clusterLog().notice("HA: node '" + node + "' was confirmed to be powered off");
         } catch (IOException e) {
             console.warn("writing cluster log failed: " + e.getMessage());
+        }
+    }
+
+    /** A node whose pmxcfs has stopped is offline for the file system, but its corosync shows that it has power. */
+    private void requireOutsideRing(String node) {
+        OptionalInt id = ClusterMembers.idOf(host.files(), node);
+        try {
+            if (id.isPresent() && host.ring().members().contains(id.getAsInt())) {
+                throw new HaException(
+                        "node '" + node + "' is in corosync's ring at this moment, so it is not powered off;"
+                                + " start pve-cluster there");
+            }
+        } catch (OperationException e) {
+            throw new HaException("cannot check that node '" + node + "' is absent - " + e.text(), e);
         }
     }
 

@@ -3,12 +3,14 @@ package org.quorate.management.ha;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.quorate.ha.HaException;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.spi.HaClock;
 import org.quorate.host.WatchdogAvailability;
+import org.quorate.management.OperationException;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.spi.ClusterLogWriter;
@@ -25,7 +27,13 @@ public record HaHost(
         HostClock time,
         ZoneId zone,
         ClusterLogWriter clusterLog,
-        Supplier<Optional<String>> watchdogProblem) {
+        Supplier<Optional<String>> watchdogProblem,
+        Ring ring) {
+    /** Asks corosync for the ids of the nodes in its ring. */
+    @FunctionalInterface
+    public interface Ring {
+        List<Integer> members() throws OperationException;
+    }
     /** Returns the host of a real node. */
     public static HaHost of(ManagedHost machine) {
         return new HaHost(
@@ -33,7 +41,8 @@ public record HaHost(
                 machine.time(),
                 ZoneId.systemDefault(),
                 machine.clusterLog(),
-                WatchdogAvailability::problem);
+                WatchdogAvailability::problem,
+                machine.ring()::members);
     }
 
     HaClock clock() {

@@ -49,7 +49,7 @@ public final class HaOperations {
     /** Runs an operation with all its checks, but writes nothing and takes no lock. */
     public DryRun dryRun(HaRequest request, Map<String, String> parameters) throws OperationException {
         DryRunFileSystem files = new DryRunFileSystem(host.files());
-        HaHost inMemory = new HaHost(files, host.time(), host.zone(), _ -> {}, host.watchdogProblem());
+        HaHost inMemory = new HaHost(files, host.time(), host.zone(), _ -> {}, host.watchdogProblem(), host.ring());
         return new DryRun(new HaOperations(inMemory, console).run(request, parameters), files.written());
     }
 

@@ -16,7 +16,10 @@ import org.quorate.management.OperationException;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.spi.FileAccess;
 
-/** Gives the HA operations access to a mount of the cluster file system. The caller checks that it is mounted. */
+/**
+ * Gives the HA operations access to a mount of the cluster file system. pmxcfs can stop while an operation waits for its lock, and the
+ * mount point is then an ordinary empty directory. Each change and each missing file is therefore checked against the mount.
+ */
 public final class MountedFileSystem implements ClusterFileSystem {
     @FunctionalInterface
     private interface Change {
@@ -37,7 +40,14 @@ public final class MountedFileSystem implements ClusterFileSystem {
         return new HaException(OperationException.of(cause).text(), cause);
     }
 
-    private static void change(Change change) {
+    private void requireMount() {
+        if (modificationTime(ClusterMembers.FILE).isEmpty()) {
+            throw ClusterMembers.notMounted();
+        }
+    }
+
+    private void change(Change change) {
+        requireMount();
         try {
             change.run();
         } catch (IOException e) {
@@ -50,6 +60,7 @@ public final class MountedFileSystem implements ClusterFileSystem {
         try {
             return Optional.of(SurrogateEscape.decode(files.read(root.resolve(path))));
         } catch (NoSuchFileException none) {
+            requireMount();
             return Optional.empty();
         } catch (IOException e) {
             throw failure(e);
@@ -82,6 +93,7 @@ public final class MountedFileSystem implements ClusterFileSystem {
 
     @Override
     public boolean createDirectory(String path) {
+        requireMount();
         try {
             files.createDirectory(root.resolve(path));
             return true;

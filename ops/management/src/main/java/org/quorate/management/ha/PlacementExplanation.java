@@ -1,29 +1,24 @@
 package org.quorate.management.ha;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
-import org.quorate.ha.HaTimes;
-import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Groups;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.placement.CompiledRules;
+import org.quorate.ha.placement.HostFitness;
 import org.quorate.ha.placement.NodeSelector;
 import org.quorate.ha.placement.Usage;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.LoadFigures;
-import org.quorate.ha.status.GuardReport;
-import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceEntry;
@@ -175,21 +170,7 @@ final class PlacementExplanation {
             return Optional.empty();
         }
         LrmStatus lrm = snapshot.lrm(node);
-        if (lrm.effectiveMode() != LrmMode.ACTIVE && lrm.effectiveMode() != LrmMode.DISARM) {
-            return Optional.of("its LRM has the mode " + lrm.effectiveMode().word());
-        }
-        if (lrm.timestamp()
-                < Objects.requireNonNullElse(snapshot.status().timestamp, 0L)
-                        - Duration.ofMillis(HaTimes.FENCE_DELAY).toSeconds()) {
-            return Optional.of("its LRM has stopped reporting");
-        }
-        GuardReport guard = lrm.guard();
-        if (guard == null) {
-            return ServiceIds.isUnit(sid)
-                    ? Optional.of("has the LRM of Proxmox VE, which runs no units")
-                    : Optional.empty();
-        }
-        return guard.hasWatchdog() ? Optional.empty() : Optional.of("has no watchdog");
+        return HostFitness.obstacle(sid, lrm, HostFitness.seemsSilent(lrm, snapshot.status()));
     }
 
     /** The basic scheduler has nothing to report. */

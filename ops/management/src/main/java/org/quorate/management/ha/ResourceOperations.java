@@ -12,6 +12,7 @@ import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.store.PveStore;
 import org.quorate.host.ManageableUnit;
 import org.quorate.management.ValidatedParameters;
 
@@ -141,18 +142,22 @@ record ResourceOperations(HaFiles files, HaHost host) {
             throw new HaException("cannot delete service '" + sid + "', not HA managed!");
         }
         files.change("delete resource failed: ", () -> {
+            Optional<SectionFile> rules =
+                    !parameters.has("purge") || parameters.isOn("purge") ? rulesWithout(sid) : Optional.empty();
+            rules.ifPresent(PveStore::requireWritable);
             // The resource goes first, because the master could move a service that has already lost its rules.
             files.store.write(files.store.read(format).without(sid));
-            if (!parameters.has("purge") || parameters.isOn("purge")) {
-                SectionFile rules = files.store.readRules();
-                List<Section> purged = rules.sections().stream()
-                        .flatMap(rule -> without(rule, sid).stream())
-                        .toList();
-                if (!purged.equals(rules.sections())) {
-                    files.store.write(rules.withSections(purged));
-                }
-            }
+            rules.ifPresent(files.store::write);
         });
+    }
+
+    /** Returns the rules without the resource, or nothing if none of them names it. */
+    private Optional<SectionFile> rulesWithout(String sid) {
+        SectionFile rules = files.store.readRules();
+        List<Section> purged = rules.sections().stream()
+                .flatMap(rule -> without(rule, sid).stream())
+                .toList();
+        return purged.equals(rules.sections()) ? Optional.empty() : Optional.of(rules.withSections(purged));
     }
 
     /** Returns the rule without the resource, or nothing if it has no other. */

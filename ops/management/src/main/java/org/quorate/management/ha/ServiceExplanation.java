@@ -143,7 +143,8 @@ final class ServiceExplanation {
                                 ? "It keeps its state while HA is disarmed."
                                 : "The LRM of " + entry.node
                                         + " is restarting, or the node was shut down with a policy that freezes services."
-                                        + " The service is not recovered, however long the node is away. It resumes when that LRM is active again.");
+                                        + " It resumes when that LRM is active again. It is recovered only if you power the node off and run"
+                                        + " 'ha-manager confirm-off " + entry.node + "'.");
             case FENCE -> because("waits until " + entry.node + " is fenced", fencing(entry.node));
             case RECOVERY ->
                 because(

@@ -18,8 +18,8 @@ public final class FrozenServiceCheck extends HealthCheck {
     public FrozenServiceCheck() {
         super("QR-HA-005", DoctorCheckStage.CONSEQUENCE, "HA services have been frozen for a long time", """
                 The master freezes the services of a node while its HA daemons restart, or while it reboots. This node has not come
-                back for ten minutes. A frozen service is never recovered on another node, however long its node is away. Start the
-                node and its HA daemons.
+                back for ten minutes. A frozen service is not recovered on another node by itself. Start the node and its HA daemons. If
+                the node will not come back, power it off and run 'ha-manager confirm-off' for it.
                 """);
     }
 
