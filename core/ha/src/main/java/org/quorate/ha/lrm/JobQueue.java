@@ -32,6 +32,9 @@ final class JobQueue {
     /** What is not done after this time goes on into the next round, so that the lock is renewed in time. */
     private static final long RUN_MILLIS = 8000;
 
+    /** When a service's state is unknown in this many rounds in a row, the master is told, so that the operator sees an error. */
+    private static final int MAX_FAILED_QUERIES = 12;
+
     private static final class Slot {
         final Job job;
         int waits;
@@ -53,6 +56,7 @@ final class JobQueue {
     private final SortedMap<String, Slot> begun = new TreeMap<>();
     private final SortedMap<String, JobResult> results = new TreeMap<>();
     private final Map<String, Integer> retries = new HashMap<>();
+    private final Map<String, Integer> failedQueries = new HashMap<>();
     private boolean stopFailed;
     private boolean newResult;
 
@@ -96,6 +100,7 @@ final class JobQueue {
     /** Queues what the master asks of this node, as far as the filter accepts it. */
     void fill(ManagerStatus status, Predicate<ServiceEntry> filter) {
         retries.keySet().retainAll(status.services.keySet());
+        failedQueries.keySet().retainAll(status.services.keySet());
         status.servicesOn(env.node()).forEach((sid, entry) -> {
             boolean passive = entry.state == ServiceState.RECOVERY
                     || entry.state == ServiceState.FREEZE
@@ -178,9 +183,11 @@ final class JobQueue {
         }
         // Without a result, the next round tries again. Proxmox reports it, and its master then gives up a service that
         // still runs, because one query of its state has failed.
-        if (exitCode == JobResult.NOT_EXECUTED && !job.state().isMove() && env.isSafe()) {
+        boolean mayRepeat = exitCode == JobResult.NOT_EXECUTED && !job.state().isMove() && env.isSafe();
+        if (mayRepeat && failedQueries.merge(sid, 1, Integer::sum) < MAX_FAILED_QUERIES) {
             return;
         }
+        failedQueries.remove(sid);
         if (job.state() == ServiceState.STARTED && exitCode == JobResult.FAILURE) {
             int count = retries.getOrDefault(sid, 0);
             if (count < maxRestart) {

@@ -96,16 +96,20 @@ public final class Lrm {
         stopsServices = plan.stopsServices();
         if (stopsServices) {
             queue.forgetFailedStops();
-            status.servicesOn(node).forEach((sid, entry) -> {
-                if (entry.custody != Custody.PROBING) {
-                    queue.add(Job.stop(sid));
-                }
-            });
+            queueStops();
         }
         mode = plan.mode();
         if (!write()) {
             log.error("unable to update lrm status file - not quorate?");
         }
+    }
+
+    private void queueStops() {
+        status.servicesOn(node).forEach((sid, entry) -> {
+            if (entry.custody != Custody.PROBING) {
+                queue.add(Job.stop(sid));
+            }
+        });
     }
 
     /**
@@ -128,7 +132,7 @@ public final class Lrm {
         }
         changeState();
         switch (state) {
-            case WAIT_FOR_AGENT_LOCK -> workWaiting(current);
+            case WAIT_FOR_AGENT_LOCK -> workWaiting(refreshed && current);
             case ACTIVE -> workActive(refreshed);
             case MAINTENANCE -> workInMaintenance();
             case LOST_AGENT_LOCK -> workWithoutLock();
@@ -390,7 +394,9 @@ public final class Lrm {
         } else {
             fillQueue();
             if (runQueue() && stopsServices && env.isSafe() && hasNothingToMove()) {
-                ended = queue.hasFailedStop() || guard.letGo();
+                // A move may have taken the place of a stop, and then have failed.
+                queueStops();
+                ended = runQueue() && (queue.hasFailedStop() || guard.letGo());
             }
         }
         write();

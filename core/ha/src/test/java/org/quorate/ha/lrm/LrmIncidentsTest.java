@@ -63,6 +63,13 @@ final class LrmIncidentsTest {
     }
 
     @Test
+    void aServiceWhoseStateStaysUnknownIsReportedAsFailed() {
+        node.failingQueries = Integer.MAX_VALUE;
+        assertThat(cluster.runUntil(() -> cluster.stateOf(UNIT) == ServiceState.ERROR))
+                .isBetween(100, 150);
+    }
+
+    @Test
     void aRebootInMaintenanceStopsAServiceThatCannotLeave() {
         enterMaintenanceWithThePinnedUnit();
         assertEndsFor(ExitReason.REBOOT);

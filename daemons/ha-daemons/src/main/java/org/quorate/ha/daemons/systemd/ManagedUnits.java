@@ -20,8 +20,9 @@ import org.quorate.host.ManageableUnit;
  * unit.
  *
  * <p>A unit is <em>refused</em> if {@link ManageableUnit} rejects its name, or if the name is an alias, behind which
- * there could be another resource or a unit of the cluster itself. A refused unit is never touched, and its start fails with
- * the reason. It counts as running only if it was managed here before its name became an alias.
+ * there could be another resource or a unit of the cluster itself. A refused unit is never touched: it does not count as
+ * running, and its start fails with the reason. Only a unit that was managed here before its name became an alias is still watched and
+ * stopped.
  */
 final class ManagedUnits {
     /** How long a start may take. After that the unit's own timeouts decide, and it counts as running meanwhile. */
@@ -95,15 +96,18 @@ final class ManagedUnits {
         for (Map.Entry<String, UnitStatus> entry :
                 UnitStatus.query(systemctl, wellNamed(units)).entrySet()) {
             UnitStatus status = entry.getValue();
-            // An upgrade can turn the name into an alias while the unit runs. The drop-in shows that it was the unit's
-            // own.
-            boolean isOwn = status.id().equals(entry.getKey())
-                    || Files.exists(BlockedUnits.dropIn(unitDirectory, entry.getKey()));
-            if (isOwn && status.mayRun(cgroupRoot)) {
+            if ((status.id().equals(entry.getKey()) || wasRenamed(entry.getKey(), status))
+                    && status.mayRun(cgroupRoot)) {
                 running.add(entry.getKey());
             }
         }
         return running;
+    }
+
+    /** An upgrade can turn the name into an alias while the unit runs. The drop-in shows that the name was the unit's own. */
+    private boolean wasRenamed(String unit, UnitStatus status) {
+        return Files.exists(BlockedUnits.dropIn(unitDirectory, unit))
+                && ManageableUnit.problem(status.id()).isEmpty();
     }
 
     /**
@@ -131,7 +135,9 @@ final class ManagedUnits {
      *     own TimeoutStopSec= decides
      */
     void stop(String unit, Optional<Duration> grace) throws IOException {
-        accept(unit);
+        if (ManageableUnit.problem(unit).isPresent() || !wasRenamed(unit, status(unit))) {
+            accept(unit);
+        }
         blocker.revoke(unit);
         Duration waited = Duration.ZERO;
         while (true) {

@@ -55,7 +55,9 @@ class ManagedUnitsTest {
                         .skip(words.indexOf("--") + 1L)
                         .map(name -> "ControlGroup=/%s\nId=%s\nActiveState=%s\n"
                                 .formatted(
-                                        name, name.replace("alias", "corosync"), states.getOrDefault(name, "inactive")))
+                                        name,
+                                        name.replace("alias", "corosync").replace("former", "renamed"),
+                                        states.getOrDefault(name, "inactive")))
                         .collect(Collectors.joining("\n")));
             }
             case "list-jobs" -> {
@@ -83,12 +85,14 @@ class ManagedUnitsTest {
     }
 
     @Test
-    void aUnitWhoseNameBecomesAnAliasStillRuns() throws IOException {
-        states.put("alias.service", "active");
-        assertThat(units.running(List.of("alias.service"))).isEmpty();
+    void aUnitWhoseNameBecomesAnAliasStillRunsAndCanBeStopped() throws IOException {
+        states.put("former.service", "active");
+        assertThat(units.running(List.of("former.service"))).isEmpty();
 
-        new UnitBlocker(root.resolve("units"), root.resolve("permits")).block("alias.service");
-        assertThat(units.running(List.of("alias.service"))).containsExactly("alias.service");
+        new UnitBlocker(root.resolve("units"), root.resolve("permits")).block("former.service");
+        assertThat(units.running(List.of("former.service"))).containsExactly("former.service");
+        units.stop("former.service", Optional.empty());
+        assertThat(units.running(List.of("former.service"))).isEmpty();
     }
 
     @Test
