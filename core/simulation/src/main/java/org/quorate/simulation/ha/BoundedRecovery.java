@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.quorate.ha.spi.Locks;
 import org.quorate.simulation.InvariantViolation;
 
 /**
@@ -41,6 +42,7 @@ public final class BoundedRecovery {
     private final Set<ModelService> owed = new HashSet<>();
     private WorkingGroup group = WorkingGroup.NONE;
     private long changedNanos;
+    private long checkedNanos;
     private long worstNanos;
 
     BoundedRecovery(HaSimulation all) {
@@ -72,6 +74,8 @@ public final class BoundedRecovery {
     @Nullable
     InvariantViolation check(WorkingGroup current) {
         long now = all.nowNanos();
+        long sampleNanos = now - checkedNanos;
+        checkedNanos = now;
         if (!current.equals(group)) {
             group = current;
             changedNanos = now;
@@ -88,12 +92,18 @@ public final class BoundedRecovery {
         for (ModelService service : all.services()) {
             updateSuspects(service, now);
             HaMachine host = service.host();
-            if ((host != null && group.has(host)) || !canRun(service) || mustWait(service) || awaitsDelayedLock()) {
+            if ((host != null && group.has(host)) || !canRun(service) || mustWait(service)) {
                 lastExcusedNanos.put(service, now);
                 continue;
             }
+            long since = Math.max(changedNanos, lastExcusedNanos.getOrDefault(service, 0L));
+            if (awaitsDelayedLock(service)) {
+                // The time pauses, and does not start again.
+                lastExcusedNanos.put(service, Math.min(now, since + sampleNanos));
+                continue;
+            }
             owed.add(service);
-            long waited = now - Math.max(changedNanos, lastExcusedNanos.getOrDefault(service, 0L));
+            long waited = now - since;
             worstNanos = Math.max(worstNanos, waited);
             if (waited > BOUND_SECONDS * HaSimulation.SECOND) {
                 return new InvariantViolation(
@@ -161,9 +171,18 @@ public final class BoundedRecovery {
                 && SimulatedOperator.isConfiguredAsStarted(service, members.getFirst());
     }
 
-    /** The member with the lowest id decides when a lock has expired. */
-    private boolean awaitsDelayedLock() {
-        return group.members().getFirst().delaysALock();
+    /**
+     * A recovery needs the manager lock, the agent lock of a node that may have the service, and that of the member which is to get it.
+     * The member with the lowest id decides when a lock has expired.
+     */
+    private boolean awaitsDelayedLock(ModelService service) {
+        HaMachine leader = group.members().getFirst();
+        return leader.delays(Locks.MASTER)
+                || all.machines().stream()
+                        .filter(each -> group.has(each)
+                                || owns(each, service)
+                                || suspectsOf(service).contains(each))
+                        .anyMatch(each -> leader.delays(Locks.agent(each.name())));
     }
 
     /** Returns whether a node that is gone may still run the service, for all that the others can know. */

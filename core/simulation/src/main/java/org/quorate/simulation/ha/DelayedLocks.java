@@ -23,10 +23,9 @@ final class DelayedLocks {
                 new Renewal(lock, time), nowNanos + stepNanos, (until, _) -> Math.max(until, nowNanos) + stepNanos));
     }
 
-    boolean isAnyDelayed(long nowNanos, Supplier<Map<String, Integer>> locks) {
+    boolean isDelayed(String lock, long nowNanos, Supplier<Map<String, Integer>> locks) {
         delayedUntilNanos.values().removeIf(until -> until <= nowNanos);
-        return !delayedUntilNanos.isEmpty()
-                && locks.get().entrySet().stream()
-                        .anyMatch(each -> delayedUntilNanos.containsKey(new Renewal(each.getKey(), each.getValue())));
+        Integer time = delayedUntilNanos.isEmpty() ? null : locks.get().get(lock);
+        return time != null && delayedUntilNanos.containsKey(new Renewal(lock, time));
     }
 }

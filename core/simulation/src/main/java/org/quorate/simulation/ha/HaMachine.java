@@ -65,6 +65,7 @@ public final class HaMachine {
     private boolean isHeldOff;
     private boolean isConfirmedOff;
     private boolean hasHandedOver;
+    private boolean wasDisarmedAtShutdown;
 
     HaMachine(HaSimulation all, SimulatedFileSystem files, RandomSource random) {
         this.all = all;
@@ -145,6 +146,7 @@ public final class HaMachine {
         }
         isGoingDown = true;
         isToComeBack = isReboot;
+        wasDisarmedAtShutdown = all.operator().hasDisarmed();
         if (managers == null) {
             finishShutdown();
         } else {
@@ -228,9 +230,14 @@ public final class HaMachine {
                 && managers.exitReason() == ExitReason.SHUTDOWN
                 && all.setup().shutdown() != HaSetup.Shutdown.FREEZE
                 && all.isWhole(this)
-                // An LRM that is disarmed leaves its services running, so the others cannot know when they end.
+                && !leavesServicesWhileDisarmed();
+    }
+
+    /** An LRM that is disarmed leaves its services running, so the other nodes cannot know when they end. */
+    private boolean leavesServicesWhileDisarmed() {
+        return (wasDisarmedAtShutdown || all.operator().hasDisarmed())
                 && all.services().stream()
-                        .noneMatch(each -> each.host() == this && all.operator().hasAdded(each));
+                        .anyMatch(each -> each.host() == this && all.operator().hasAdded(each));
     }
 
     void managersEnded(SimulatedHaProcess process) {
@@ -439,9 +446,9 @@ public final class HaMachine {
                 && 2 * info.quorum() > WorkingGroup.votes(all.machines()) + info.qdeviceVotes();
     }
 
-    /** Returns whether this machine keeps a lock from expiring, because its clock was set back after the last renewal. */
-    boolean delaysALock() {
-        return delayedLocks.isAnyDelayed(all.nowNanos(), this::locks);
+    /** Returns whether this machine keeps the lock from expiring, because its clock was set back after the last renewal. */
+    boolean delays(String lock) {
+        return delayedLocks.isDelayed(lock, all.nowNanos(), this::locks);
     }
 
     /** Returns the time of the last renewal of each lock in this machine's tree, by the lock's name. */

@@ -25,6 +25,10 @@ public final class RandomHaScenario {
     private static final int TAKEOVER_MILLIS = 150_000;
 
     private final RandomSource random;
+
+    /** Draws what coincides with a fault. It is separate, so that the faults of a seed do not depend on it. */
+    private final RandomSource coincidences;
+
     private final ScenarioSetup setup;
     private final List<HaSetup.Service> services;
     private final List<ScenarioStep> steps = new ArrayList<>();
@@ -36,6 +40,7 @@ public final class RandomHaScenario {
         this.setup = setup;
         services = ha.services();
         random = RandomSource.seeded(setup.seed() ^ 0x6861L);
+        coincidences = RandomSource.seeded(setup.seed() ^ 0x636fL);
         drainedNode = anyNode();
     }
 
@@ -174,6 +179,28 @@ public final class RandomHaScenario {
         }
     }
 
+    /**
+     * Proxmox's policy fails if a service is added, or the clocks jump, between a node's isolation and its reset. Independent faults
+     * hit that minute in less than one run of a thousand.
+     */
+    private void addCoincidence(int isolated) {
+        int delayMillis = 10_000 + coincidences.nextInt(20_000);
+        switch (coincidences.nextInt(4)) {
+            case 0 ->
+                services.stream()
+                        .filter(service -> !service.isManaged() && service.nodeId() == isolated)
+                        .forEach(service -> addAfter(
+                                delayMillis, new HaScenarioActions.OnService(service.id(), ServiceVerb.MANAGED)));
+            case 1 -> {
+                // This is nearly the lifetime of a lock, so that only the locks of the isolated node expire.
+                int seconds = 80 + coincidences.nextInt(35);
+                IntStream.rangeClosed(1, setup.nodes())
+                        .forEach(node -> addAfter(delayMillis, new HaScenarioActions.ClockStep(node, seconds)));
+            }
+            default -> {}
+        }
+    }
+
     private void isolate(int node) {
         int companion = setup.nodes() > 3 && random.nextInt(2) == 0 ? anyNode() : node;
         List<Integer> few =
@@ -185,6 +212,7 @@ public final class RandomHaScenario {
         add(
                 new ScenarioAction.Partition(rest.isEmpty() ? List.of(few) : List.of(few, rest)),
                 new ScenarioAction.Heal());
+        addCoincidence(node);
         if (random.nextInt(4) == 0) {
             addAfter(10_000 + random.nextInt(60_000), new ScenarioAction.ExpectedVotes(few.size(), node));
         } else if (random.nextInt(4) == 0) {

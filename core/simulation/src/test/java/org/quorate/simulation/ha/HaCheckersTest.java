@@ -117,8 +117,10 @@ final class HaCheckersTest {
     @Test
     @Tag("soak")
     void randomSeedsFindAnUnguardedNode() {
-        Predicate<String> isPlain =
-                script -> !script.contains("two_node") && !script.contains("expect") && !script.contains("clock");
+        Predicate<String> isPlain = script -> script.matches("(?s).*partition.*vm:102 managed.*")
+                && !script.contains("two_node")
+                && !script.contains("expect")
+                && !script.contains("clock");
 
         assertThat(HaScripts.violated(firstCaught(isPlain, HaCheckersTest::asProxmox)))
                 .isNull();
@@ -136,7 +138,9 @@ final class HaCheckersTest {
     @Tag("soak")
     void randomSeedsFindAClockStep() {
         Predicate<String> dependsOnStep = script -> script.contains("wall-clock")
-                && script.contains("forward")
+                && script.matches("(?s).*partition.*forward.*")
+                && !script.contains("two_node")
+                && !script.contains("expect")
                 && HaScripts.violated(asProxmox(HaScripts.parse(script.replaceAll("at .* clock .*\n", "")))) == null;
 
         assertThat(HaScripts.violated(firstCaught(dependsOnStep, HaCheckersTest::asProxmox)))
