@@ -92,8 +92,9 @@ use_package() {
 }
 
 run_lanes() {
-    local core_jvms=1 ring_jvms=2
-    [ -z "$soak" ] || core_jvms=2 ring_jvms=3
+    local core_jvms=1 ring_jvms=2 machine_jvms=2
+    # The long tests of HA spend most of their time waiting for real timeouts.
+    [ -z "$soak" ] || core_jvms=2 ring_jvms=3 machine_jvms=4
     start unit lane unit -10 1 '' '^(platform|api|daemons|ops)/|^tests/bench$'
     # Each additional JVM would JIT-compile the simulation again. This lane has more work than the next, so it gets a higher priority.
     start core lane core 17 "$core_jvms" '' '^core/'
@@ -103,7 +104,7 @@ run_lanes() {
         use_package || failed_steps+=(package)
     fi
     if [ ${#failed_steps[@]} -eq 0 ]; then
-        start machines lane machines -10 2 '&machines' '^tests/system$'
+        start machines lane machines -10 "$machine_jvms" '&machines' '^tests/system$'
         start rings lane rings -10 "$ring_jvms" '&!machines&!timed' '^tests/system$'
     fi
     finish_steps

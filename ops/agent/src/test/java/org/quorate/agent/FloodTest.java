@@ -173,15 +173,15 @@ class FloodTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"64, 1", "300, 20"})
+    @CsvSource({"64, 1"})
     void requestsWhoseResponsesAreNotRead(int count, int clients) throws Exception {
         assertThat(statuses(count, clients, FACTS.repeat(20))).contains(200).isSubsetOf(0, 200);
     }
 
     @ParameterizedTest
     @Tag("soak")
-    @CsvSource({"640, 1", "2560, 40"})
-    void tenTimesAsManyOfThose(int count, int clients) throws Exception {
+    @CsvSource({"300, 20", "640, 1", "2560, 40"})
+    void manyMoreOfThose(int count, int clients) throws Exception {
         requestsWhoseResponsesAreNotRead(count, clients);
     }
 

@@ -26,6 +26,42 @@ class ClusterOperationsTest extends LiveDoctorDrillSteps {
     @MachineTestStep(from = "oneNode", to = "oneNode")
     @Order(2)
     @Tag("soak")
+    void everyOtherCauseOfARefusedJoinIsNamed() {
+        assertRefused(two, add(two) + " --fingerprint " + "AB:".repeat(31) + "AB", "Fingerprint not verified");
+        assertRefused(two, add(two) + " --nodeid 1", "nodeid 1 already used by node 'pvhp1'");
+        assertRefused(two, add(two) + " --link1 10.77.1.1 --force", "address '10.77.1.1' already used");
+        assertRefused(
+                two,
+                "echo '10.77.0.2 pvhp1' >/tmp/hosts; "
+                        + add(two).replace(
+                                        "pvecm",
+                                        "unshare -um sh -c 'hostname pvhp1; mount --bind /tmp/hosts /etc/hosts; exec \"$@\"' - pvecm"),
+                "can't add existing node 'pvhp1'");
+        assertRefused(
+                two,
+                add(two).replace(
+                                "pvecm",
+                                "FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 faketime -m -f +10m pvecm"),
+                "clock of pvhp1: differs by");
+        assertRefused(
+                two,
+                add(two).replace(
+                                "pvecm",
+                                "unshare -m sh -c 'mount -t tmpfs -o size=4k full /var/lib/pve-cluster; echo >/var/lib/pve-cluster/config.db; exec \"$@\"' - pvecm"),
+                "/var/lib/pve-cluster is full");
+
+        two.network().setMtu(0, 1400);
+        assertRefused(two, add(two), "link 0 from pvhp1: 1500 bytes (that node's MTU) do not arrive");
+        two.network().setMtu(0, 1500);
+        one.network().filterInput(List.of("udp dport 5406 drop"));
+        assertRefused(two, add(two), "link 1 to pvhp1: no answer from UDP port 5406");
+        one.network().filterInput(List.of());
+    }
+
+    @Test
+    @MachineTestStep(from = "oneNode", to = "oneNode")
+    @Order(2)
+    @Tag("soak")
     void aJoinThatIsKilledAtAnyStepIsRolledBack() {
         for (String step : List.of(
                 "Login succeeded",
@@ -213,6 +249,7 @@ class ClusterOperationsTest extends LiveDoctorDrillSteps {
     @Test
     @MachineTestStep(from = "threeNodes", to = "threeNodes")
     @Order(26)
+    @Tag("soak")
     void aJoinThatIsKilledAsAMemberIsFinished() {
         two.output("rm -f /etc/pve/qemu-server/100.conf; pvecm leave --yes");
         assertThat(two.run(signalled(add(two), "enabling its vote", "KILL")).stdout())
@@ -313,6 +350,7 @@ class ClusterOperationsTest extends LiveDoctorDrillSteps {
     @Test
     @MachineTestStep(from = "twoNodes", to = "twoNodes")
     @Order(31)
+    @Tag("soak")
     void oneOfTwoNodesIsReplacedWithoutQuorum() throws IOException {
         // An earlier step may have renamed the node.
         String name = two.output("hostname").strip();

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.quorate.pmxcfs.store.ConflictFile;
@@ -96,6 +97,7 @@ class DivergedTreesTest extends InteropTest {
     }
 
     @Test
+    @Tag("soak")
     void aRepairInLocalModeSurvivesIfNobodyElseWrote() throws IOException {
         stop(three);
         three.startInLocalMode();
@@ -127,6 +129,7 @@ class DivergedTreesTest extends InteropTest {
     }
 
     @Test
+    @Tag("soak")
     void withLoweredVotesOnBothSidesTheSideWithFewerChangesIsKept() throws IOException {
         partition(List.of(List.of(1), List.of(2), List.of(3)));
         cluster.node(1).setExpectedVotes(1);

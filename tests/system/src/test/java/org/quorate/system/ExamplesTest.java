@@ -71,6 +71,7 @@ class ExamplesTest extends InteropTest {
 
     /** The client asks its node who has stayed in the ring, and corosync must answer as Quorate does. */
     @Test
+    @Tag("soak")
     void aLeaderOnCorosyncStaysWhileAnotherNodeRestarts() {
         try (Cluster cluster = Cluster.of("example-restart", RingSettings.steady(), REAL, QUORATE, QUORATE)) {
             cluster.form();
@@ -90,6 +91,7 @@ class ExamplesTest extends InteropTest {
     }
 
     @Test
+    @Tag("soak")
     void theLeaderStaysUntilItIsGone() {
         try (Cluster cluster = Cluster.of("example-leader", RingSettings.patient(), QUORATE, REAL, QUORATE)) {
             cluster.form();

@@ -97,6 +97,7 @@ class ExitNoticeTest extends InteropTest {
     }
 
     @Test
+    @Tag("soak")
     void aSocketThatOpensLateIsAddedToTheNotice() throws IOException {
         try (Cluster cluster = Cluster.of("exit-notice-late", RING.withLinks(2), QUORATE, QUORATE, QUORATE)) {
             Path held = Files.createFile(cluster.node(3).directory().resolve("port-held"));

@@ -73,6 +73,7 @@ class HostileTrafficTest extends InteropTest {
     }
 
     @Test
+    @Tag("soak")
     void aNodeWithoutCryptoStaysOut() {
         try (Cluster cluster = Cluster.of("no-crypto", CRYPTO, QUORATE, REAL, QUORATE)) {
             cluster.rewriteConfig(2, CRYPTO.withoutCrypto());

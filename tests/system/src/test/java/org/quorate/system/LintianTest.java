@@ -11,6 +11,7 @@ class LintianTest extends InteropTest {
     private static final int LIMIT_SECONDS = 900;
 
     @Test
+    @Tag("soak")
     void lintianFindsNoErrorAndNoWarning() {
         assertClean(MachinePool.debianPackage());
     }

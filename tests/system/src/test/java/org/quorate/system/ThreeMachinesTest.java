@@ -118,38 +118,9 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
     void aJoinThatMustFailNamesTheCauseAndChangesNothing() {
         assertRefused(two, typed("wrong") + "pvecm add 10.77.0.1" + links(two), "wrong root password");
         assertThat(one.journal()).contains("authentication failure; rhost=10.77.0.2 user=root@pam");
-        assertRefused(two, add(two) + " --fingerprint " + "AB:".repeat(31) + "AB", "Fingerprint not verified");
-        assertRefused(two, add(two) + " --nodeid 1", "nodeid 1 already used by node 'pvhp1'");
-        assertRefused(two, add(two) + " --link1 10.77.1.1 --force", "address '10.77.1.1' already used");
-        assertRefused(
-                two,
-                "echo '10.77.0.2 pvhp1' >/tmp/hosts; "
-                        + add(two).replace(
-                                        "pvecm",
-                                        "unshare -um sh -c 'hostname pvhp1; mount --bind /tmp/hosts /etc/hosts; exec \"$@\"' - pvecm"),
-                "can't add existing node 'pvhp1'");
-        assertRefused(
-                two,
-                add(two).replace(
-                                "pvecm",
-                                "FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 faketime -m -f +10m pvecm"),
-                "clock of pvhp1: differs by");
-        assertRefused(
-                two,
-                add(two).replace(
-                                "pvecm",
-                                "unshare -m sh -c 'mount -t tmpfs -o size=4k full /var/lib/pve-cluster; echo >/var/lib/pve-cluster/config.db; exec \"$@\"' - pvecm"),
-                "/var/lib/pve-cluster is full");
-
         two.network().filterInput(List.of("udp dport 5406 drop"));
         assertRefused(two, add(two), "link 1 from pvhp1: nothing arrives");
         two.network().filterInput(List.of());
-        two.network().setMtu(0, 1400);
-        assertRefused(two, add(two), "link 0 from pvhp1: 1500 bytes (that node's MTU) do not arrive");
-        two.network().setMtu(0, 1500);
-        one.network().filterInput(List.of("udp dport 5406 drop"));
-        assertRefused(two, add(two), "link 1 to pvhp1: no answer from UDP port 5406");
-        one.network().filterInput(List.of());
         assertRolledBack(
                 two,
                 () -> assertThat(refused(two, signalled(add(two), "backup old", "KILL")))

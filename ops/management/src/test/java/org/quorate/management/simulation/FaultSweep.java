@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -87,12 +88,13 @@ final class FaultSweep {
         cluster.idle();
     }
 
-    /** Returns the runs with these faults that have broken a guarantee. */
-    List<Failure> run(Set<InjectedFault> faults) {
+    /** Returns the runs with these faults, at the calls whose index is chosen, that have broken a guarantee. */
+    List<Failure> run(Set<InjectedFault> faults, IntPredicate isChosen) {
         List<Failure> failures = new ArrayList<>();
         for (int index = 0; index < steps.size(); index++) {
             for (InjectedFault fault : steps.get(index).faults()) {
                 if (!faults.contains(fault)
+                        || !isChosen.test(index)
                         || (fault == InjectedFault.POWER_CUT_OF_PEER
                                 && scenario.peer().isEmpty())) {
                     continue;

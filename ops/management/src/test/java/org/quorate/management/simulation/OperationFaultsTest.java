@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,22 +19,25 @@ class OperationFaultsTest {
         return OperationScenarios.all();
     }
 
+    /** Each run takes another quarter of the calls, and prints which. {@code -Dquorate.seed=N} repeats that choice. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("scenarios")
     void survivesKillsErrorsAndTheLossOfAPeer(OperationScenario scenario) {
-        assertSurvives(scenario, MAIN_FAULTS);
+        long seed = Long.getLong("quorate.seed", System.nanoTime());
+        System.out.println(scenario + ": seed " + seed);
+        assertSurvives(scenario, MAIN_FAULTS, index -> Math.floorMod(index + seed, 4) == 0);
     }
 
     @Tag("soak")
     @ParameterizedTest(name = "{0}")
     @MethodSource("scenarios")
-    void survivesTheOtherFaults(OperationScenario scenario) {
-        assertSurvives(scenario, EnumSet.complementOf(EnumSet.copyOf(MAIN_FAULTS)));
+    void survivesEveryFaultAtEveryCall(OperationScenario scenario) {
+        assertSurvives(scenario, EnumSet.allOf(InjectedFault.class), _ -> true);
     }
 
-    static void assertSurvives(OperationScenario scenario, Set<InjectedFault> faults) {
+    static void assertSurvives(OperationScenario scenario, Set<InjectedFault> faults, IntPredicate isChosen) {
         FaultSweep sweep = new FaultSweep(scenario);
-        List<FaultSweep.Failure> failures = sweep.run(faults);
+        List<FaultSweep.Failure> failures = sweep.run(faults, isChosen);
         assertThat(sweep.runs()).isPositive();
         assertThat(failures)
                 .as(() -> "the first of these runs printed:\n"

@@ -32,7 +32,7 @@ class VoteChangeTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("scenarios")
     void survivesEveryFault(OperationScenario scenario) {
-        OperationFaultsTest.assertSurvives(scenario, EnumSet.allOf(InjectedFault.class));
+        OperationFaultsTest.assertSurvives(scenario, EnumSet.allOf(InjectedFault.class), _ -> true);
     }
 
     @Test
