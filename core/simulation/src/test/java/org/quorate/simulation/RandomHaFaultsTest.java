@@ -37,10 +37,10 @@ final class RandomHaFaultsTest {
 
     /**
      * In the first five, expected votes that were lowered by hand outlast their ring. In the next four, a clock by which
-     * locks age is set back. In the last, a disarmed node shuts down while its guest runs.
+     * locks age is set back. Then a disarmed node shuts down while its guest runs, and a guest is added after its node has shut down.
      */
     @ParameterizedTest
-    @ValueSource(longs = {1661, 2916, 4086, 5385, 9300, 3169, 3771, 7271, 7966, 7028})
+    @ValueSource(longs = {1661, 2916, 4086, 5385, 9300, 3169, 3771, 7271, 7966, 7028, 964})
     @Tag("soak")
     void theCheckersDemandNoMoreThanIsGuaranteed(long seed) throws InterruptedException {
         assertThat(FailingSeedSearch.ofSeeds(seed, 1, RunKind.HA, 1).failures()).isEmpty();

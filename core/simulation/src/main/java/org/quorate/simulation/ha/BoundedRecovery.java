@@ -39,6 +39,7 @@ public final class BoundedRecovery {
     private final Map<HaMachine, Long> lastQuorateNanos = new HashMap<>();
     private final Map<HaMachine, Long> lastAbsentNanos = new HashMap<>();
     private final Map<ModelService, Long> lastExcusedNanos = new HashMap<>();
+    private final Map<ModelService, Long> lastUnconfiguredNanos = new HashMap<>();
     private final Set<ModelService> owed = new HashSet<>();
     private WorkingGroup group = WorkingGroup.NONE;
     private long changedNanos;
@@ -126,10 +127,12 @@ public final class BoundedRecovery {
 
     private void updateSuspects(ModelService service, long now) {
         Set<HaMachine> machines = suspectsOf(service);
-        boolean isUnmanaged = all.operator().hasDisarmed()
-                || all.machines().stream()
-                        .anyMatch(each -> each.hasQuorum() && !SimulatedOperator.isConfiguredAsStarted(service, each));
-        if (isUnmanaged) {
+        boolean isUnconfigured = all.machines().stream()
+                .anyMatch(each -> each.hasQuorum() && !SimulatedOperator.isConfiguredAsStarted(service, each));
+        if (isUnconfigured) {
+            lastUnconfiguredNanos.put(service, now);
+        }
+        if (isUnconfigured || all.operator().hasDisarmed()) {
             onUnmanaged(service);
         }
         HaMachine host = service.lastHost();
@@ -189,7 +192,7 @@ public final class BoundedRecovery {
     private boolean mustWait(ModelService service) {
         boolean trustsWatchdogs = group.members().stream().allMatch(HaMachine::hasOnlyMajorityQuorums);
         for (HaMachine machine : all.machines()) {
-            if (group.has(machine) || machine.isKnownToBeOff()) {
+            if (group.has(machine) || isKnownNotToRun(machine, service)) {
                 continue;
             }
             boolean isOwner = owns(machine, service);
@@ -199,6 +202,21 @@ public final class BoundedRecovery {
             }
         }
         return false;
+    }
+
+    /**
+     * The report of a clean shutdown covers only the services that the LRM had answered for. The machine may have booted since, for
+     * all that the others know, and somebody may have started a service there that was not managed yet.
+     */
+    private boolean isKnownNotToRun(HaMachine machine, ModelService service) {
+        return machine.isKnownToBeOff()
+                && (machine.isConfirmedOff()
+                        || all.services().stream()
+                                .filter(each -> each == service
+                                        || (owns(machine, each)
+                                                && all.operator().hasAdded(each)))
+                                .allMatch(each -> lastUnconfiguredNanos.getOrDefault(each, 0L) + REPORT_NANOS
+                                        < machine.lrmEndedNanos()));
     }
 
     /** A node is fenced as a whole, so one service without a guard makes all its services wait. */

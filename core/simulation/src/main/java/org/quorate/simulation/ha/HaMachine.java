@@ -56,6 +56,7 @@ public final class HaMachine {
 
     private int pids;
     private long bootNanos;
+    private long lrmEndedNanos;
     private boolean hasPower;
     private boolean isMountHanging;
     private boolean isGuarded;
@@ -226,6 +227,7 @@ public final class HaMachine {
     }
 
     void lrmEnded() {
+        lrmEndedNanos = all.nowNanos();
         hasHandedOver = managers != null
                 && managers.exitReason() == ExitReason.SHUTDOWN
                 && all.setup().shutdown() != HaSetup.Shutdown.FREEZE
@@ -396,6 +398,10 @@ public final class HaMachine {
     /** Returns whether the machine is off, and either that was confirmed or it has shut down in a working cluster. */
     boolean isKnownToBeOff() {
         return !hasPower && (isConfirmedOff || hasHandedOver);
+    }
+
+    long lrmEndedNanos() {
+        return lrmEndedNanos;
     }
 
     /** Returns whether no fault is in effect on the machine itself. */
