@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.log.Level;
@@ -86,6 +87,18 @@ class HaHistoryTest {
         assertThat(report.text())
                 .matches(
                         "The watchdog reset this node\\. At .* UTC the LRM recorded: It has no quorum\\. At .* the multiplexer recorded: client \\(PID 7\\) watchdog expired\\.");
+    }
+
+    /** The build 994c7edf wrote these files. Never regenerate them. */
+    @Test
+    void aResetIsExplainedFromTheFilesOfVersion1() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("src/test/resources/version-1"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, directory.resolve(file.getFileName()));
+            }
+        }
+        assertThat(entries()).hasSize(4);
+        assertThat(reportAfterBoot().text()).contains("The watchdog reset this node", "has no quorum", "PID 7");
     }
 
     @Test
