@@ -92,9 +92,8 @@ use_package() {
 }
 
 run_lanes() {
-    local core_jvms=1 ring_jvms=2 machine_jvms=2
-    # The long tests of HA spend most of their time waiting for real timeouts.
-    [ -z "$soak" ] || core_jvms=2 ring_jvms=3 machine_jvms=4
+    local core_jvms=1 ring_jvms=2
+    [ -z "$soak" ] || core_jvms=2 ring_jvms=3
     start unit lane unit -10 1 '' '^(platform|api|daemons|ops)/|^tests/bench$'
     # Each additional JVM would JIT-compile the simulation again. This lane has more work than the next, so it gets a higher priority.
     start core lane core 17 "$core_jvms" '' '^core/'
@@ -104,13 +103,16 @@ run_lanes() {
         use_package || failed_steps+=(package)
     fi
     if [ ${#failed_steps[@]} -eq 0 ]; then
-        start machines lane machines -10 "$machine_jvms" '&machines' '^tests/system$'
+        start machines lane machines -10 2 '&machines&!failover' '^tests/system$'
         start rings lane rings -10 "$ring_jvms" '&!machines&!timed' '^tests/system$'
     fi
     finish_steps
     # These long tests measure a safety-critical time limit. They run alone, because other tests would distort the measurement.
     if [ "$tags" != '!soak' ] && [[ " ${failed_steps[*]} " != *' package '* ]]; then
         start timed lane timed -10 2 '&timed' '^tests/system$'
+        finish_steps
+        # These mostly wait for HA's real timeouts, so all run at once. Beside the other lanes, they would starve those of the CPU.
+        start failover lane failover -10 5 '&failover' '^tests/system$'
         finish_steps
     fi
 }

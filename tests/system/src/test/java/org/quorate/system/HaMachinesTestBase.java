@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 
 /**
  * The base class of the tests of the HA manager on three machines with five services. All timeouts are those of
  * production, so a failover takes minutes. After each step, the services' log must show no overlap.
  */
+@Tag("failover")
 @SuppressWarnings("NullAway.Init") // The log is set when the services are installed.
 abstract class HaMachinesTestBase extends BootedMachinesTestBase {
     static final List<String> UNITS =

@@ -167,6 +167,11 @@ class OldCpuTest extends InteropTest {
     private void runTools(BootedMachine machine) {
         run(machine, "quorate links", "connected");
         run(machine, "pvesh get /cluster/status", "pvhp2");
+        run(machine, "ha-manager status", "quorum OK");
+        // These two have no cache. They only print their help, because an emulated daemon would be too slow for a
+        // watchdog.
+        run(machine, "quorate ha --help", "Usage");
+        run(machine, "quorate watchdog-mux --help", "Usage");
         machine.output("/usr/lib/quorate/bin/qnetd-first-start && systemctl is-active pve-cluster");
         programsRun.add("qnetd-first-start");
         TOOLS.entrySet().parallelStream().forEach(tool -> run(machine, tool.getKey(), tool.getValue()));
