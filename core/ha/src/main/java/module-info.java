@@ -8,6 +8,7 @@ module org.quorate.ha {
     exports org.quorate.ha.config;
     exports org.quorate.ha.crm;
     exports org.quorate.ha.history;
+    exports org.quorate.ha.lease;
     exports org.quorate.ha.lrm;
     exports org.quorate.ha.placement;
     exports org.quorate.ha.plan;

@@ -5,6 +5,12 @@ public final class ServiceIds {
     /** The type of services that are systemd units. */
     public static final String UNIT_TYPE = "systemd";
 
+    /** The type of floating addresses, whose name is the address. */
+    public static final String ADDRESS_TYPE = "ip";
+
+    /** The type of services that an OCF resource agent runs. */
+    public static final String OCF_TYPE = "ocf";
+
     private ServiceIds() {}
 
     public static String type(String sid) {
@@ -15,9 +21,21 @@ public final class ServiceIds {
         return sid.substring(sid.indexOf(':') + 1);
     }
 
-    /** Returns whether the service is a systemd unit. Unlike a guest, a unit has no file that ties it to one node. */
+    /** Returns whether the service runs on the host itself. Unlike a guest, it has no file that ties it to one node. */
+    public static boolean isHostService(String sid) {
+        return isUnit(sid) || isAddress(sid) || isOcf(sid);
+    }
+
     public static boolean isUnit(String sid) {
         return sid.startsWith(UNIT_TYPE + ":");
+    }
+
+    public static boolean isAddress(String sid) {
+        return sid.startsWith(ADDRESS_TYPE + ":");
+    }
+
+    public static boolean isOcf(String sid) {
+        return sid.startsWith(OCF_TYPE + ":");
     }
 
     /** Returns whether the service can move while it runs. */

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.lease.LeaseTimes;
 
 /** Checks and converts the values of the properties of section files (spec 75 §2.1). */
 public final class PropertyValues {
@@ -30,9 +32,9 @@ public final class PropertyValues {
      *
      * @throws HaException with the reason if the key cannot have this value
      */
-    public static String check(String key, String value) {
+    public static String check(String type, String key, String value) {
         switch (key) {
-            case "disable", "failback", "nofailback", "restricted", "strict" -> {
+            case "disable", "failback", "nofailback", "restricted", "strict", "lease-in-vms" -> {
                 require(value.matches("[01]?"), "type check ('boolean') failed - got '" + value + "'");
                 return value.isEmpty() ? "1" : value;
             }
@@ -43,7 +45,50 @@ public final class PropertyValues {
             case "state" -> requireOneOf(value, "started", "stopped", "enabled", "disabled", "ignored");
             case "affinity" -> requireOneOf(value, "positive", "negative");
             case "group" ->
-                SectionFormat.GROUPS.refuseId(value).ifPresent(reason -> require(false, "invalid format - " + reason));
+                SectionFormat.refuseId("group", value)
+                        .ifPresent(reason -> require(false, "invalid format - " + reason));
+            case ServiceOptions.ON_ISOLATION -> {
+                requireOneOf(value, "freeze", "kill", "reset");
+                require(
+                        !value.equals("freeze")
+                                || !(type.equals(ServiceIds.ADDRESS_TYPE) || type.equals(ServiceIds.OCF_TYPE)),
+                        "only a unit or a guest can be frozen; use kill or reset");
+            }
+            case "after" -> {
+                requireList(value, SERVICE, "ha resource id");
+                require(list(value).stream().allMatch(ServiceIds::isHostService), "a guest cannot be a prerequisite");
+            }
+            case "check" -> {
+                requireLength(value);
+                HealthCheck _ = HealthCheck.parse(value);
+            }
+            case "params" -> {
+                requireLength(value);
+                require(
+                        !AgentParameters.parse(value).containsKey("action") || !type.equals("node"),
+                        "the manager sets the action itself");
+            }
+            case "check-timeout" -> requireNumber(value, 1, 60);
+            case "check-failures" -> requireNumber(value, 1, 100);
+            case "ready-timeout" -> requireNumber(value, 1, 3600);
+            case "delay" -> requireNumber(value, 0, 300);
+            case "lease-port" -> requireNumber(value, 1, 65_535);
+            case "failover-time" -> {
+                if (!value.equals("off")) {
+                    requireNumber(value, LeaseTimes.MIN_FAILOVER_SECONDS, LeaseTimes.MAX_FAILOVER_SECONDS);
+                }
+            }
+            case "interface" ->
+                require(
+                        value.matches("[A-Za-z0-9_][A-Za-z0-9_.-]{0,14}"),
+                        "'" + value + "' is not the name of an interface");
+            case "agent" -> {
+                boolean isOcf = type.equals(ServiceIds.OCF_TYPE);
+                require(
+                        value.matches(isOcf ? "\\w[\\w.-]{0,63}:\\w[\\w.-]{0,63}" : "fence_[\\w-]{1,63}"),
+                        "'" + value + "' is not the name of an agent, such as "
+                                + (isOcf ? "heartbeat:Filesystem" : "fence_ipmilan"));
+            }
             case "nodes" -> requireList(value, NODE, "node");
             case "resources" -> requireList(value, SERVICE, "ha resource id");
             default ->
@@ -52,6 +97,16 @@ public final class PropertyValues {
                         "value may only be " + MAX_COMMENT_LENGTH + " characters long");
         }
         return value;
+    }
+
+    private static void requireLength(String value) {
+        require(value.length() <= MAX_COMMENT_LENGTH, "value may only be " + MAX_COMMENT_LENGTH + " characters long");
+    }
+
+    private static void requireNumber(String value, int least, int most) {
+        require(
+                value.matches("[0-9]{1,9}") && Integer.parseInt(value) >= least && Integer.parseInt(value) <= most,
+                "value must be a whole number from " + least + " to " + most + ", not '" + value + "'");
     }
 
     private static void requireOneOf(String value, String... allowed) {

@@ -14,16 +14,35 @@ public record Resource(
         int maxRestart,
         int maxRelocate,
         @Nullable String group,
-        @Nullable String home) {
+        @Nullable String home,
+        ServiceOptions options) {
+    /** Creates a resource with the default options. */
+    public Resource(
+            String sid,
+            RequestedState state,
+            boolean failback,
+            int maxRestart,
+            int maxRelocate,
+            @Nullable String group,
+            @Nullable String home) {
+        this(sid, state, failback, maxRestart, maxRelocate, group, home, ServiceOptions.defaults(sid));
+    }
+
     public static Resource of(Section section, @Nullable String home) {
+        return of(section, section, home);
+    }
+
+    /** Reads a resource, whose options are in a section of their own if it is a guest. */
+    static Resource of(Section section, Section options, @Nullable String home) {
         return new Resource(
                 section.type() + ":" + section.id(),
                 RequestedState.parse(section.get("state").orElse("started")),
                 section.flag("failback", true),
-                section.get("max_restart").map(Integer::valueOf).orElse(1),
-                section.get("max_relocate").map(Integer::valueOf).orElse(1),
+                section.number("max_restart", 1),
+                section.number("max_relocate", 1),
                 section.properties().get("group"),
-                home);
+                home,
+                ServiceOptions.of(section.type(), options));
     }
 
     public boolean isManaged() {
@@ -31,10 +50,10 @@ public record Resource(
     }
 
     public Resource withHome(String node) {
-        return new Resource(sid, state, failback, maxRestart, maxRelocate, group, node);
+        return new Resource(sid, state, failback, maxRestart, maxRelocate, group, node, options);
     }
 
     public Resource withFailback(boolean enabled) {
-        return new Resource(sid, state, enabled, maxRestart, maxRelocate, group, home);
+        return new Resource(sid, state, enabled, maxRestart, maxRelocate, group, home, options);
     }
 }

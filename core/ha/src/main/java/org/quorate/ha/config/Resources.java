@@ -2,23 +2,33 @@ package org.quorate.ha.config;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
+import org.quorate.ha.OnIsolation;
+import org.quorate.ha.ServiceIds;
 
 /**
  * The resources of both files, by service id.
  *
- * @param digest the digests of both files, joined
+ * @param digest the digests of the files, joined
  */
-public record Resources(SortedMap<String, Resource> bySid, String digest) {
+public record Resources(SortedMap<String, Resource> bySid, String digest, StartOrder order) {
     /** The cluster file system refuses larger files. */
     private static final int MAX_STATUS_BYTES = 1 << 20;
 
     /** An entry of manager_status takes about this many bytes while it moves, without its id and the names of its two nodes. */
     private static final int ENTRY_BYTES = 110;
+
+    /** An entry with a fencing token takes this many bytes more. */
+    private static final int TOKEN_BYTES = 20;
+
+    public Resources(SortedMap<String, Resource> bySid, String digest) {
+        this(bySid, digest, new StartOrder(new TreeMap<>(bySid)));
+    }
 
     public Resources {
         bySid = Collections.unmodifiableSortedMap(new TreeMap<>(bySid));
@@ -29,14 +39,19 @@ public record Resources(SortedMap<String, Resource> bySid, String digest) {
      *
      * @param guestHomes the node of each guest, by its service id; a resource finds its guest by the number alone
      */
-    public static Resources of(SectionFile guests, SectionFile units, Map<String, String> guestHomes) {
+    public static Resources of(
+            SectionFile guests, SectionFile units, SectionFile options, Map<String, String> guestHomes) {
+        Map<String, Section> guestOptions = new HashMap<>();
+        options.sections().forEach(section -> guestOptions.put(section.id(), section));
         SortedMap<String, Resource> bySid = new TreeMap<>();
         for (Section section : guests.sections()) {
             String home = guestHomes.getOrDefault("vm:" + section.id(), guestHomes.get("ct:" + section.id()));
-            bySid.put(guests.format().key(section), Resource.of(section, home));
+            bySid.put(
+                    guests.format().key(section),
+                    Resource.of(section, guestOptions.getOrDefault(section.id(), section), home));
         }
         units.sections().forEach(section -> bySid.put(units.format().key(section), Resource.of(section, null)));
-        return new Resources(bySid, guests.digest() + units.digest());
+        return new Resources(bySid, guests.digest() + units.digest() + options.digest());
     }
 
     /**
@@ -49,11 +64,16 @@ public record Resources(SortedMap<String, Resource> bySid, String digest) {
         int perEntry =
                 ENTRY_BYTES + 2 * nodes.stream().mapToInt(String::length).max().orElse(0);
         long bytes = Stream.concat(bySid.keySet().stream(), Stream.of(sid))
-                .mapToLong(each -> each.length() + perEntry)
+                .mapToLong(each -> each.length() + perEntry + (needsToken(each) ? TOKEN_BYTES : 0))
                 .sum();
         if (bytes > MAX_STATUS_BYTES) {
             throw new HaException("cannot manage more than the present " + bySid.size()
                     + " resources, because their status must fit into a file of 1 MiB; remove one first");
         }
+    }
+
+    /** Returns whether the service gets a fencing token. A guest has no environment, and needs one only to be thawed. */
+    public boolean needsToken(String sid) {
+        return ServiceIds.isHostService(sid) || order.onIsolation(sid) == OnIsolation.FREEZE;
     }
 }

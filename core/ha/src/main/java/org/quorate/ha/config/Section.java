@@ -29,6 +29,11 @@ public record Section(String type, String id, SortedMap<String, String> properti
         return get(key).map("1"::equals).orElse(absent);
     }
 
+    /** Returns the value of a key whose values are checked to be integers. */
+    public int number(String key, int absent) {
+        return get(key).map(Integer::valueOf).orElse(absent);
+    }
+
     public Section with(String key, String value) {
         SortedMap<String, String> changed = new TreeMap<>(properties);
         changed.put(key, value);

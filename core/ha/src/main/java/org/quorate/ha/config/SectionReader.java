@@ -58,12 +58,12 @@ final class SectionReader {
     private void readHeader(String line) {
         Matcher header = HEADER.matcher(line);
         if (!header.matches()) {
-            warn(lineNumber, " - ignore config line: " + line);
+            warn(lineNumber, " - ignore config line: " + shown(line));
             return;
         }
         Section section = Section.of(header.group(1).toLowerCase(Locale.ROOT), header.group(2));
         Optional<String> refusal = format.types().contains(section.type())
-                ? format.refuseId(section.id())
+                ? SectionFormat.refuseId(section.type(), section.id())
                 : Optional.of((format.hasResources() ? "no such resource type '" : "unsupported type '")
                         + section.type() + "'");
         if (refusal.isPresent()) {
@@ -78,7 +78,7 @@ final class SectionReader {
         String where = " (section '" + format.key(section) + "') - ";
         Matcher property = PROPERTY.matcher(line);
         if (!property.matches()) {
-            warn(lineNumber, where + "ignore config line: " + line);
+            warn(lineNumber, where + "ignore config line: " + shown(line));
             return;
         }
         String key = property.group(1);
@@ -90,7 +90,8 @@ final class SectionReader {
                     && !SectionFormat.optionalKeys(section.type()).contains(key)) {
                 throw new HaException("unknown property type");
             }
-            String value = PropertyValues.check(key, property.group(2).strip());
+            String value =
+                    PropertyValues.check(section.type(), key, property.group(2).strip());
             boolean encoded = format == SectionFormat.RULES && key.equals("comment");
             properties.put(key, encoded ? PropertyValues.decodeComment(value) : value);
         } catch (HaException refused) {
@@ -118,6 +119,10 @@ final class SectionReader {
         open = null;
         skipping = false;
         properties.clear();
+    }
+
+    private String shown(String line) {
+        return format == SectionFormat.FENCE_DEVICES ? "(not shown, because it may contain a password)" : line;
     }
 
     private void warn(int line, String rest) {

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.Keyword;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.LockWatch;
+import org.quorate.ha.fencing.Pace;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
@@ -27,6 +30,7 @@ import org.quorate.ha.status.NodeState;
  */
 public final class Crm {
     private static final int MAX_IDLE_ROUNDS = 90;
+    private static final long HURRIED_ROUND_MILLIS = 1000;
 
     private enum State implements Keyword {
         STARTUP,
@@ -53,6 +57,9 @@ public final class Crm {
     private final LockWatch lockWatch;
     private final PartitionAuthority authority;
     private final ManagerLock lock;
+    private final LeaseMode leases;
+    private final Pace pace;
+    private final MasterSuccession succession;
     private State state = State.STARTUP;
     private Demand demand = Demand.UNHEALTHY;
     private @Nullable Master master;
@@ -60,6 +67,7 @@ public final class Crm {
     private boolean disarmed;
     private boolean exitRequested;
     private boolean ended;
+    private boolean managedLastRound;
 
     public Crm(HaEnvironment env) {
         this.env = env;
@@ -67,6 +75,9 @@ public final class Crm {
         lockWatch = new LockWatch(env);
         authority = new PartitionAuthority(env);
         lock = new ManagerLock(env, lockWatch);
+        leases = new LeaseMode(env);
+        pace = new Pace(env, leases, HURRIED_ROUND_MILLIS);
+        succession = new MasterSuccession(env, leases, lockWatch, authority);
         enter(State.WAIT_FOR_QUORUM);
     }
 
@@ -88,10 +99,23 @@ public final class Crm {
         return state == State.WAIT_FOR_QUORUM && (demand == Demand.NONE || demand == Demand.OTHER_MASTER);
     }
 
+    /** Returns how many milliseconds of the wait after a round may pass before {@link #isRoundDue} is asked. */
+    public long pollMillis() {
+        return pace.pollMillis();
+    }
+
+    /** Returns whether the next round is to begin before its time. */
+    public boolean isRoundDue() {
+        return pace.isRoundDue() || (master != null && managedLastRound && master.canRecover());
+    }
+
     /** Does one round, and returns the milliseconds to wait before the next one. */
     public long round() {
         long start = env.clock().monotonicMillis();
+        pace.roundBegins(start);
+        managedLastRound = false;
         boolean refreshed = env.refresh();
+        leases.update();
         if (refreshed && env.isSafe()) {
             observe();
         }
@@ -147,7 +171,8 @@ public final class Crm {
 
     private boolean expectsReset() {
         GuardReport guard = env.isSafe() ? env.store().readLrmStatus(env.node()).guard() : null;
-        return guard == null || guard.state() != GuardState.RELEASED;
+        return guard == null
+                || (guard.state() != GuardState.RELEASED && !guard.state().isLeased());
     }
 
     private Demand demandWithoutResources(ManagerStatus status) {
@@ -172,20 +197,42 @@ public final class Crm {
         demand = readDemand(refreshed);
         if (demand != Demand.WORK && demand != Demand.CLEANUP) {
             enter(State.WAIT_FOR_QUORUM);
-        } else if (env.isSafe() && (exitRequested || !env.watchdog().isAvailable())) {
+        } else if (env.isSafe() && (exitRequested || !canBeMaster())) {
             enter(State.SLAVE);
-        } else if (lock.take() != Locks.Outcome.REFUSED) {
-            becomeMaster();
         } else {
-            enter(State.SLAVE);
+            succession.removeLockOfLostMaster();
+            if (lock.take() != Locks.Outcome.REFUSED) {
+                becomeMaster();
+            } else {
+                enter(State.SLAVE);
+            }
+        }
+    }
+
+    private boolean canBeMaster() {
+        try {
+            return env.watchdog().isAvailable()
+                    || (leases.isOn()
+                            && env.store().readResources().bySid().keySet().stream()
+                                    .allMatch(ServiceIds::isHostService));
+        } catch (HaException failure) {
+            log.error("could not read service config: " + failure.getMessage());
+            return false;
         }
     }
 
     private void becomeMaster() {
         try {
-            guardUnlessDisarmed();
+            guardIfNeeded();
+            if (env.isSafe()) {
+                env.store()
+                        .claimTerm(
+                                env.node(),
+                                Round.newUid(env),
+                                env.view().members().keySet());
+            }
             enter(State.MASTER);
-            master = new Master(env, lockWatch, authority);
+            master = new Master(env, lockWatch, authority, leases);
             env.event(HaEvent.Kind.BECAME_MASTER, "", env.node(), "Node " + env.node() + " is now the HA master.");
         } catch (HaException failure) {
             log.error("unable to become master - " + failure.getMessage());
@@ -203,9 +250,12 @@ public final class Crm {
             return;
         }
         try {
-            guardUnlessDisarmed();
+            if (env.isSafe() && !env.store().holdsTerm()) {
+                throw new HaException("another CRM has ended its term");
+            }
+            guardIfNeeded();
         } catch (HaException failure) {
-            log.error("unable to open the watchdog - " + failure.getMessage());
+            log.error("unable to stay master - " + failure.getMessage());
             lock.release();
             enter(State.LOST_MANAGER_LOCK);
             return;
@@ -221,7 +271,11 @@ public final class Crm {
         }
     }
 
-    private void guardUnlessDisarmed() {
+    private void guardIfNeeded() {
+        if (master == null ? leases.isOn() : !master.needsWatchdog()) {
+            lock.unguard();
+            return;
+        }
         if (lock.isGuarded()) {
             return;
         }
@@ -279,6 +333,7 @@ public final class Crm {
                 env.view().refresh();
             }
             present.round(lock.renewedAtMillis(), lock.isGuarded() || !env.isSafe());
+            managedLastRound = true;
         } catch (HaException failure) {
             log.error("got unexpected error - " + failure.getMessage());
             return;
@@ -287,8 +342,11 @@ public final class Crm {
             disarmed = present.isFullyDisarmed();
             log.info(disarmed ? "HA stack fully disarmed, releasing CRM watchdog" : "re-arming HA stack");
         }
-        if (disarmed) {
+        if (disarmed || !present.needsWatchdog()) {
             lock.unguard();
+        }
+        if (present.isBusy()) {
+            pace.hurry();
         }
     }
 

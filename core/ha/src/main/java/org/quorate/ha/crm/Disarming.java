@@ -56,7 +56,7 @@ final class Disarming {
         log.info("got crm command: " + line);
         if (disarm.ignoresServices()) {
             // A unit may now run anywhere, so it is probed again like a new one.
-            status.services.keySet().removeIf(ServiceIds::isUnit);
+            status.services.keySet().removeIf(ServiceIds::isHostService);
             status.services.forEach(this::resume);
         }
         status.disarm = null;

@@ -1,5 +1,6 @@
 package org.quorate.ha.crm;
 
+import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.LockWatch;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.spi.HaEnvironment;
@@ -11,7 +12,7 @@ public final class DryRun {
 
     public DryRun(HaEnvironment env) {
         this.env = env;
-        master = new Master(env, new LockWatch(env), new PartitionAuthority(env));
+        master = new Master(env, new LockWatch(env), new PartitionAuthority(env), new LeaseMode(env));
     }
 
     /**

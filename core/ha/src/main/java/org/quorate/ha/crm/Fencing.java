@@ -14,6 +14,8 @@ import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.Locks;
 import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.FenceWait;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceEntry;
@@ -29,7 +31,10 @@ final class Fencing {
     private final TakeoverJudge judge;
     private final SortedMap<String, FenceWait> waiting = new TreeMap<>();
 
-    Fencing(HaEnvironment env, ManagerStatus status, TakeoverJudge judge) {
+    private final PowerFencing power;
+
+    Fencing(HaEnvironment env, ManagerStatus status, TakeoverJudge judge, PowerFencing power) {
+        this.power = power;
         this.env = env;
         this.status = status;
         this.judge = judge;
@@ -37,6 +42,12 @@ final class Fencing {
 
     SortedMap<String, FenceWait> waiting() {
         return new TreeMap<>(waiting);
+    }
+
+    /** Returns whether a node waits for nothing but a lease that has expired since the last round. */
+    boolean hasNewProof() {
+        return waiting.entrySet().stream()
+                .anyMatch(each -> each.getValue() == FenceWait.LEASE && judge.hasLeaseExpired(each.getKey()));
     }
 
     /**
@@ -70,24 +81,30 @@ final class Fencing {
         if (status.stateOf(node) != NodeState.FENCE) {
             round.nodes.set(node, NodeState.FENCE);
             env.log().notifyFencing(node, false, "Try to fence node '" + node + "'");
-            env.event(
-                    HaEvent.Kind.FENCE_REQUESTED,
-                    "",
-                    node,
-                    "Node " + node + " has been absent for a minute, and is being fenced.");
+            env.event(HaEvent.Kind.FENCE_REQUESTED, "", node, "Node " + node + " is absent, and is being fenced.");
         }
         if (env.isSafe() && !isProven(round, node, asOfMillis)) {
             return false;
         }
-        if (!takeLock(node)) {
+        // A node with a lease does not use its lock. If the master took it, the node could not go back to locks for two
+        // minutes.
+        boolean isLeased = round.reports.isLeased(node) || (round.leases.isOn() && !isArmed(round, node));
+        if (!isLeased && !takeLock(node)) {
             return false;
         }
-        String success = "fencing: acknowledged - got agent lock for node '" + node + "'";
+        String success = isLeased
+                ? "fencing: acknowledged - node '" + node + "' runs no service"
+                : "fencing: acknowledged - got agent lock for node '" + node + "'";
         env.log().info(success);
         end(round, node);
         env.log().notifyFencing(node, true, success);
         env.event(HaEvent.Kind.FENCED, "", node, "Node " + node + " is fenced, so its services are recovered.");
         return true;
+    }
+
+    private static boolean isArmed(Round round, String node) {
+        GuardReport guard = round.reports.of(node).guard();
+        return guard == null || guard.state() != GuardState.RELEASED;
     }
 
     private boolean takeLock(String node) {
@@ -105,15 +122,24 @@ final class Fencing {
     private boolean isProven(Round round, String node, long asOfMillis) {
         SortedMap<String, ServiceEntry> services = status.servicesOn(node);
         services.values().removeIf(entry -> entry.state != ServiceState.FENCE);
+        boolean isLeased = round.reports.isLeased(node);
+        if (isLeased && !round.nodes.isLost(node) && !power.isBusyWith(node)) {
+            withdraw(round, node, services);
+            return false;
+        }
         Optional<FenceWait> obstacle;
         try {
-            obstacle = judge.obstacle(node, services, asOfMillis);
+            obstacle = judge.obstacle(node, services, asOfMillis)
+                    .map(wait -> wait.needsProof() ? power.advance(node, wait) : wait);
         } catch (HaException failure) {
             env.log().error("unable to decide whether node '" + node + "' is fenced - " + failure.getMessage());
             return false;
         }
         FenceWait wait = obstacle.orElse(FenceWait.TIMEOUT);
-        if (wait.needsProof() && env.view().members().getOrDefault(node, false)) {
+        if (!isLeased
+                && wait.needsProof()
+                && env.view().members().getOrDefault(node, false)
+                && !power.isBusyWith(node)) {
             withdraw(round, node, services);
         } else if (waiting.put(node, wait) != wait && wait.needsProof()) {
             String text = "The services of node " + node + " are not recovered, because " + wait.reason()
@@ -147,6 +173,7 @@ final class Fencing {
     private void end(Round round, String node) {
         round.nodes.set(node, NodeState.UNKNOWN);
         judge.requestEnded(node);
+        power.forget(node);
         waiting.remove(node);
     }
 }

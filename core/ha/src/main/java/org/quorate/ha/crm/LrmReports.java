@@ -8,6 +8,7 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.placement.HostFitness;
 import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ServiceEntry;
@@ -61,6 +62,18 @@ final class LrmReports {
         return report == null ? LrmStatus.MISSING : report.status();
     }
 
+    /** Returns whether the node has put its services under a lease. */
+    boolean isLeased(String node) {
+        GuardReport guard = of(node).guard();
+        return guard != null && guard.state().isLeased();
+    }
+
+    /** Returns for how long the LRM has not written its status, in milliseconds. */
+    long silenceOf(String node) {
+        Report report = reports.get(node);
+        return report == null ? Long.MAX_VALUE : readAtMillis - report.changedAtMillis();
+    }
+
     LrmMode modeOf(String node) {
         return of(node).effectiveMode();
     }
@@ -71,8 +84,7 @@ final class LrmReports {
     }
 
     boolean canHost(String sid, String node) {
-        Report report = reports.get(node);
-        boolean isSilent = report == null || readAtMillis - report.changedAtMillis() > HaTimes.FENCE_DELAY;
+        boolean isSilent = silenceOf(node) > HaTimes.FENCE_DELAY;
         return !env.isSafe() || HostFitness.obstacle(sid, of(node), isSilent).isEmpty();
     }
 }

@@ -20,6 +20,7 @@ import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Resources;
 import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.SectionFile;
+import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.LockWatch;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.fencing.TakeoverJudge;
@@ -30,6 +31,7 @@ import org.quorate.ha.placement.Usage;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.Disarm;
+import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
@@ -47,6 +49,7 @@ final class Master {
     private final GroupMigration groupMigration;
     private final TakeoverJudge judge;
     private final Fencing fencing;
+    private final LeaseMode leases;
     private final Balancer balancer;
     private String scheduler;
     private CompiledRules rules = CompiledRules.of(List.of(), 0);
@@ -54,22 +57,44 @@ final class Master {
     private SortedSet<String> unprobed = new TreeSet<>();
     private QuorumRelaxation relaxation = QuorumRelaxation.NONE;
     private boolean fullyDisarmed;
+    private boolean wantsToMoveGuests;
+    private boolean isBusy;
 
-    Master(HaEnvironment env, LockWatch locks, PartitionAuthority authority) {
+    /** Whether a successor may have read that this master can be replaced at once. */
+    private boolean isReplaceable;
+
+    Master(HaEnvironment env, LockWatch locks, PartitionAuthority authority, LeaseMode leases) {
+        this.leases = leases;
         this.env = env;
         this.authority = authority;
         status = env.store().readManagerStatus();
+        isReplaceable = status.isMasterReplaceable() && leases.isPossible();
         status.fencing = null;
-        nodes = new NodeStates(env, status);
         reports = new LrmReports(env);
+        nodes = new NodeStates(env, status, leases, reports);
         groupMigration = new GroupMigration(env, status);
-        judge = new TakeoverJudge(env, locks, authority);
-        fencing = new Fencing(env, status, judge);
+        judge = new TakeoverJudge(env, locks, authority, leases);
+        fencing = new Fencing(env, status, judge, new PowerFencing(env, authority, leases));
         balancer = new Balancer(env.log());
         scheduler = env.settings().scheduler();
         if (!scheduler.equals("basic")) {
             env.log().info("using scheduler mode '" + scheduler + "'");
         }
+    }
+
+    /** Returns whether the next round needs a watchdog. With leases, only the recovery of a guest does. */
+    boolean needsWatchdog() {
+        return !leases.isOn() || wantsToMoveGuests;
+    }
+
+    /** Returns whether the last round has changed something, or waits for something that comes soon. */
+    boolean isBusy() {
+        return isBusy;
+    }
+
+    /** Returns whether a round would now recover a service. */
+    boolean canRecover() {
+        return wantsToMoveGuests || fencing.hasNewProof();
     }
 
     boolean isFullyDisarmed() {
@@ -80,14 +105,15 @@ final class Master {
      * Does one round.
      *
      * @param renewedAtMillis when the last renewal of the manager lock began
-     * @param takesCommands false to leave the commands for a later round
+     * @param isGuarded whether the master has a watchdog. Without one and without leases, the commands are left for a later round.
      * @throws HaException if the round fails; what it has changed in memory stays
      */
-    void round(long renewedAtMillis, boolean takesCommands) {
+    void round(long renewedAtMillis, boolean isGuarded) {
+        wantsToMoveGuests = false;
         SortedMap<String, Boolean> members = env.view().members();
         boolean membersChanged = !members.keySet().equals(status.nodes.keySet());
         reports.read(env.isSafe() ? union(status.nodes.keySet(), members.keySet()) : status.nodes.keySet());
-        nodes.update(members, reports);
+        nodes.update(members);
         NodeState own = status.stateOf(env.node());
         // Under the safe policy a node can wait in the state fence without being reset, and may be the only one left to
         // end that.
@@ -96,8 +122,9 @@ final class Master {
             return;
         }
         Round round = prepare(membersChanged);
+        round.mayMoveGuests = isGuarded && !isReplaceable;
         CrmCommands commands = new CrmCommands(round);
-        if (takesCommands) {
+        if (isGuarded || leases.isOn()) {
             takeCommands().forEach(commands::execute);
         }
         Disarm disarm = status.disarm;
@@ -122,6 +149,8 @@ final class Master {
                 return;
             }
         }
+        wantsToMoveGuests = round.wantsToMoveGuests;
+        isBusy = round.hasChanged || !unprobed.isEmpty() || fencing.waiting().containsValue(FenceWait.POWER);
         write(renewedAtMillis);
     }
 
@@ -150,7 +179,10 @@ final class Master {
         String digests = rulesFile.digest() + groups.file().digest() + configured.digest();
         if (membersChanged || !digests.equals(compiledDigests)) {
             rules = CompiledRules.of(
-                    Rule.enabledIn(groups.impliedRules(rulesFile, resources.values())), status.nodes.size());
+                    configured
+                            .order()
+                            .withImpliedRules(Rule.enabledIn(groups.impliedRules(rulesFile, resources.values()))),
+                    status.nodes.size());
             rules.dropped()
                     .forEach((rule, reasons) -> reasons.forEach(
                             reason -> env.log().info("Drop rule '" + rule + "', because " + reason + ".")));
@@ -163,6 +195,8 @@ final class Master {
                 reports,
                 settings,
                 resources,
+                configured,
+                leases,
                 new NodeSelector(status, rules, usage, reports::canHost));
     }
 
@@ -185,7 +219,7 @@ final class Master {
 
     private void add(String sid, Resource resource) {
         String home = resource.home();
-        if (ServiceIds.isUnit(sid)) {
+        if (ServiceIds.isHostService(sid)) {
             env.log().info("adding new service '" + sid + "', asking all nodes whether they run it");
             ServiceEntry entry = new ServiceEntry(ServiceState.REQUEST_START, env.node(), Round.newUid(env));
             entry.custody = Custody.PROBING;
@@ -253,12 +287,14 @@ final class Master {
         status.timestamp = env.clock().epochSeconds();
         if (env.isSafe()) {
             updateRelaxation();
-            status.fencing = new FencingReport(relaxation, fencing.waiting(), unprobed);
+            status.fencing = new FencingReport(relaxation, fencing.waiting(), unprobed, !needsWatchdog());
             if (env.clock().monotonicMillis() - renewedAtMillis > HaTimes.CLIENT_TIMEOUT) {
                 throw new HaException("the round took so long that another node may be master by now");
             }
         }
+        isReplaceable |= status.isMasterReplaceable();
         env.store().writeManagerStatus(status);
+        isReplaceable = status.isMasterReplaceable();
         if (env.isSafe()) {
             judge.statusWritten(status);
         }

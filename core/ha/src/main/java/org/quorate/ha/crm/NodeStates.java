@@ -4,9 +4,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.quorate.ha.HaTimes;
+import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
@@ -15,16 +19,32 @@ import org.quorate.ha.status.NodeState;
 final class NodeStates {
     private static final long GONE_LIFETIME_MILLIS = 3_600_000;
 
+    /** After a containment, the manager of a node needs a restart and a few rounds before it asks for a lease again. */
+    private static final long RESUME_MILLIS = 45_000;
+
     private final HaEnvironment env;
+    private final LeaseMode leases;
+    private final LrmReports reports;
+
+    /** When each node in the ring last came into it, or renewed its lease. */
+    private final Map<String, Long> lastActive = new HashMap<>();
+
+    private SortedMap<String, Boolean> working = new TreeMap<>();
     private final ManagerStatus status;
     private final Map<String, Long> lastPresent = new HashMap<>();
 
-    NodeStates(HaEnvironment env, ManagerStatus status) {
+    NodeStates(HaEnvironment env, ManagerStatus status, LeaseMode leases, LrmReports reports) {
+        this.leases = leases;
+        this.reports = reports;
         this.env = env;
         this.status = status;
     }
 
-    void update(SortedMap<String, Boolean> members, LrmReports reports) {
+    void update(SortedMap<String, Boolean> inRing) {
+        SortedMap<String, Boolean> members = new TreeMap<>(inRing);
+        lastActive.keySet().removeIf(node -> !inRing.getOrDefault(node, false));
+        members.replaceAll((node, present) -> present && !hasAbandonedServices(node));
+        working = members;
         members.forEach((node, present) -> {
             if (present) {
                 lastPresent.put(node, env.clock().monotonicMillis());
@@ -43,6 +63,19 @@ final class NodeStates {
                 updateAbsent(node, members.containsKey(node), reports.modeOf(node));
             }
         }
+    }
+
+    /** A node can be in the ring while its services stay contained, because its manager has not come back. */
+    private boolean hasAbandonedServices(String node) {
+        if (!reports.isLeased(node) || node.equals(env.node())) {
+            lastActive.remove(node);
+            return false;
+        }
+        long now = env.clock().monotonicMillis();
+        if (leases.guard().isEmpty() || leases.isRenewing(node)) {
+            lastActive.put(node, now);
+        }
+        return Math.min(now - lastActive.computeIfAbsent(node, _ -> now), reports.silenceOf(node)) >= RESUME_MILLIS;
     }
 
     private void updateAbsent(String node, boolean member, LrmMode mode) {
@@ -79,7 +112,13 @@ final class NodeStates {
 
     /** Returns whether the node has been away for so long that its services are to be fenced. */
     boolean isLost(String node) {
-        return isAbsentFor(node, HaTimes.FENCE_DELAY);
+        if (reports.isLeased(node) && leases.guard().isPresent()) {
+            return !working.getOrDefault(node, false) && !leases.isRenewing(node);
+        }
+        // A request to fence a node with a watchdog resets it, so that node gets Proxmox's minute.
+        GuardReport guard = reports.of(node).guard();
+        boolean isSafeToAsk = leases.isOn() && guard != null && guard.state() == GuardState.RELEASED;
+        return isAbsentFor(node, isSafeToAsk ? leases.options().failoverSeconds() * 1000L : HaTimes.FENCE_DELAY);
     }
 
     private boolean isAbsentFor(String node, long millis) {

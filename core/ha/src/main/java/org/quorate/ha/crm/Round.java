@@ -7,11 +7,14 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.Resources;
+import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.placement.NodeSelector;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
+import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.ManagerStatus;
@@ -27,7 +30,18 @@ final class Round {
     final LrmReports reports;
     final HaSettings settings;
     final SortedMap<String, Resource> resources;
+    final Resources configured;
     final NodeSelector selector;
+    final LeaseMode leases;
+
+    /** Whether a successor waits for this master's watchdog, as it must if the master renames the files of guests. */
+    boolean mayMoveGuests = true;
+
+    boolean wantsToMoveGuests;
+
+    /** Whether a service has changed its state. */
+    boolean hasChanged;
+
     private final PartitionAuthority authority;
     private @Nullable Boolean mayAssign;
 
@@ -38,7 +52,11 @@ final class Round {
             LrmReports reports,
             HaSettings settings,
             SortedMap<String, Resource> resources,
+            Resources configured,
+            LeaseMode leases,
             NodeSelector selector) {
+        this.configured = configured;
+        this.leases = leases;
         this.env = env;
         this.authority = authority;
         this.nodes = nodes;
@@ -59,12 +77,16 @@ final class Round {
     /** Returns whether this master may give a service a node without the consent of its former one. With two_node, each side has a master. */
     boolean mayAssign() {
         if (mayAssign == null) {
-            mayAssign = !env.isSafe() || authority.isHeld(env.view().votes());
+            mayAssign = !env.isSafe() || hasAuthority(env.view().votes());
             if (!mayAssign) {
                 log.warn("no service is placed, because " + FenceWait.NO_MAJORITY.reason());
             }
         }
         return mayAssign;
+    }
+
+    private boolean hasAuthority(VoteStatus votes) {
+        return authority.isHeld(votes) && authority.isUpToDate(votes);
     }
 
     /** Returns the resource. A service without one, which happens only while disarming, counts as disabled. */
@@ -131,6 +153,13 @@ final class Round {
         entry.state = state;
         entry.uid = newUid(env);
         setParameters.run();
+        hasChanged = true;
+        if (state == ServiceState.STARTED
+                && (entry.custody == Custody.STOPPED || entry.token == 0)
+                && configured.needsToken(sid)) {
+            // The clock keeps the tokens growing when a resource is added again, or the status is lost.
+            entry.token = Math.max(entry.token + 1, env.clock().epochSeconds());
+        }
         if (state == ServiceState.STARTED && entry.custody == Custody.STOPPED) {
             entry.custody = Custody.LRM;
         }

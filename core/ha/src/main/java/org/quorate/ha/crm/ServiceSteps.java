@@ -256,6 +256,9 @@ final class ServiceSteps {
         } else if (result.isEmpty() || result.getAsInt() == JobResult.SUCCESS) {
             result.ifPresent(_ -> noteRunning());
             place(NodeSelector.Preference.STAY);
+        } else if (result.getAsInt() == JobResult.WAITING) {
+            entry.running = false;
+            place(NodeSelector.Preference.STAY);
         } else {
             startFailed(result.getAsInt());
         }
@@ -337,6 +340,15 @@ final class ServiceSteps {
                         ? "migrate service '" + sid + "' to node '" + node + "' (running)"
                         : "relocate service '" + sid + "' to node '" + node + "'");
         round.move(sid, entry, live ? ServiceState.MIGRATE : ServiceState.RELOCATE, node, reason);
+        // The rule of a group would otherwise bring the service back to where most of the group is.
+        for (String partner : round.configured.order().group(sid)) {
+            ServiceEntry other = round.status.services.get(partner);
+            boolean isSettled =
+                    other != null && (other.state == ServiceState.STARTED || other.state == ServiceState.STOPPED);
+            if (other != null && isSettled && preference == NodeSelector.Preference.NEXT && !other.node.equals(node)) {
+                other.command = List.of("relocate", node);
+            }
+        }
     }
 
     private void frozen() {
@@ -356,7 +368,7 @@ final class ServiceSteps {
 
     private void recovery() {
         if (round.env.isSafe()
-                && !ServiceIds.isUnit(sid)
+                && !ServiceIds.isHostService(sid)
                 && !entry.node.equals(round.resource(sid).home())) {
             followGuest();
             return;
@@ -371,13 +383,17 @@ final class ServiceSteps {
             stopIfDisabled();
             return;
         }
+        if (!ServiceIds.isHostService(sid) && !round.mayMoveGuests) {
+            round.wantsToMoveGuests = true;
+            return;
+        }
         String from = entry.node;
         String to = selected.get();
         log.info(
                 from.equals(to)
                         ? "recover service '" + sid + "' to previous failed and fenced node '" + to + "' again"
                         : "recover service '" + sid + "' from fenced node '" + from + "' to node '" + to + "'");
-        if (!ServiceIds.isUnit(sid)) {
+        if (!ServiceIds.isHostService(sid)) {
             round.env
                     .store()
                     .removeGuestLock(sid, from, LEFTOVER_LOCKS)

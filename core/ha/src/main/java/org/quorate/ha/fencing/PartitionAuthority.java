@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.quorate.ha.HaTimes;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.GuardReport;
@@ -17,7 +18,14 @@ import org.quorate.ha.status.OffConfirmation;
  * {@code two_node} and lowered expected votes can give quorum to both sides. Each daemon has its own instance.
  */
 public final class PartitionAuthority {
+    /** A QDevice's vote cannot go to the other side and come back in less than 24 s. */
+    private static final long MAX_GAP_MILLIS = 20_000;
+
     private final HaEnvironment env;
+    private long quorateAtMillis = Long.MIN_VALUE;
+
+    /** From this time on, nothing runs that another partition has started without this one's files knowing it. */
+    private long upToDateFromMillis = Long.MAX_VALUE;
 
     /** A node's report of a clean shutdown counts only if this process saw the node before. Else both sides could trust old reports. */
     private final Set<String> seen = new HashSet<>();
@@ -33,6 +41,33 @@ public final class PartitionAuthority {
                 seen.add(node);
             }
         });
+        long before = env.clock().monotonicMillis();
+        if (env.view().isQuorate()) {
+            long now = env.clock().monotonicMillis();
+            if (quorateAtMillis < now - MAX_GAP_MILLIS) {
+                upToDateFromMillis = now + HaTimes.RESET_BOUND;
+            }
+            quorateAtMillis = before;
+        }
+        if (!env.view().members().isEmpty() && !env.view().members().containsValue(false)) {
+            upToDateFromMillis = Math.min(upToDateFromMillis, before);
+        }
+    }
+
+    /**
+     * Returns whether services may be started by what the files say. A QDevice can move its vote to nodes that have missed all changes
+     * of the other side. They must wait until that side has lost its locks and its leases.
+     *
+     * @throws HaException if a file cannot be read
+     */
+    public boolean isUpToDate(VoteStatus votes) {
+        long now = env.clock().monotonicMillis();
+        if (!votes.dependsOnDevice()) {
+            return true;
+        }
+        return (now >= upToDateFromMillis && quorateAtMillis >= now - MAX_GAP_MILLIS)
+                || env.view().members().entrySet().stream()
+                        .allMatch(member -> member.getValue() || isConfirmedOff(member.getKey()));
     }
 
     /**

@@ -4,6 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.ha.HaTimes;
+import org.quorate.ha.lease.GuardRequest;
+import org.quorate.ha.lease.GuardStatus;
+import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.Locks;
 import org.quorate.ha.spi.VoteStatus;
@@ -34,7 +37,14 @@ public final class TakeoverJudge {
      */
     private final Map<String, LockWatch.Sighting> lockAtRequest = new HashMap<>();
 
-    public TakeoverJudge(HaEnvironment env, LockWatch locks, PartitionAuthority authority) {
+    /** What a node had promised after the request to fence it was written, and the time of that on the guard's clock. */
+    private record LeaseAtRequest(GuardState state, String votes, long since) {}
+
+    private final LeaseMode leases;
+    private final Map<String, LeaseAtRequest> leaseAtRequest = new HashMap<>();
+
+    public TakeoverJudge(HaEnvironment env, LockWatch locks, PartitionAuthority authority, LeaseMode leases) {
+        this.leases = leases;
         this.env = env;
         this.locks = locks;
         this.authority = authority;
@@ -45,13 +55,36 @@ public final class TakeoverJudge {
         status.nodes.forEach((node, state) -> {
             if (state == NodeState.FENCE) {
                 lockAtRequest.computeIfAbsent(node, _ -> locks.observe(Locks.agent(node)));
+                if (leases.isPossible() && !leaseAtRequest.containsKey(node)) {
+                    noteLease(node);
+                }
             }
         });
+    }
+
+    private void noteLease(String node) {
+        GuardReport guard = env.store().readLrmStatus(node).guard();
+        if (guard != null && guard.state().isLeased()) {
+            leases.send(new GuardRequest.Query())
+                    .ifPresent(own ->
+                            leaseAtRequest.put(node, new LeaseAtRequest(guard.state(), votesOf(guard), own.now())));
+        }
+    }
+
+    private static String votesOf(GuardReport guard) {
+        return guard.lease() == null ? "unknown" : guard.lease().votes();
+    }
+
+    /** Returns whether the guard's last answer shows that the lease of this node has expired since the request to fence it. */
+    public boolean hasLeaseExpired(String node) {
+        LeaseAtRequest lease = leaseAtRequest.get(node);
+        return lease != null && leases.hasExpired(node, lease.votes(), lease.since());
     }
 
     /** Takes note that the request to fence the node has ended. */
     public void requestEnded(String node) {
         lockAtRequest.remove(node);
+        leaseAtRequest.remove(node);
     }
 
     /**
@@ -73,25 +106,52 @@ public final class TakeoverJudge {
         if (authority.isConfirmedOff(node)) {
             return Optional.empty();
         }
+        if (!authority.isUpToDate(votes)) {
+            return Optional.of(FenceWait.TIMEOUT);
+        }
         LrmStatus status = env.store().readLrmStatus(node);
         if (services.entrySet().stream()
                 .allMatch(each -> isStopped(each.getKey(), each.getValue().custody, status, lock))) {
             return Optional.empty();
         }
         GuardReport guard = status.guard();
+        boolean hasUnknown = services.values().stream().anyMatch(entry -> entry.custody == Custody.UNKNOWN);
+        if (guard != null && guard.state().isLeased()) {
+            return leaseObstacle(node, guard, hasUnknown);
+        }
         if (votes.relaxation() != QuorumRelaxation.NONE
                 || (guard != null && guard.state() == GuardState.ARMED_WITHOUT_MAJORITY)) {
             return Optional.of(FenceWait.NO_TAKEOVER);
         }
         // A report may date from before the node's last boot. It covers a service only if the LRM has answered for it
         // since it arrived.
-        if (!isGuarded(status, lock)
-                || services.values().stream().anyMatch(entry -> entry.custody == Custody.UNKNOWN)) {
+        if (!isGuarded(status, lock) || hasUnknown) {
             return Optional.of(FenceWait.UNGUARDED);
         }
         return asOfMillis - lock.sinceMillis() >= HaTimes.RESET_BOUND
                 ? Optional.empty()
                 : Optional.of(FenceWait.TIMEOUT);
+    }
+
+    private Optional<FenceWait> leaseObstacle(String node, GuardReport guard, boolean hasUnknown) {
+        LeaseAtRequest lease = leaseAtRequest.get(node);
+        GuardStatus own = leases.guard().orElse(null);
+        if (own == null) {
+            return Optional.of(FenceWait.LEASE_UNPROVEN);
+        }
+        if (lease == null || lease.state() != guard.state() || !lease.votes().equals(votesOf(guard))) {
+            // An expiry from before this promise says nothing about it.
+            leaseAtRequest.remove(node);
+            return Optional.of(FenceWait.LEASE);
+        }
+        if (!hasLeaseExpired(node)) {
+            boolean isOverdue = own.now() - lease.since() > LeaseTimes.withDrift(LeaseTimes.MAX_LEASE) + HaTimes.ROUND;
+            return Optional.of(isOverdue ? FenceWait.LEASE_UNPROVEN : FenceWait.LEASE);
+        }
+        if (guard.state() != GuardState.LEASED) {
+            return Optional.of(FenceWait.NO_RESET);
+        }
+        return hasUnknown ? Optional.of(FenceWait.UNGUARDED) : Optional.empty();
     }
 
     private static boolean isStopped(String sid, Custody custody, LrmStatus status, LockWatch.Sighting lock) {

@@ -34,6 +34,12 @@ public record HaHistoryEntry(long atMs, String boot, String source, String kind,
     /** The multiplexer has decided to let the device expire. */
     public static final String FEEDING_STOPPED = "feeding-stopped";
 
+    /** The guard has lost its lease, has contained the services, or lets them run again. */
+    public static final String LEASE_LOST = "lease-lost";
+
+    public static final String CONTAINED = "contained";
+    public static final String RESUMED = "resumed";
+
     public static final String RESET = "reset";
     public static final String UNEXPLAINED_STOP = "unexplained-stop";
 
@@ -55,7 +61,7 @@ public record HaHistoryEntry(long atMs, String boot, String source, String kind,
     public static String levelOf(HaEvent.Kind kind) {
         return switch (kind) {
             case SERVICE_FAILED, AGENT_LOCK_LOST -> ERROR;
-            case FENCE_REQUESTED, FENCE_WAITING, FENCED, SERVICE_RECOVERED -> WARNING;
+            case FENCE_REQUESTED, FENCE_WAITING, FENCED, POWERED_OFF, SERVICE_RECOVERED, SERVICE_UNHEALTHY -> WARNING;
             default -> INFO;
         };
     }

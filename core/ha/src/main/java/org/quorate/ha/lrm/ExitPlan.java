@@ -11,6 +11,9 @@ import org.quorate.ha.status.LrmMode;
  * @param mode what the LRM asks of the master from now on
  */
 record ExitPlan(LrmMode mode, boolean stopsServices) {
+    /** The services stop and wait for their node, so that nothing fails over when the nodes come back one by one. */
+    static final ExitPlan OF_CLUSTER = new ExitPlan(LrmMode.RESTART, true);
+
     /** Decides by the shutdown policy, and logs the decision. */
     static ExitPlan of(ExitReason reason, LrmMode present, HaEnvironment env) {
         HaLog log = env.log();

@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -32,6 +34,9 @@ final class JobQueue {
     /** What is not done after this time goes on into the next round, so that the lock is renewed in time. */
     private static final long RUN_MILLIS = 8000;
 
+    /** How often a run that can be cut short asks whether it should be. */
+    private static final long POLL_MILLIS = 250;
+
     /** When a service's state is unknown in this many rounds in a row, the master is told, so that the operator sees an error. */
     private static final int MAX_FAILED_QUERIES = 12;
 
@@ -39,6 +44,8 @@ final class JobQueue {
         final Job job;
         int waits;
         int maxRestart;
+        String group = "";
+        HealthMonitor.Plan health = HealthMonitor.Plan.NO_CHECK;
 
         @Nullable
         Supplier<OptionalInt> outcome;
@@ -57,13 +64,14 @@ final class JobQueue {
     private final SortedMap<String, JobResult> results = new TreeMap<>();
     private final Map<String, Integer> retries = new HashMap<>();
     private final Map<String, Integer> failedQueries = new HashMap<>();
+    private final HealthMonitor health = new HealthMonitor();
     private boolean stopFailed;
     private boolean newResult;
 
     JobQueue(HaEnvironment env, ResourceDriver driver, Workers workers) {
         this.env = env;
         this.workers = workers;
-        agent = new ResourceAgent(env.node(), env.policy(), driver, env.log());
+        agent = new ResourceAgent(env.node(), env.policy(), driver, env.log(), env.clock());
     }
 
     SortedMap<String, JobResult> results() {
@@ -77,6 +85,17 @@ final class JobQueue {
     /** Returns the services on which a worker is busy. */
     Set<String> busyServices() {
         return begun.keySet();
+    }
+
+    boolean hasRunningJob() {
+        return begun.values().stream()
+                .anyMatch(slot -> requireNonNull(slot.outcome).get().isEmpty());
+    }
+
+    /** Returns whether a job has ended since the last run. */
+    boolean hasFinishedJob() {
+        return begun.values().stream()
+                .anyMatch(slot -> requireNonNull(slot.outcome).get().isPresent());
     }
 
     /** Returns whether a stop on the LRM's own initiative has failed since {@link #forgetFailedStops}. */
@@ -101,6 +120,7 @@ final class JobQueue {
     void fill(ManagerStatus status, Predicate<ServiceEntry> filter) {
         retries.keySet().retainAll(status.services.keySet());
         failedQueries.keySet().retainAll(status.services.keySet());
+        health.retain(status.services.keySet());
         status.servicesOn(env.node()).forEach((sid, entry) -> {
             boolean passive = entry.state == ServiceState.RECOVERY
                     || entry.state == ServiceState.FREEZE
@@ -108,25 +128,34 @@ final class JobQueue {
             if (!passive
                     && filter.test(entry)
                     && !entry.uid.isEmpty()
-                    && (!results.containsKey(entry.uid) || entry.state == ServiceState.STOPPED)) {
+                    && (isOpen(entry.uid) || entry.state == ServiceState.STOPPED)) {
                 add(Job.of(sid, entry));
             }
         });
+    }
+
+    private boolean isOpen(String uid) {
+        JobResult result = results.get(uid);
+        return result == null || result.exitCode() == JobResult.WAITING;
     }
 
     /**
      * Begins and collects jobs for a while, and returns whether none is left.
      *
      * @param permitted drops a waiting job if it is false for it
+     * @param isUrgent tells whether the run is to end early; null if it never is
      * @throws HaException if the configuration cannot be read
      */
-    boolean run(ManagerStatus status, Predicate<Job> permitted) {
+    boolean run(ManagerStatus status, Predicate<Job> permitted, @Nullable BooleanSupplier isUrgent) {
         long deadline = env.clock().monotonicMillis() + RUN_MILLIS;
         Resources resources = env.store().readResources();
         int maxWorkers = env.settings().maxWorkers();
         waiting.values().removeIf(slot -> !permitted.test(slot.job));
         List<Slot> order = new ArrayList<>(waiting.values());
-        order.sort(Comparator.comparingInt(slot -> -slot.waits));
+        order.forEach(slot -> slot.group = resources.order().ruleOf(slot.job.sid()));
+        order.sort(Comparator.<Slot>comparingInt(slot -> -slot.waits)
+                .thenComparingInt(slot ->
+                        resources.order().depth(slot.job.sid()) * (slot.job.state() == ServiceState.STARTED ? 1 : -1)));
         Deque<Slot> next = new ArrayDeque<>(order);
         while (true) {
             collect();
@@ -134,12 +163,13 @@ final class JobQueue {
             if (left <= 0 || (next.isEmpty() && begun.isEmpty())) {
                 break;
             }
-            if (next.isEmpty() || begun.size() >= maxWorkers) {
-                workers.awaitAny(left);
-            } else {
-                Slot slot = next.remove();
-                if (!begun.containsKey(slot.job.sid())) {
-                    begin(slot, resources.bySid().get(slot.job.sid()));
+            Slot slot = begun.size() >= maxWorkers ? null : takeNext(next);
+            if (slot != null) {
+                begin(slot, status, resources);
+            } else if (!begun.isEmpty()) {
+                workers.awaitAny(isUrgent == null ? left : Math.min(left, POLL_MILLIS));
+                if (isUrgent != null && isUrgent.getAsBoolean()) {
+                    deadline = Long.MIN_VALUE / 2;
                 }
             }
         }
@@ -154,7 +184,22 @@ final class JobQueue {
         return isEmpty();
     }
 
-    private void begin(Slot slot, @Nullable Resource resource) {
+    /** The services of a group start and stop each other, so only one of them has a worker at a time. */
+    private @Nullable Slot takeNext(Deque<Slot> next) {
+        for (Iterator<Slot> slots = next.iterator(); slots.hasNext(); ) {
+            Slot slot = slots.next();
+            if (begun.containsKey(slot.job.sid())) {
+                slots.remove();
+            } else if (begun.values().stream().noneMatch(busy -> busy.group.equals(slot.group))) {
+                slots.remove();
+                return slot;
+            }
+        }
+        return null;
+    }
+
+    private void begin(Slot slot, ManagerStatus status, Resources resources) {
+        Resource resource = resources.bySid().get(slot.job.sid());
         waiting.remove(slot.job.sid());
         // The operator may act on a service as soon as it is ignored or removed, before the master has dropped its
         // entry.
@@ -163,14 +208,30 @@ final class JobQueue {
         }
         begun.put(slot.job.sid(), slot);
         slot.maxRestart = resource == null ? 0 : resource.maxRestart();
-        slot.outcome = workers.begin(() -> agent.execute(slot.job, resource));
+        if (resource != null && slot.job.state() == ServiceState.STARTED && HealthMonitor.isChecked(resource)) {
+            slot.health = health.plan(resource, env.clock().monotonicMillis());
+        }
+        JobContext context = JobContext.of(slot.job.sid(), env.node(), status, resources, slot.health);
+        slot.outcome = workers.begin(() -> agent.execute(slot.job, resource, context));
     }
 
     private void collect() {
         for (Slot slot : List.copyOf(begun.values())) {
             requireNonNull(slot.outcome).get().ifPresent(exitCode -> {
                 begun.remove(slot.job.sid());
-                finish(slot.job, exitCode, slot.maxRestart);
+                boolean isUnhealthy = exitCode == ResourceAgent.UNHEALTHY;
+                if (slot.health != HealthMonitor.Plan.NO_CHECK && exitCode != JobResult.NOT_EXECUTED) {
+                    health.note(
+                            slot.job.sid(),
+                            slot.health,
+                            !isUnhealthy,
+                            env.clock().monotonicMillis());
+                }
+                if (isUnhealthy && slot.health == HealthMonitor.Plan.GIVE_UP) {
+                    finish(slot.job, JobResult.FAILURE, 0);
+                } else {
+                    finish(slot.job, isUnhealthy ? JobResult.SUCCESS : exitCode, slot.maxRestart);
+                }
             });
         }
     }

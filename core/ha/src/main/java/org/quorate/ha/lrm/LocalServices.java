@@ -2,6 +2,7 @@ package org.quorate.ha.lrm;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -24,6 +25,7 @@ final class LocalServices {
     private final JobQueue queue;
     private SortedMap<String, Boolean> probes = new TreeMap<>();
     private StrayReport strays = StrayReport.NONE;
+    private Set<String> absent = Set.of();
 
     LocalServices(HaEnvironment env, ResourceDriver driver, JobQueue queue) {
         this.env = env;
@@ -31,9 +33,21 @@ final class LocalServices {
         this.queue = queue;
     }
 
+    /** Notes that these services may run here from now on. */
+    void expect(Set<String> sids) {
+        if (sids.stream().anyMatch(absent::contains)) {
+            absent.removeAll(sids);
+        }
+    }
+
     /** Returns the answers to the master's probes, as of the last {@link #confine}. */
     SortedMap<String, Boolean> probes() {
         return probes;
+    }
+
+    /** Returns whether the service belonged elsewhere and did not run here at the last {@link #confine}, if that has succeeded. */
+    boolean isKnownToBeAbsent(String sid) {
+        return absent.contains(sid);
     }
 
     /** Returns the services that belong elsewhere but run here, as of the last {@link #confine}. */
@@ -78,7 +92,7 @@ final class LocalServices {
         for (Resource resource : resources) {
             String sid = resource.sid();
             if (!suspended && resource.isManaged() && driver.supports(ServiceIds.type(sid))) {
-                if (ServiceIds.isUnit(sid)) {
+                if (ServiceIds.isHostService(sid)) {
                     units.add(sid);
                 }
                 ServiceEntry entry = status.services.get(sid);
@@ -88,6 +102,9 @@ final class LocalServices {
             }
         }
         if (driver.supports(ServiceIds.UNIT_TYPE)) {
+            driver.define(resources.stream()
+                    .filter(each -> units.contains(each.sid()))
+                    .toList());
             driver.block(units);
         }
         examine(foreign);
@@ -96,7 +113,7 @@ final class LocalServices {
 
     private boolean isForeign(Resource resource, ServiceEntry entry) {
         boolean arriving = env.node().equals(resource.home())
-                || (env.node().equals(entry.target) && !ServiceIds.isUnit(resource.sid()));
+                || (env.node().equals(entry.target) && !ServiceIds.isHostService(resource.sid()));
         return entry.custody == Custody.PROBING || !(entry.node.equals(env.node()) || arriving);
     }
 
@@ -113,12 +130,14 @@ final class LocalServices {
                 found.add(sid);
                 // A guest may have begun to migrate here since the status was read, so it is stopped only at the second
                 // look.
-                if (!busy && (ServiceIds.isUnit(sid) || strays.sids().contains(sid))) {
+                if (!busy && (ServiceIds.isHostService(sid) || strays.sids().contains(sid))) {
                     env.log().warn("service '" + sid + "' runs here, but belongs to node '" + entry.node + "'");
                     queue.add(Job.stop(sid));
                 }
             }
         });
+        absent = new HashSet<>(foreign.keySet());
+        absent.removeIf(sid -> running.contains(sid) || queue.busyServices().contains(sid));
         strays = new StrayReport(env.clock().monotonicMillis(), found);
     }
 }

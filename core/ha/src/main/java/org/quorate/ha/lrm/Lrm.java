@@ -4,6 +4,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
+import org.quorate.ha.fencing.LeaseMode;
+import org.quorate.ha.fencing.Pace;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
@@ -26,6 +28,7 @@ import org.quorate.ha.status.ServiceState;
 public final class Lrm {
     private static final int MAX_IDLE_ROUNDS = 60;
     private static final long RESTART_PATIENCE_MILLIS = 90_000;
+    private static final long HURRIED_ROUND_MILLIS = 2000;
 
     private final HaEnvironment env;
     private final HaLog log;
@@ -34,7 +37,12 @@ public final class Lrm {
     private final LocalServices services;
     private final PartitionAuthority authority;
     private final RejoinGate gate;
-    private final Guard guard;
+    private final LeaseMode leases;
+    private final LeaseHold lease;
+    private final Pace pace;
+    private final InstructionWatch instructions;
+    private final ClusterShutdown clusterShutdown;
+    private final Protection protection;
     private ManagerStatus status = new ManagerStatus();
     private LrmState state = LrmState.WAIT_FOR_AGENT_LOCK;
     private LrmMode mode = LrmMode.ACTIVE;
@@ -45,6 +53,8 @@ public final class Lrm {
     private boolean exitRequested;
     private boolean restarts;
     private boolean stopsServices;
+    private boolean detaches;
+    private boolean awaitsOtherNodes;
     private boolean ended;
 
     public Lrm(HaEnvironment env, ResourceDriver driver, Workers workers) {
@@ -54,10 +64,15 @@ public final class Lrm {
         queue = new JobQueue(env, driver, workers);
         services = new LocalServices(env, driver, queue);
         authority = new PartitionAuthority(env);
-        gate = new RejoinGate(env, authority);
-        guard = env.isSafe()
-                ? new SafeGuard(env, authority, services, this::statusWith)
-                : new ProxmoxGuard(env, this::statusWith);
+        leases = new LeaseMode(env);
+        gate = new RejoinGate(env, authority, leases);
+        lease = new LeaseHold(env, leases, services, gate);
+        pace = new Pace(env, leases, HURRIED_ROUND_MILLIS);
+        instructions = new InstructionWatch(env);
+        clusterShutdown = new ClusterShutdown(env);
+        protection = env.isSafe()
+                ? new SafeProtection(env, authority, services, lease, this::statusWith)
+                : new ProxmoxProtection(env, this::statusWith);
         log.info("status change startup => " + state.word());
     }
 
@@ -72,7 +87,7 @@ public final class Lrm {
 
     /** Returns whether the last round found a working cluster without any resource, and the LRM holds nothing. */
     public boolean isIdle() {
-        return !needed && state == LrmState.WAIT_FOR_AGENT_LOCK && queue.isEmpty();
+        return !needed && state == LrmState.WAIT_FOR_AGENT_LOCK && queue.isEmpty() && !lease.answersForServices();
     }
 
     /** Returns whether the LRM has got past the write with which it begins. */
@@ -90,11 +105,24 @@ public final class Lrm {
         if (exitRequested) {
             return;
         }
+        if (reason == ExitReason.DETACH && lease.answersForServices() && !protection.hasOpenWatchdog()) {
+            log.info("the services stay with the guard, which keeps its lease");
+            exitRequested = true;
+            detaches = true;
+            lease.detach();
+            return;
+        }
+        restarts = reason == ExitReason.RESTART || reason == ExitReason.DETACH;
+        exit(ExitPlan.of(restarts ? ExitReason.RESTART : reason, mode, env));
+    }
+
+    private void exit(ExitPlan plan) {
         exitRequested = true;
-        ExitPlan plan = ExitPlan.of(reason, mode, env);
-        restarts = reason == ExitReason.RESTART;
         stopsServices = plan.stopsServices();
         if (stopsServices) {
+            if (lease.isContained() && !protection.abandon()) {
+                log.warn("the guard has not killed the frozen services yet");
+            }
             queue.forgetFailedStops();
             queueStops();
         }
@@ -112,6 +140,20 @@ public final class Lrm {
         });
     }
 
+    /** Returns how many milliseconds of the wait after a round may pass before {@link #isRoundDue} is asked. */
+    public long pollMillis() {
+        return pace.pollMillis();
+    }
+
+    /** Returns whether the next round is to begin before its time. */
+    public boolean isRoundDue() {
+        return pace.isRoundDue() || queue.hasFinishedJob() || isUrgent();
+    }
+
+    private boolean isUrgent() {
+        return (lease.needsExtension() && pace.hasRested()) || instructions.hasNews();
+    }
+
     /**
      * Does one round, and returns the milliseconds to wait before the next one.
      *
@@ -119,16 +161,26 @@ public final class Lrm {
      */
     public long round() {
         long start = env.clock().monotonicMillis();
+        pace.roundBegins(start);
         boolean refreshed = env.refresh();
+        lease.update();
+        if (detaches || awaitsOtherNodes) {
+            finishWaiting();
+            return HURRIED_ROUND_MILLIS / 2;
+        }
         hasWritten = hasWritten || write();
         if (!hasWritten) {
             ended = exitRequested;
             return HaTimes.IDLE_ROUND;
         }
         boolean current = read();
+        instructions.noteHandled(status);
         if (env.isSafe()) {
             authority.notePresentNodes();
             confine(refreshed && current);
+        }
+        if (!exitRequested && current && clusterShutdown.begins()) {
+            exit(ExitPlan.OF_CLUSTER);
         }
         changeState();
         switch (state) {
@@ -137,12 +189,40 @@ public final class Lrm {
             case MAINTENANCE -> workInMaintenance();
             case LOST_AGENT_LOCK -> workWithoutLock();
         }
+        if (clusterShutdown.isUnderWay()) {
+            awaitsOtherNodes = ended || clusterShutdown.isOverdue();
+            ended = false;
+        }
+        if (exitRequested || lease.isContained()) {
+            pace.hurry();
+        }
         long elapsed = env.clock().monotonicMillis() - start;
         if (elapsed > 3 * HaTimes.ROUND) {
             log.warn("loop took too long (" + elapsed / 1000 + " seconds)");
         }
         boolean hurried = exitRequested && env.isSafe();
         return Math.max(0, (state == LrmState.ACTIVE && !hurried ? HaTimes.ROUND : HaTimes.IDLE_ROUND) - elapsed);
+    }
+
+    /** Ends the LRM when its last jobs are done, or when the other nodes are ready to power off. */
+    private void finishWaiting() {
+        if (detaches) {
+            try {
+                ended = queue.run(status, _ -> false, null);
+            } catch (HaException unmounted) {
+                log.warn("unable to collect the last jobs - " + unmounted.getMessage());
+                ended = !queue.hasRunningJob();
+            }
+            if (ended && hasWritten) {
+                write();
+            }
+        } else if (clusterShutdown.isOverdue() || clusterShutdown.areOthersDone()) {
+            if (!protection.abandon()) {
+                log.warn("some services have not stopped");
+            }
+            clusterShutdown.powerOff();
+            ended = true;
+        }
     }
 
     private boolean read() {
@@ -183,7 +263,7 @@ public final class Lrm {
             return false;
         }
         try {
-            guard.writeStatus();
+            protection.writeStatus();
             return true;
         } catch (HaException failure) {
             log.error("unable to write lrm status file - " + failure.getMessage());
@@ -206,7 +286,7 @@ public final class Lrm {
     /** Runs the queue, and returns whether it is done. */
     private boolean runQueue() {
         if (!env.isSafe()) {
-            return queue.run(status, job -> guard.permits(job, status));
+            return queue.run(status, job -> protection.permits(job, status), null);
         }
         if (queue.isEmpty()) {
             return true;
@@ -221,10 +301,12 @@ public final class Lrm {
             if (env.view().isQuorate()) {
                 gate.update();
             }
+            protection.prepare(status);
             return queue.run(
                     status,
-                    job -> guard.permits(job, status)
-                            && (job.state() != ServiceState.STARTED || gate.admits(job.sid())));
+                    job -> protection.permits(job, status)
+                            && (job.state() != ServiceState.STARTED || gate.admits(job.sid())),
+                    leases.isOn() ? () -> pace.isRoundDue() || isUrgent() : null);
         } catch (HaException failure) {
             log.error("got unexpected error - " + failure.getMessage());
             return false;
@@ -257,7 +339,7 @@ public final class Lrm {
         switch (state) {
             case WAIT_FOR_AGENT_LOCK, LOST_AGENT_LOCK -> {
                 boolean wanted = state == LrmState.LOST_AGENT_LOCK || (mode != LrmMode.DISARM && activeServices() > 0);
-                if (wanted && !fenceRequested && env.view().isQuorate() && guard.renew()) {
+                if (wanted && !fenceRequested && env.view().isQuorate() && protection.renew()) {
                     enter(LrmState.ACTIVE);
                 }
             }
@@ -270,7 +352,9 @@ public final class Lrm {
                             HaEvent.Kind.AGENT_LOCK_LOST,
                             "",
                             node,
-                            "The LRM no longer updates its watchdog: the master has asked to fence the node.");
+                            lease.answersForServices() && !protection.hasOpenWatchdog()
+                                    ? "The LRM starts nothing: the master has asked to fence the node."
+                                    : "The LRM no longer updates its watchdog: the master has asked to fence the node.");
                     enter(LrmState.LOST_AGENT_LOCK);
                 } else if (state == LrmState.ACTIVE) {
                     changeFromActive();
@@ -282,7 +366,7 @@ public final class Lrm {
     }
 
     private void changeFromActive() {
-        if (!guard.renew()) {
+        if (!protection.renew()) {
             enter(LrmState.LOST_AGENT_LOCK);
         } else if (mode == LrmMode.MAINTENANCE) {
             enter(LrmState.MAINTENANCE);
@@ -305,20 +389,20 @@ public final class Lrm {
         if (disarms && activeServices() == 0 && runQueue()) {
             goIdle("HA disarm requested during maintenance, releasing agent lock and watchdog");
         } else if (activeServices() > 0 || !runQueue()) {
-            if (!guard.renew()) {
+            if (!protection.renew()) {
                 enter(LrmState.LOST_AGENT_LOCK);
             } else if (mode != LrmMode.MAINTENANCE && env.isSafe()) {
                 // Proxmox's LRM stays in this state while it has services, and then never stops them for a shutdown.
                 enter(LrmState.ACTIVE);
             }
         } else if (mode != LrmMode.MAINTENANCE) {
-            enter(guard.renew() ? LrmState.ACTIVE : LrmState.LOST_AGENT_LOCK);
+            enter(protection.renew() ? LrmState.ACTIVE : LrmState.LOST_AGENT_LOCK);
         }
     }
 
     private void goIdle(String message) {
         log.info(message);
-        if (guard.letGo()) {
+        if (protection.letGo()) {
             enter(LrmState.WAIT_FOR_AGENT_LOCK);
         }
     }
@@ -329,11 +413,12 @@ public final class Lrm {
             queue.fill(status, entry -> entry.state == ServiceState.STOPPED && entry.custody == Custody.LRM);
             // Stops need no lock. The write tells the master what they achieved, and a failed renewal may have left the
             // watchdog open.
-            boolean done = runQueue() && guard.letGo();
+            boolean keepsLease = lease.answersForServices() && mode != LrmMode.DISARM && activeServices() > 0;
+            boolean done = runQueue() && !keepsLease && protection.letGo();
             write();
             // Without the files there is nobody to tell, and the last report covers whatever still runs.
             ended = exitRequested
-                    && (done || (!hasStatus && queue.busyServices().isEmpty() && guard.abandon()));
+                    && (done || (!hasStatus && queue.busyServices().isEmpty() && protection.abandon()));
         } else if (exitRequested) {
             ended = true;
         } else {
@@ -375,10 +460,10 @@ public final class Lrm {
             return;
         }
         if (mode == LrmMode.RESTART) {
-            ended = activeServices() == 0 && guard.letGo();
+            ended = activeServices() == 0 && protection.letGo();
         } else {
             // After a failed stop, the watchdog stays open and resets the node.
-            ended = queue.hasFailedStop() || guard.letGo();
+            ended = queue.hasFailedStop() || protection.letGo();
         }
     }
 
@@ -389,14 +474,14 @@ public final class Lrm {
             }
             throw new HaException("the LRM cannot go on without the manager's status");
         }
-        if (activeServices() == 0 && runQueue() && guard.letGo() && exitRequested) {
+        if (activeServices() == 0 && runQueue() && protection.letGo() && exitRequested) {
             ended = true;
         } else {
             fillQueue();
             if (runQueue() && stopsServices && env.isSafe() && hasNothingToMove()) {
                 // A move may have taken the place of a stop, and then have failed.
                 queueStops();
-                ended = runQueue() && (queue.hasFailedStop() || guard.letGo());
+                ended = runQueue() && (queue.hasFailedStop() || protection.letGo());
             }
         }
         write();
@@ -413,7 +498,7 @@ public final class Lrm {
         // When a whole cluster shuts down, the slowest node loses quorum. It needs no reset if it can stop its services
         // in time.
         boolean stopped = stopsServices && done && !queue.hasFailedStop();
-        if ((stopped || activeServices() == 0) && guard.abandon()) {
+        if ((stopped || activeServices() == 0) && protection.abandon()) {
             ended = true;
             return;
         }

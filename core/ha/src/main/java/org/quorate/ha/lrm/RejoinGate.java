@@ -7,8 +7,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.ha.HaTimes;
+import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.StrayReport;
 
@@ -25,6 +27,7 @@ final class RejoinGate {
         final long sinceMillis;
         long lastCheck;
         int checks;
+        boolean isReported;
 
         Peer(long sinceMillis, long lastCheck) {
             this.sinceMillis = sinceMillis;
@@ -40,14 +43,22 @@ final class RejoinGate {
     private boolean suspicious = true;
     private boolean known;
 
-    RejoinGate(HaEnvironment env, PartitionAuthority authority) {
+    private final LeaseMode leases;
+
+    RejoinGate(HaEnvironment env, PartitionAuthority authority, LeaseMode leases) {
+        this.leases = leases;
         this.env = env;
         this.authority = authority;
     }
 
     /** Returns whether the service may be started here. */
     boolean admits(String sid) {
-        return known && awaited.isEmpty() && !strays.containsKey(sid);
+        return isOpen() && !strays.containsKey(sid);
+    }
+
+    /** Returns whether it is known which services run elsewhere. */
+    boolean isOpen() {
+        return known && awaited.isEmpty();
     }
 
     /**
@@ -59,7 +70,8 @@ final class RejoinGate {
         known = false;
         SortedSet<String> now = new TreeSet<>(env.view().members().keySet());
         now.removeIf(node -> node.equals(env.node()) || !env.view().members().getOrDefault(node, false));
-        boolean exclusive = env.view().votes().isExclusive();
+        VoteStatus votes = env.view().votes();
+        boolean isUpToDate = authority.isUpToDate(votes);
         if (suspicious && !present.containsAll(now)) {
             for (String node : now) {
                 report(node)
@@ -71,8 +83,8 @@ final class RejoinGate {
         SortedSet<String> watched = new TreeSet<>(awaited.keySet());
         watched.addAll(strays.values());
         watched.forEach(this::watch);
-        suspicious = !exclusive || !awaited.isEmpty();
-        known = true;
+        suspicious = !votes.isExclusive() || !isUpToDate || !awaited.isEmpty();
+        known = isUpToDate;
     }
 
     private Optional<StrayReport> report(String node) {
@@ -97,8 +109,13 @@ final class RejoinGate {
             // An LRM that ran services and has been silent for this long was reset, unless it does without a majority.
             boolean silent = env.clock().monotonicMillis() - peer.sinceMillis > HaTimes.RESET_BOUND
                     && (present.contains(node) || env.view().votes().isExclusive());
-            if (off || peer.checks >= CHECKS || silent) {
+            // A node with a lease keeps its services when its LRM is silent.
+            boolean keepsServices = leases.isRenewing(node) || (leases.guard().isEmpty() && leases.hasGuard(node));
+            if (off || peer.checks >= CHECKS || (silent && !keepsServices)) {
                 awaited.remove(node);
+            } else if (silent && !peer.isReported) {
+                peer.isReported = true;
+                env.log().warn("no service is started here until the HA manager of node '" + node + "' runs again");
             }
         }
     }

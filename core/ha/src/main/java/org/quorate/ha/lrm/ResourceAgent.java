@@ -1,6 +1,7 @@
 package org.quorate.ha.lrm;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -8,17 +9,23 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.HaPolicy;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.spi.HaClock;
+import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.ServiceState;
 
 /** Carries out jobs with the driver (spec 75 §7.5). It has no state, because it runs on the workers. */
-record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog log) {
+record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog log, HaClock clock) {
+    /** The service has failed its check, and has been dealt with as the plan says. The master never sees this code. */
+    static final int UNHEALTHY = 101;
+
+    private static final long READY_POLL_MILLIS = 250;
     /** Does the job, and returns its exit code. */
-    int execute(Job job, @Nullable Resource resource) {
+    int execute(Job job, @Nullable Resource resource, JobContext context) {
         try {
-            return dispatch(job, resource);
+            return dispatch(job, resource, context);
         } catch (HaException failure) {
             log.error(String.valueOf(failure.getMessage()));
             log.error("resource agent " + job.sid() + " finished - failed to execute");
@@ -26,7 +33,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         }
     }
 
-    private int dispatch(Job job, @Nullable Resource resource) {
+    private int dispatch(Job job, @Nullable Resource resource, JobContext context) {
         String sid = job.sid();
         if (!driver.supports(ServiceIds.type(sid))) {
             log.error("service type '" + ServiceIds.type(sid) + "' not implemented");
@@ -44,15 +51,15 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         }
         // A guest that has just migrated away counts as stopped for a shutdown. Proxmox fails that stop, and so resets
         // the node.
-        boolean needsHome = !ServiceIds.isUnit(sid) && !(job.uid().isEmpty() && policy == HaPolicy.SAFE);
+        boolean needsHome = !ServiceIds.isHostService(sid) && !(job.uid().isEmpty() && policy == HaPolicy.SAFE);
         if (needsHome && !node.equals(resource.home())) {
             log.error("service '" + sid + "' not on this node");
             return JobResult.WRONG_NODE;
         }
         return switch (job.state()) {
-            case STARTED -> start(sid);
-            case REQUEST_STOP, STOPPED -> stop(sid, job.timeout());
-            case MIGRATE, RELOCATE, REQUEST_START_BALANCE -> move(job);
+            case STARTED -> runs(sid) ? supervise(resource, context) : start(resource, context);
+            case REQUEST_STOP, STOPPED -> stopInOrder(sid, job.timeout(), context);
+            case MIGRATE, RELOCATE, REQUEST_START_BALANCE -> move(job, context);
             default -> {
                 log.error("implement me (cmd '" + job.state().word() + "')");
                 yield JobResult.UNKNOWN_COMMAND;
@@ -74,21 +81,83 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         }
     }
 
-    private int start(String sid) {
-        if (runs(sid)) {
+    private int supervise(Resource resource, JobContext context) {
+        Optional<String> problem =
+                context.health() == HealthMonitor.Plan.NO_CHECK ? Optional.empty() : driver.check(resource);
+        if (problem.isEmpty()) {
             return JobResult.SUCCESS;
+        }
+        String sid = resource.sid();
+        log.warn("service " + sid + " has failed its health check - " + problem.get());
+        if (context.health() == HealthMonitor.Plan.COUNT) {
+            return UNHEALTHY;
+        }
+        boolean restarts = context.health() == HealthMonitor.Plan.RESTART;
+        log.event(new HaEvent(
+                HaEvent.Kind.SERVICE_UNHEALTHY,
+                sid,
+                node,
+                sid + " is " + (restarts ? "restarted" : "given up") + " on " + node
+                        + ", because its health check fails: " + problem.get()));
+        if (stopInOrder(sid, null, context) == JobResult.SUCCESS && restarts) {
+            // If this fails, the next job finds the service stopped.
+            int _ = start(resource, context);
+        }
+        return UNHEALTHY;
+    }
+
+    private int start(Resource resource, JobContext context) {
+        String sid = resource.sid();
+        List<String> prerequisites = context.prerequisites();
+        if (!context.mayStart()
+                || (!prerequisites.isEmpty() && !driver.running(prerequisites).containsAll(prerequisites))) {
+            return JobResult.WAITING;
+        }
+        // What has lost its file system or its database starts again with it. An address can come and go.
+        if (!ServiceIds.isAddress(sid) && !stopDependents(context)) {
+            return JobResult.FAILURE;
         }
         log.info("starting service " + sid);
         attempt(() -> {
-            driver.start(sid);
+            driver.start(sid, context.token());
             return true;
         });
+        if (resource.options().check() != null && !becomesReady(resource)) {
+            int _ = stop(sid, null);
+            return JobResult.FAILURE;
+        }
         if (!runs(sid)) {
             log.warn("unable to start service " + sid);
             return JobResult.FAILURE;
         }
         log.info("service status " + sid + " started");
         return JobResult.SUCCESS;
+    }
+
+    private boolean becomesReady(Resource resource) {
+        long deadline = clock.monotonicMillis() + resource.options().readySeconds() * 1000L;
+        for (long pause = READY_POLL_MILLIS; runs(resource.sid()); pause = Math.min(2 * pause, 8 * READY_POLL_MILLIS)) {
+            Optional<String> problem = driver.check(resource);
+            if (problem.isEmpty()) {
+                return true;
+            }
+            if (clock.monotonicMillis() >= deadline) {
+                log.warn("service " + resource.sid() + " has not become ready within "
+                        + resource.options().readySeconds() + " s - " + problem.get());
+                return false;
+            }
+            clock.sleep(pause);
+        }
+        log.warn("unable to start service " + resource.sid());
+        return false;
+    }
+
+    private boolean stopDependents(JobContext context) {
+        return context.dependents().stream().allMatch(dependent -> stop(dependent, null) == JobResult.SUCCESS);
+    }
+
+    private int stopInOrder(String sid, @Nullable String timeout, JobContext context) {
+        return stopDependents(context) ? stop(sid, timeout) : JobResult.FAILURE;
     }
 
     private int stop(String sid, @Nullable String timeout) {
@@ -111,7 +180,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         return JobResult.SUCCESS;
     }
 
-    private int move(Job job) {
+    private int move(Job job, JobContext context) {
         String sid = job.sid();
         String target = job.target();
         if (target == null || target.isEmpty()) {
@@ -124,8 +193,8 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             log.info("ignoring rebalance-on-start for service " + sid + " - already running");
             return JobResult.IGNORED;
         }
-        boolean moved = ServiceIds.isUnit(sid)
-                ? stop(sid, null) == JobResult.SUCCESS
+        boolean moved = ServiceIds.isHostService(sid)
+                ? stopInOrder(sid, null, context) == JobResult.SUCCESS
                 : attempt(() -> driver.move(sid, target, job.state() == ServiceState.MIGRATE));
         if (!moved) {
             log.error("service " + sid + " not moved (migration error)");

@@ -29,11 +29,14 @@ public final class HostFitness {
         }
         GuardReport guard = lrm.guard();
         if (guard == null) {
-            return ServiceIds.isUnit(sid)
+            return ServiceIds.isHostService(sid)
                     ? Optional.of("has the LRM of Proxmox VE, which runs no units")
                     : Optional.empty();
         }
-        return guard.hasWatchdog() ? Optional.empty() : Optional.of("has no watchdog");
+        if (guard.lease() != null && guard.lease().isDetached()) {
+            return Optional.of("its manager is stopped");
+        }
+        return guard.canRunServices() ? Optional.empty() : Optional.of("has no watchdog");
     }
 
     /** Estimates from the files' time stamps whether an LRM is silent. The master itself measures that on its own clock. */

@@ -152,7 +152,8 @@ public final class Usage {
 
     /** Returns what the service uses. For the static scheduler that is its maximum. */
     Optional<Load> loadOf(String sid) {
-        return Optional.ofNullable(figures.services().getOrDefault(sid, ServiceIds.isUnit(sid) ? UNIT_LOAD : null))
+        return Optional.ofNullable(
+                        figures.services().getOrDefault(sid, ServiceIds.isHostService(sid) ? UNIT_LOAD : null))
                 .map(load -> scheduler == Scheduler.STATIC
                         ? new Load(load.maxCpu(), load.maxCpu(), load.maxMemory(), load.maxMemory())
                         : load);

@@ -3,6 +3,7 @@ package org.quorate.ha.spi;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.quorate.ha.lease.Roster;
 
 /** What one daemon knows about the cluster. Each daemon has its own instance. */
 public interface ClusterView {
@@ -31,6 +32,15 @@ public interface ClusterView {
      * @throws HaException if the cluster daemon does not answer
      */
     VoteStatus votes();
+
+    /**
+     * Returns the nodes as corosync.conf has them, or nothing if leases cannot be used with that file.
+     *
+     * @throws HaException if the file system does not answer
+     */
+    default Optional<Roster> roster() {
+        return Optional.empty();
+    }
 
     /** Returns the version of pve-manager on the node, if it has announced one. */
     Optional<String> version(String node);

@@ -19,7 +19,22 @@ public record HaEnvironment(
         Watchdog watchdog,
         HaClock clock,
         HaLog log,
-        RandomSource random) {
+        RandomSource random,
+        GuardLink guard,
+        Machine machine) {
+    /** Creates the environment of a node that has no guard, and so always uses locks. */
+    public HaEnvironment(
+            HaPolicy policy,
+            ClusterView view,
+            HaStore store,
+            Locks locks,
+            Watchdog watchdog,
+            HaClock clock,
+            HaLog log,
+            RandomSource random) {
+        this(policy, view, store, locks, watchdog, clock, log, random, GuardLink.NONE, Machine.PLAIN);
+    }
+
     public boolean isSafe() {
         return policy == HaPolicy.SAFE;
     }

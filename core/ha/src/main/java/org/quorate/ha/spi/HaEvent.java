@@ -18,13 +18,18 @@ public record HaEvent(Kind kind, String sid, String node, String text) {
         FENCE_WAITING,
         FENCE_WITHDRAWN,
         FENCED,
+        POWERED_OFF,
         SERVICE_RECOVERED,
         SERVICE_MOVING,
         SERVICE_STARTED,
         SERVICE_STOPPED,
         SERVICE_FAILED,
+        SERVICE_UNHEALTHY,
         MAINTENANCE,
         DISARM,
+        CLUSTER_SHUTDOWN,
+        /** The LRM has put its services under a lease, or has taken them out of it. */
+        LEASE,
         /** This daemon has opened its watchdog. */
         WATCHDOG_ARMED,
         /** This daemon has closed its watchdog. */

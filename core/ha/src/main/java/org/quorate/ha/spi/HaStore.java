@@ -1,10 +1,15 @@
 package org.quorate.ha.spi;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import org.quorate.ha.HaException;
+import org.quorate.ha.config.ClusterOptions;
+import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.config.Groups;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.Resources;
@@ -12,12 +17,65 @@ import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.OffConfirmation;
+import org.quorate.ha.status.ShutdownOrder;
 
-/** The files that the daemons share (spec 75 §2). A missing file counts as empty. Every method throws {@link HaException} if it fails. */
+/** The files that the daemons share (spec 75 §2). A missing file counts as empty. The defaults are those of Proxmox's manager, which has
+ * none of Quorate's files. Every method throws {@link HaException} if it fails. */
 public interface HaStore {
     ManagerStatus readManagerStatus();
 
+    /** Returns the time of the last write of manager_status, in seconds since 1970. */
+    default OptionalLong managerStatusTime() {
+        return OptionalLong.empty();
+    }
+
+    /** Writes the status. After {@link #claimTerm}, that fails once another CRM has claimed a term, however long this call is paused. */
     void writeManagerStatus(ManagerStatus status);
+
+    /**
+     * Ends the term of every other master.
+     *
+     * @param id differs from claim to claim
+     * @param nodes all nodes of the cluster
+     */
+    default void claimTerm(String node, String id, Set<String> nodes) {}
+
+    /** Returns false if another CRM has claimed a term since this one did. */
+    default boolean holdsTerm() {
+        return true;
+    }
+
+    /** Returns the node that has claimed the last term. */
+    default Optional<String> readTermHolder() {
+        return Optional.empty();
+    }
+
+    default ClusterOptions readOptions() {
+        return ClusterOptions.DEFAULTS;
+    }
+
+    /** Returns the fence devices by node. */
+    default Map<String, FenceDevice> readFenceDevices() {
+        return Map.of();
+    }
+
+    default ShutdownOrder readShutdownOrder() {
+        return ShutdownOrder.parse("");
+    }
+
+    /** Returns the key of the guards, and creates it if there is none. */
+    default String leaseKey(Supplier<String> generator) {
+        return generator.get();
+    }
+
+    /**
+     * Records that the node is powered off.
+     *
+     * @param lrmTimestamp the timestamp that its lrm_status had when it was still known to be off
+     */
+    default void confirmOff(String node, String user, long lrmTimestamp) {
+        throw new HaException("this store keeps no confirmations");
+    }
 
     /** Returns {@link LrmStatus#MISSING} for a node that has never written its status. */
     LrmStatus readLrmStatus(String node);

@@ -1,6 +1,7 @@
 package org.quorate.ha.spi;
 
 import java.util.OptionalLong;
+import org.quorate.ha.HaException;
 
 /** The cluster-wide locks of one daemon (spec 75 §10.1). */
 public interface Locks {
@@ -21,6 +22,15 @@ public interface Locks {
 
     /** Tries once to get or to renew the lock. */
     Outcome take(String name);
+
+    /**
+     * Removes a lock that another daemon holds.
+     *
+     * @throws HaException if that fails
+     */
+    default void remove(String name) {
+        throw new HaException("the lock '" + name + "' cannot be removed");
+    }
 
     /** Releases the lock, and returns whether that worked. */
     boolean release(String name);

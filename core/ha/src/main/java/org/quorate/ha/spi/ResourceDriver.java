@@ -1,9 +1,11 @@
 package org.quorate.ha.spi;
 
 import java.util.Collection;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.quorate.ha.HaException;
+import org.quorate.ha.config.Resource;
 
 /**
  * Starts, stops and moves the services of this node. The LRM's thread and its workers call it concurrently. The methods block until they
@@ -17,6 +19,19 @@ public interface ResourceDriver {
     Set<String> running(Collection<String> sids);
 
     void start(String sid);
+
+    /** Starts a service with its fencing token, which is 0 if it has none. */
+    default void start(String sid, long token) {
+        start(sid);
+    }
+
+    /** Takes note of the managed host services. This precedes each {@link #block}. */
+    default void define(Collection<Resource> resources) {}
+
+    /** Runs the health checks of a service that runs, and returns why one has failed. */
+    default Optional<String> check(Resource resource) {
+        return Optional.empty();
+    }
 
     /**
      * Stops the service.

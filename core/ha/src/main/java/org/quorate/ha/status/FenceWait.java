@@ -6,6 +6,13 @@ import org.quorate.ha.Keyword;
 public enum FenceWait implements Keyword {
     /** This ends by itself. */
     TIMEOUT("its watchdog or its lock has not expired yet"),
+    /** This ends by itself, unless the node still renews its lease with other nodes. */
+    LEASE("its lease has not expired yet"),
+    /** This ends by itself. */
+    POWER("its fence device is about to switch it off"),
+    POWER_FAILED("its fence device has failed to switch it off"),
+    NO_RESET("no watchdog is certain to reset it"),
+    LEASE_UNPROVEN("too few guards confirm that its lease has expired"),
     UNGUARDED("it may run services that no watchdog guards"),
     NO_TAKEOVER("both sides of a partition can have quorum, so its watchdog proves nothing"),
     NO_MAJORITY("this partition has no majority of the configured votes");
@@ -23,6 +30,6 @@ public enum FenceWait implements Keyword {
 
     /** Returns whether the wait lasts until the node returns or is confirmed to be off. */
     public boolean needsProof() {
-        return this != TIMEOUT;
+        return this != TIMEOUT && this != LEASE && this != POWER;
     }
 }

@@ -13,5 +13,8 @@ public record JobResult(String sid, String state, int exitCode) {
     public static final int UNKNOWN_COMMAND = 5;
     public static final int UNKNOWN_SERVICE = 7;
     public static final int IGNORED = 8;
+    /** Only Quorate has this result: the service does not run, because one of its prerequisites does not. */
+    public static final int WAITING = 100;
+
     public static final int NOT_EXECUTED = -1;
 }

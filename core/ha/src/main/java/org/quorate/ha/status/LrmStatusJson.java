@@ -45,7 +45,36 @@ public final class LrmStatusJson {
                 json.path("watchdog").asInt() != 0,
                 new TreeSet<>(Json.texts(json.path("running"))),
                 probes,
-                new StrayReport(json.path("check").asLong(), new TreeSet<>(Json.texts(json.path("strays")))));
+                new StrayReport(json.path("check").asLong(), new TreeSet<>(Json.texts(json.path("strays")))),
+                json.path("boot").asText(),
+                json.path("lease").isObject() ? parseLease(json.path("lease")) : null);
+    }
+
+    private static LeaseReport parseLease(JsonNode json) {
+        SortedMap<String, String> storage = new TreeMap<>();
+        json.path("frozen_on_shared").forEachEntry((sid, path) -> storage.put(sid, path.asText()));
+        return new LeaseReport(
+                json.path("votes").asText(),
+                json.path("extended").asLong(),
+                Math.clamp(json.path("extension").asLong(Integer.MAX_VALUE), 0, Integer.MAX_VALUE),
+                json.path("detached").asInt() != 0,
+                Json.keyword(LeaseObstacle.class, json.path("obstacle")).orElse(LeaseObstacle.UNKNOWN),
+                new TreeSet<>(Json.texts(json.path("unreachable"))),
+                storage);
+    }
+
+    private static void formatLease(LeaseReport lease, ObjectNode json) {
+        json.put("votes", lease.votes())
+                .put("extended", lease.extendedAt())
+                .put("extension", lease.extensionMillis())
+                .put("obstacle", lease.obstacle().word());
+        if (lease.isDetached()) {
+            json.put("detached", 1);
+        }
+        Json.putTexts(json, "unreachable", lease.unreachable());
+        lease.frozenOnSharedStorage()
+                .forEach((sid, path) ->
+                        json.withObjectProperty("frozen_on_shared").put(sid, path));
     }
 
     /** Returns the content of the file, in one line. */
@@ -71,6 +100,10 @@ public final class LrmStatusJson {
             Json.putTexts(report, "strays", guard.strays().sids());
             guard.probes()
                     .forEach((uid, runs) -> report.withObjectProperty("probes").put(uid, runs ? 1 : 0));
+            Json.putText(report, "boot", guard.boot().isEmpty() ? null : guard.boot());
+            if (guard.lease() != null) {
+                formatLease(guard.lease(), report.putObject("lease"));
+            }
         }
         return root.toString();
     }

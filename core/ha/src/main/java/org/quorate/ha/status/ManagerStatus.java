@@ -36,6 +36,10 @@ public final class ManagerStatus {
         return copy;
     }
 
+    public boolean isMasterReplaceable() {
+        return fencing != null && fencing.isReplaceable();
+    }
+
     public NodeState stateOf(String node) {
         return nodes.getOrDefault(node, NodeState.UNKNOWN);
     }

@@ -53,6 +53,7 @@ public final class ManagerStatusJson {
         entry.maintenanceNode = Json.text(json, "maintenance_node");
         entry.running = json.path("running").asInt() != 0;
         entry.custody = Json.keyword(Custody.class, json.path("quorate")).orElse(Custody.UNKNOWN);
+        entry.token = json.path("token").asLong();
         return entry;
     }
 
@@ -64,7 +65,8 @@ public final class ManagerStatusJson {
         return new FencingReport(
                 Json.keyword(QuorumRelaxation.class, json.path("relaxation")).orElse(QuorumRelaxation.NONE),
                 waiting,
-                new TreeSet<>(Json.texts(json.path("unprobed"))));
+                new TreeSet<>(Json.texts(json.path("unprobed"))),
+                json.path("replaceable").asInt() != 0);
     }
 
     private static <K extends Enum<K> & Keyword> K state(Class<K> type, JsonNode value, String owner) {
@@ -101,6 +103,9 @@ public final class ManagerStatusJson {
                     .forEach(
                             (node, wait) -> report.withObjectProperty("waiting").put(node, wait.word()));
             Json.putTexts(report, "unprobed", status.fencing.unprobed());
+            if (status.fencing.isReplaceable()) {
+                report.put("replaceable", 1);
+            }
         }
         return root.toString();
     }
@@ -117,5 +122,8 @@ public final class ManagerStatusJson {
             json.put("running", 1);
         }
         Json.putText(json, "quorate", entry.custody == Custody.UNKNOWN ? null : entry.custody.word());
+        if (entry.token != 0) {
+            json.put("token", entry.token);
+        }
     }
 }

@@ -31,6 +31,9 @@ public final class ServiceEntry {
 
     public Custody custody = Custody.UNKNOWN;
 
+    /** The fencing token, which grows whenever the service is handed to an LRM to be started, or 0. */
+    public long token;
+
     public ServiceEntry(ServiceState state, String node, String uid) {
         this.state = state;
         this.node = node;
@@ -46,6 +49,7 @@ public final class ServiceEntry {
         copy.maintenanceNode = maintenanceNode;
         copy.running = running;
         copy.custody = custody;
+        copy.token = token;
         return copy;
     }
 

@@ -116,6 +116,12 @@ public final class PveLocks implements Locks {
     }
 
     @Override
+    public void remove(String name) {
+        renewedAt.remove(name);
+        files.delete(path(name));
+    }
+
+    @Override
     public OptionalLong stamp(String name) {
         return files.modificationTime(path(name));
     }

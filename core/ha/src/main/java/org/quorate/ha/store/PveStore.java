@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,6 +14,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.ClusterOptions;
+import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.config.Groups;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.Resources;
@@ -27,12 +30,16 @@ import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.OffConfirmation;
 import org.quorate.ha.status.OffConfirmationsJson;
+import org.quorate.ha.status.ShutdownOrder;
 
 /** Keeps the files of the HA manager where Proxmox has them (spec 75 §2). Every method throws {@link HaException} if it fails. */
 public final class PveStore implements HaStore {
     public static final String MANAGER_STATUS = "ha/manager_status";
     public static final String COMMANDS = "ha/crm_commands";
     public static final String CONFIRMATIONS = "ha/confirmed_off";
+
+    public static final String SHUTDOWN = "ha/shutdown";
+    public static final String LEASE_KEY = "priv/ha-lease.key";
 
     private static final String LOCK = "domain-ha";
     private static final long LOCK_TIMEOUT_MILLIS = 10_000;
@@ -45,6 +52,7 @@ public final class PveStore implements HaStore {
     private final HaClock clock;
     private final Consumer<String> warnings;
     private final Map<SectionFormat, Parsed> parsed = new HashMap<>();
+    private final MasterTerm term;
     private boolean locked;
 
     /** A daemon reads these several times in each round, and with thousands of services parsing them is most of its work. */
@@ -69,6 +77,7 @@ public final class PveStore implements HaStore {
         this.guestHomes = guestHomes;
         this.clock = clock;
         this.warnings = warnings;
+        term = new MasterTerm(files);
     }
 
     public static String lrmStatusPath(String node) {
@@ -166,12 +175,14 @@ public final class PveStore implements HaStore {
 
     /** Records the operator's word that the node is powered off. The caller checks that the node is absent. */
     public void confirmOff(String node, String user) {
+        locked(() -> confirmOff(node, user, readLrmStatus(node).timestamp()));
+    }
+
+    @Override
+    public void confirmOff(String node, String user, long lrmTimestamp) {
         locked(() -> {
             SortedMap<String, OffConfirmation> confirmations = readConfirmations();
-            confirmations.put(
-                    node,
-                    new OffConfirmation(
-                            clock.epochSeconds(), readLrmStatus(node).timestamp(), user));
+            confirmations.put(node, new OffConfirmation(clock.epochSeconds(), lrmTimestamp, user));
             put(CONFIRMATIONS, OffConfirmationsJson.format(confirmations));
         });
     }
@@ -188,7 +199,68 @@ public final class PveStore implements HaStore {
 
     @Override
     public void writeManagerStatus(ManagerStatus changed) {
-        put(MANAGER_STATUS, ManagerStatusJson.format(changed));
+        createDirectories("ha");
+        term.write(ManagerStatusJson.format(changed));
+    }
+
+    @Override
+    public OptionalLong managerStatusTime() {
+        return files.modificationTime(MANAGER_STATUS);
+    }
+
+    @Override
+    public void claimTerm(String node, String id, Set<String> nodes) {
+        createDirectories("ha");
+        term.claim(node, id, nodes);
+    }
+
+    @Override
+    public boolean holdsTerm() {
+        return term.isHeld();
+    }
+
+    @Override
+    public Optional<String> readTermHolder() {
+        return term.holder();
+    }
+
+    @Override
+    public ClusterOptions readOptions() {
+        return ClusterOptions.of(read(SectionFormat.OPTIONS));
+    }
+
+    @Override
+    public Map<String, FenceDevice> readFenceDevices() {
+        Map<String, FenceDevice> devices = new TreeMap<>();
+        read(SectionFormat.FENCE_DEVICES)
+                .sections()
+                .forEach(section -> devices.put(section.id(), FenceDevice.of(section)));
+        return devices;
+    }
+
+    @Override
+    public ShutdownOrder readShutdownOrder() {
+        return ShutdownOrder.parse(text(SHUTDOWN));
+    }
+
+    public void writeShutdownOrder(ShutdownOrder order) {
+        put(SHUTDOWN, order.format());
+    }
+
+    @Override
+    public String leaseKey(Supplier<String> generator) {
+        if (text(LEASE_KEY).isBlank()) {
+            locked(() -> {
+                if (text(LEASE_KEY).isBlank()) {
+                    put(LEASE_KEY, generator.get() + "\n");
+                }
+            });
+        }
+        String key = text(LEASE_KEY).strip();
+        if (!key.matches("\\p{Graph}{32,1024}")) {
+            throw new HaException("/etc/pve/" + LEASE_KEY + " is damaged; delete it, and a new key is made");
+        }
+        return key;
     }
 
     @Override
@@ -205,9 +277,11 @@ public final class PveStore implements HaStore {
     public Resources readResources() {
         SectionFile guests = read(SectionFormat.RESOURCES);
         SectionFile units = read(SectionFormat.UNITS);
+        SectionFile options = read(SectionFormat.OPTIONS);
         Map<String, String> homes = guestHomes.get();
-        if (!resources.digest().equals(guests.digest() + units.digest()) || !homes.equals(homesOfResources)) {
-            resources = Resources.of(guests, units, homes);
+        if (!resources.digest().equals(guests.digest() + units.digest() + options.digest())
+                || !homes.equals(homesOfResources)) {
+            resources = Resources.of(guests, units, options, homes);
             homesOfResources = new HashMap<>(homes);
         }
         return resources;

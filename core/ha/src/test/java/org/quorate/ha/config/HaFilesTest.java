@@ -54,9 +54,10 @@ class HaFilesTest {
     void aUnitNameCannotBeAnOptionOrAPath() {
         for (String name : List.of(
                 "nginx", "--now.service", "../a.service", "a@.service", "a b.service", "a".repeat(250) + ".service")) {
-            assertThat(SectionFormat.UNITS.refuseId(name)).as(name).isPresent();
+            assertThat(SectionFormat.refuseId("systemd", name)).as(name).isPresent();
         }
-        assertThat(SectionFormat.UNITS.refuseId("postgresql@15-main.service")).isEmpty();
+        assertThat(SectionFormat.refuseId("systemd", "postgresql@15-main.service"))
+                .isEmpty();
     }
 
     @Test
@@ -86,6 +87,7 @@ class HaFilesTest {
                                 .collect(Collectors.joining()),
                         warnings::add),
                 none,
+                SectionFormat.OPTIONS.parse("", _ -> {}),
                 Map.of());
         guests.apply(5000).requireRoomFor("vm:99999", List.of("a-long-node-name-01"));
         assertThatThrownBy(() -> guests.apply(9000).requireRoomFor("vm:99999", List.of("n1")))

@@ -85,7 +85,7 @@ public final class FakeCluster {
 
     /** Puts a service under management. A guest gets its file on {@code home}. */
     public void add(String sid, String home) {
-        if (!ServiceIds.isUnit(sid)) {
+        if (!ServiceIds.isHostService(sid)) {
             guestHomes.put(sid, home);
             files.put(PveStore.guestPath(sid, home), "memory: 512\n");
         }

@@ -215,8 +215,9 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
         require(cluster.files.containsKey(from));
         cluster.files.put(to, requireNonNull(cluster.files.remove(from)));
         Matcher guest = GUEST_FILE.matcher(to);
-        assertThat(guest.matches()).isTrue();
-        cluster.guestHomes.put((guest.group(2).equals("lxc") ? "ct:" : "vm:") + guest.group(3), guest.group(1));
+        if (guest.matches()) {
+            cluster.guestHomes.put((guest.group(2).equals("lxc") ? "ct:" : "vm:") + guest.group(3), guest.group(1));
+        }
     }
 
     @Override

@@ -17,9 +17,9 @@ record NodeResourceDriver(ResourceDriver units, ResourceDriver guests) implement
     @Override
     public Set<String> running(Collection<String> sids) {
         Set<String> running = new TreeSet<>(
-                units.running(sids.stream().filter(ServiceIds::isUnit).toList()));
+                units.running(sids.stream().filter(ServiceIds::isHostService).toList()));
         running.addAll(guests.running(
-                sids.stream().filter(sid -> !ServiceIds.isUnit(sid)).toList()));
+                sids.stream().filter(sid -> !ServiceIds.isHostService(sid)).toList()));
         return running;
     }
 
@@ -44,6 +44,6 @@ record NodeResourceDriver(ResourceDriver units, ResourceDriver guests) implement
     }
 
     private ResourceDriver of(String sid) {
-        return ServiceIds.isUnit(sid) ? units : guests;
+        return ServiceIds.isHostService(sid) ? units : guests;
     }
 }

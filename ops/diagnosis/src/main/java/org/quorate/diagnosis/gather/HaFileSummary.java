@@ -57,7 +57,11 @@ final class HaFileSummary {
      */
     HaFileSummary(Map<String, String> files, Collection<String> listedNodes) {
         this.files = files;
-        resources = Resources.of(sections(SectionFormat.RESOURCES), sections(SectionFormat.UNITS), Map.of())
+        resources = Resources.of(
+                        sections(SectionFormat.RESOURCES),
+                        sections(SectionFormat.UNITS),
+                        sections(SectionFormat.OPTIONS),
+                        Map.of())
                 .bySid();
         manager = parse(PveStore.MANAGER_STATUS, ManagerStatusJson::parse, new ManagerStatus());
         SortedSet<String> nodes = new TreeSet<>(listedNodes);
@@ -123,7 +127,7 @@ final class HaFileSummary {
                         .toList(),
                 states,
                 (int) resources.values().stream()
-                        .filter(each -> each.isManaged() && ServiceIds.isUnit(each.sid()))
+                        .filter(each -> each.isManaged() && ServiceIds.isHostService(each.sid()))
                         .count(),
                 services.stream()
                         .sorted(Comparator.comparingInt(

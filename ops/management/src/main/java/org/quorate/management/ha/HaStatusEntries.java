@@ -195,7 +195,7 @@ public record HaStatusEntries(HaSnapshot snapshot) {
         if (!resource.isManaged()) {
             return "ignored";
         }
-        if (resource.home() == null && !ServiceIds.isUnit(sid)) {
+        if (resource.home() == null && !ServiceIds.isHostService(sid)) {
             return "not found";
         }
         if (entry == null) {

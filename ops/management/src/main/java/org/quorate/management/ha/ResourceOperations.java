@@ -55,7 +55,7 @@ record ResourceOperations(HaFiles files, HaHost host) {
             throw new HaException("cluster not ready - no quorum?");
         }
         checkTypeAndGroup(sid, parameters);
-        if (ServiceIds.isUnit(sid) && ServiceIds.name(sid).contains(".")) {
+        if (ServiceIds.isHostService(sid) && ServiceIds.name(sid).contains(".")) {
             checkUnit(ServiceIds.name(sid));
         } else {
             checkGuest(sid);
@@ -86,7 +86,7 @@ record ResourceOperations(HaFiles files, HaHost host) {
         if (parameters.has("group") && !files.hasGroups()) {
             throw new HaException("invalid parameter 'group': ha groups have been migrated to rules");
         }
-        if (parameters.has("group") && ServiceIds.isUnit(sid)) {
+        if (parameters.has("group") && ServiceIds.isHostService(sid)) {
             throw new HaException(
                     "invalid parameter 'group': a systemd unit cannot be in a group; use a node-affinity rule");
         }
@@ -94,7 +94,7 @@ record ResourceOperations(HaFiles files, HaHost host) {
 
     private static void checkUnit(String name) {
         ManageableUnit.problem(name)
-                .or(() -> SectionFormat.UNITS.refuseId(name))
+                .or(() -> SectionFormat.refuseId(ServiceIds.UNIT_TYPE, name))
                 .ifPresent(problem -> {
                     throw new HaException(problem);
                 });
@@ -106,7 +106,7 @@ record ResourceOperations(HaFiles files, HaHost host) {
         if (!SectionFormat.RESOURCES.types().contains(type)) {
             throw new HaException("unknown section type '" + type + "'");
         }
-        SectionFormat.RESOURCES.refuseId(vmid).ifPresent(problem -> {
+        SectionFormat.refuseId(type, vmid).ifPresent(problem -> {
             throw new HaException(problem);
         });
         String guest = files.members

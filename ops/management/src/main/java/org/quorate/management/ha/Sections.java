@@ -42,18 +42,18 @@ final class Sections {
         for (String key : keys(section.type())) {
             // A rule with the key 'disable' is off whatever its value, so 0 is never stored (spec 75 §2.2).
             if (parameters.has(key) && (!key.equals("disable") || parameters.isOn(key))) {
-                result = result.with(key, stored(key, parameters));
+                result = result.with(key, stored(section.type(), key, parameters));
             }
         }
         return result;
     }
 
-    private static String stored(String key, ValidatedParameters parameters) {
+    private static String stored(String type, String key, ValidatedParameters parameters) {
         if (FLAGS.contains(key)) {
             return parameters.isOn(key) ? "1" : "0";
         }
         return NUMBERS.contains(key)
-                ? PropertyValues.check(key, Integer.toString(parameters.number(key, 0)))
+                ? PropertyValues.check(type, key, Integer.toString(parameters.number(key, 0)))
                 : parameters.text(key).strip();
     }
 

@@ -69,7 +69,7 @@ final class ServiceExplanation {
             reasons.add(
                     "No master is active, so no service is started, moved or recovered, and this state may be out of date. If that"
                             + " lasts more than three minutes, see 'journalctl -u quorate-ha' on the nodes.");
-        } else if (ServiceIds.isUnit(sid) && snapshot.status().fencing == null) {
+        } else if (ServiceIds.isHostService(sid) && snapshot.status().fencing == null) {
             reasons.add("The master on " + snapshot.status().masterNode
                     + " is that of Proxmox VE, which does not manage systemd units.");
         }
@@ -93,7 +93,7 @@ final class ServiceExplanation {
                     "is ignored",
                     "The HA manager neither starts nor stops it. " + request("started") + " to manage it.");
         }
-        if (resource.home() == null && !ServiceIds.isUnit(sid)) {
+        if (resource.home() == null && !ServiceIds.isHostService(sid)) {
             return because(
                     "cannot run",
                     "No node has a guest with this number. Restore it, or run 'ha-manager remove " + sid + "'.");

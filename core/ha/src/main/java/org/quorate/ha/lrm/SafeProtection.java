@@ -1,5 +1,6 @@
 package org.quorate.ha.lrm;
 
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -7,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.spi.GuardLink;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.Locks;
@@ -21,16 +23,18 @@ import org.quorate.ha.status.ServiceState;
 
 /**
  * Keeps the promise on which the master relies: as long as lrm_status says {@code armed}, the node is reset within
- * {@link HaTimes#RESET_BOUND} of its last renewal before a fence request, and as long as it says {@code released}, nothing runs but what
- * it lists. docs/operating/ha-fencing.md has the argument.
+ * {@link HaTimes#RESET_BOUND} of its last renewal before a fence request, and as long as it says {@code released}, nothing runs but what it lists. While it says {@code
+ * leased}, the guard answers for every service. On a change between the two, the new promise is kept before it is written, and the old one
+ * until the LRM has read after that write that there is no fence request. docs/operating/ha-fencing.md has the argument.
  */
-final class SafeGuard implements Guard {
+final class SafeProtection implements Protection {
     /** A renewal that took longer is repeated, because Proxmox's multiplexer counts from the update and not from the renewal. */
     private static final long MAX_RENEWAL_MILLIS = 5000;
 
     private final HaEnvironment env;
     private final PartitionAuthority authority;
     private final LocalServices services;
+    private final LeaseHold lease;
     private final Function<@Nullable GuardReport, LrmStatus> status;
     private final String lock;
     private final long startedAtMillis;
@@ -46,16 +50,22 @@ final class SafeGuard implements Guard {
 
     private boolean open;
     private boolean hasWritten;
+
+    /** Whether the guard answers for all services of the status whose jobs are about to begin. */
+    private boolean isRegistered;
+
     private String reportedObstacle = "";
 
-    SafeGuard(
+    SafeProtection(
             HaEnvironment env,
             PartitionAuthority authority,
             LocalServices services,
+            LeaseHold lease,
             Function<@Nullable GuardReport, LrmStatus> status) {
         this.env = env;
         this.authority = authority;
         this.services = services;
+        this.lease = lease;
         this.status = status;
         lock = Locks.agent(env.node());
         startedAtMillis = env.clock().monotonicMillis();
@@ -97,6 +107,68 @@ final class SafeGuard implements Guard {
     }
 
     private void renewOnce() {
+        // An open watchdog comes first, because it resets the node however the attempt to get a lease ends.
+        if (!open && lease.isWanted() && renewLease()) {
+            return;
+        }
+        renewLock();
+        if (!env.guard().equals(GuardLink.NONE)) {
+            changeProtection();
+        }
+    }
+
+    private void changeProtection() {
+        try {
+            if (lease.isWanted() && renewLease()) {
+                closeWatchdog();
+                env.locks().release(lock);
+            } else if (lease.answersForServices()) {
+                lease.release(barrier());
+                env.event(
+                        HaEvent.Kind.LEASE,
+                        "",
+                        env.node(),
+                        "The services of " + env.node() + " are protected by a lock and the watchdog.");
+            }
+        } catch (HaException failure) {
+            env.log().info("unable to change between lock and lease yet - " + failure.getMessage());
+        }
+    }
+
+    /** Returns false if the guard cannot get a lease. */
+    private boolean renewLease() {
+        require(env.view().isQuorate(), "the node has no quorum");
+        requireAuthority();
+        OptionalLong since = lease.acquire(this::barrier);
+        if (since.isEmpty()) {
+            return false;
+        }
+        lease.run(barrier(), since.getAsLong());
+        if (!published.isLeased()) {
+            env.event(
+                    HaEvent.Kind.LEASE, "", env.node(), "The services of " + env.node() + " are protected by a lease.");
+        }
+        intended = lease.promise();
+        if (published != intended || open) {
+            ManagerStatus _ = barrier();
+        }
+        if (published == GuardState.LEASED_WITHOUT_RESET) {
+            lease.configure(true);
+        }
+        return true;
+    }
+
+    /** Writes lrm_status, and returns a status that has every fence request that was written before. */
+    private ManagerStatus barrier() {
+        writeStatus();
+        ManagerStatus current = env.store().readManagerStatus();
+        require(!current.requestsFencingOf(env.node()), "the master has asked to fence the node");
+        requireAuthority();
+        require(published == intended, "the partition lost its majority while the status was being written");
+        return current;
+    }
+
+    private void renewLock() {
         require(open || env.watchdog().isAvailable(), "the node has no watchdog");
         require(env.view().isQuorate(), "the node has no quorum");
         requireAuthority();
@@ -129,8 +201,9 @@ final class SafeGuard implements Guard {
 
     private VoteStatus requireAuthority() {
         VoteStatus votes = env.view().votes();
-        boolean needsNoMajority = published == GuardState.ARMED_WITHOUT_MAJORITY
-                && votes.relaxation().isConfigured();
+        boolean needsNoMajority =
+                (published == GuardState.ARMED_WITHOUT_MAJORITY || published == GuardState.LEASED_WITHOUT_RESET)
+                        && votes.relaxation().isConfigured();
         require(
                 needsNoMajority || authority.isHeld(votes),
                 "the partition has no majority of the configured votes; if the absent nodes are off, run 'ha-manager confirm-off' for each");
@@ -145,6 +218,10 @@ final class SafeGuard implements Guard {
 
     @Override
     public void writeStatus() {
+        if (!hasWritten && lease.answersForServices()) {
+            // The guard has kept the promise of the previous LRM.
+            intended = lease.promise();
+        }
         GuardState state = intended;
         if (state != published) {
             published = GuardState.RELEASED;
@@ -152,7 +229,13 @@ final class SafeGuard implements Guard {
         promisedReset |= state == GuardState.ARMED;
         SortedSet<String> running = state == GuardState.RELEASED ? services.mayRun() : new TreeSet<>();
         GuardReport report = new GuardReport(
-                state, open || env.watchdog().isAvailable(), running, services.probes(), services.strays());
+                state,
+                open || env.watchdog().isAvailable(),
+                running,
+                services.probes(),
+                services.strays(),
+                env.machine().bootId(),
+                lease.report());
         require(
                 hasWritten || running.isEmpty() || !isResetPending(),
                 "the previous LRM died with its watchdog open, so the node is about to be reset");
@@ -176,7 +259,15 @@ final class SafeGuard implements Guard {
     }
 
     @Override
+    public boolean hasOpenWatchdog() {
+        return open;
+    }
+
+    @Override
     public boolean letGo() {
+        if (lease.answersForServices() && !releaseLease()) {
+            return false;
+        }
         if (!open) {
             env.locks().release(lock);
             return true;
@@ -196,8 +287,55 @@ final class SafeGuard implements Guard {
         return true;
     }
 
+    private boolean releaseLease() {
+        try {
+            if (lease.isContained()
+                    && env.store().readManagerStatus().servicesOn(env.node()).isEmpty()) {
+                return abandonLease();
+            }
+            intended = GuardState.RELEASED;
+            ManagerStatus current = barrier();
+            require(authority.isHeld(env.view().votes()), "the partition has no majority");
+            lease.release(current);
+            env.event(HaEvent.Kind.LEASE, "", env.node(), "The LRM of " + env.node() + " has ended its lease.");
+            return true;
+        } catch (HaException failure) {
+            if (!lease.isContained() && abandonLease()) {
+                return true;
+            }
+            env.log().warn("the lease goes on until the master can know that it has ended - " + failure.getMessage());
+            return false;
+        }
+    }
+
+    /** Ends the lease without telling the master, which is safe if no service runs. */
+    private boolean abandonLease() {
+        try {
+            if (!lease.isContained() && !services.mayRun().isEmpty()) {
+                return false;
+            }
+        } catch (HaException failure) {
+            env.log().error("unable to find out which services run - " + failure.getMessage());
+            return false;
+        }
+        if (intended.isLeased()) {
+            intended = GuardState.RELEASED;
+            published = GuardState.RELEASED;
+        }
+        return lease.discard();
+    }
+
+    private void closeWatchdog() {
+        open = false;
+        env.watchdog().close();
+        env.event(HaEvent.Kind.WATCHDOG_RELEASED, "", env.node(), "The LRM has closed its watchdog.");
+    }
+
     @Override
     public boolean abandon() {
+        if (lease.answersForServices() && !abandonLease()) {
+            return false;
+        }
         if (!open) {
             return true;
         }
@@ -207,9 +345,7 @@ final class SafeGuard implements Guard {
             }
             intended = GuardState.RELEASED;
             published = GuardState.RELEASED;
-            open = false;
-            env.watchdog().close();
-            env.event(HaEvent.Kind.WATCHDOG_RELEASED, "", env.node(), "The LRM has closed its watchdog.");
+            closeWatchdog();
         } catch (HaException failure) {
             env.log().error("watchdog close failed - " + failure.getMessage());
         }
@@ -217,9 +353,18 @@ final class SafeGuard implements Guard {
     }
 
     @Override
+    public void prepare(ManagerStatus managerStatus) {
+        isRegistered = lease.answersForServices() && lease.register(managerStatus);
+    }
+
+    @Override
     public boolean permits(Job job, ManagerStatus managerStatus) {
-        if (job.uid().isEmpty()) {
-            return true;
+        // A frozen service cannot be stopped, and the guard will kill or thaw it.
+        if (job.uid().isEmpty() || lease.isContained()) {
+            return !lease.isContained();
+        }
+        if ((intended.isLeased() || lease.answersForServices()) && !isRegistered) {
+            return false;
         }
         ServiceEntry entry = managerStatus.services.get(job.sid());
         boolean current = entry != null && entry.uid.equals(job.uid()) && entry.node.equals(env.node());

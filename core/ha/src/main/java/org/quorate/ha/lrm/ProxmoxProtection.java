@@ -9,12 +9,12 @@ import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 
 /** Handles the lock and the watchdog as Proxmox's LRM does, which tells the master nothing about them (spec 75 §7.1). */
-final class ProxmoxGuard implements Guard {
+final class ProxmoxProtection implements Protection {
     private final HaEnvironment env;
     private final Function<@Nullable GuardReport, LrmStatus> status;
     private boolean open;
 
-    ProxmoxGuard(HaEnvironment env, Function<@Nullable GuardReport, LrmStatus> status) {
+    ProxmoxProtection(HaEnvironment env, Function<@Nullable GuardReport, LrmStatus> status) {
         this.env = env;
         this.status = status;
     }
@@ -35,6 +35,11 @@ final class ProxmoxGuard implements Guard {
             }
         }
         return false;
+    }
+
+    @Override
+    public boolean hasOpenWatchdog() {
+        return open;
     }
 
     @Override

@@ -1,0 +1,32 @@
+package org.quorate.ha.config;
+
+import org.quorate.ha.lease.LeaseTimes;
+
+/**
+ * The settings of leases, which are the section {@code cluster: options} of quorate.cfg.
+ *
+ * @param usesLeases false if the failover time is {@code off}
+ * @param leasesInVirtualMachines whether a virtual machine without a fence device may have a lease
+ */
+public record ClusterOptions(boolean usesLeases, int failoverSeconds, int port, boolean leasesInVirtualMachines) {
+    /** The first port above those of corosync's eight links. */
+    public static final int DEFAULT_PORT = 5413;
+
+    public static final Section EMPTY = Section.of("cluster", "options");
+    public static final ClusterOptions DEFAULTS = of(EMPTY);
+
+    public static ClusterOptions of(SectionFile file) {
+        return of(file.get(EMPTY.id()).orElse(EMPTY));
+    }
+
+    private static ClusterOptions of(Section section) {
+        boolean isOff = section.get("failover-time").filter("off"::equals).isPresent();
+        return new ClusterOptions(
+                !isOff,
+                isOff
+                        ? LeaseTimes.DEFAULT_FAILOVER_SECONDS
+                        : section.number("failover-time", LeaseTimes.DEFAULT_FAILOVER_SECONDS),
+                section.number("lease-port", DEFAULT_PORT),
+                section.flag("lease-in-vms", false));
+    }
+}

@@ -1,0 +1,58 @@
+package org.quorate.ha.config;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.quorate.ha.HaException;
+
+/** A test that a running service must pass, which is the value of the property {@code check}. */
+public sealed interface HealthCheck {
+    /** Passes if the shell command exits with 0. */
+    record Command(String line) implements HealthCheck {}
+
+    /** Passes if a connection is accepted. */
+    record Tcp(String host, int port) implements HealthCheck {
+        private static final Pattern SYNTAX =
+                Pattern.compile("tcp:(?:(?:\\[([0-9A-Fa-f:.]+)]|([A-Za-z0-9.-]+)):)?([0-9]{1,5})");
+    }
+
+    /** Passes if a GET request gets a status from 200 to 399. */
+    record Http(URI uri) implements HealthCheck {}
+
+    /**
+     * Reads the property.
+     *
+     * @throws HaException if it has none of the forms
+     */
+    static HealthCheck parse(String value) {
+        if (value.startsWith("exec:") && !value.substring("exec:".length()).isBlank()) {
+            return new Command(value.substring("exec:".length()));
+        }
+        Matcher tcp = Tcp.SYNTAX.matcher(value);
+        if (tcp.matches()) {
+            String host = tcp.group(1) != null ? tcp.group(1) : tcp.group(2) != null ? tcp.group(2) : "localhost";
+            return new Tcp(host, requirePort(Integer.parseInt(tcp.group(3))));
+        }
+        if (value.startsWith("http://") || value.startsWith("https://")) {
+            try {
+                URI uri = new URI(value);
+                if (uri.getHost() != null && uri.getUserInfo() == null) {
+                    requirePort(uri.getPort() < 0 ? 80 : uri.getPort());
+                    return new Http(uri);
+                }
+            } catch (URISyntaxException e) {
+                throw new HaException("'" + value + "' is not a valid URL: " + e.getReason(), e);
+            }
+        }
+        throw new HaException(
+                "'" + value + "' is not a check; use tcp:PORT, tcp:HOST:PORT, http://HOST/PATH or exec:COMMAND");
+    }
+
+    private static int requirePort(int port) {
+        if (port < 1 || port > 65_535) {
+            throw new HaException("the port must be from 1 to 65535, not " + port);
+        }
+        return port;
+    }
+}

@@ -1,0 +1,83 @@
+package org.quorate.ha.crm;
+
+import java.util.List;
+import org.quorate.ha.HaException;
+import org.quorate.ha.fencing.LeaseMode;
+import org.quorate.ha.fencing.LockWatch;
+import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.Locks;
+import org.quorate.ha.spi.VoteStatus;
+import org.quorate.ha.status.ManagerStatus;
+
+/**
+ * Replaces a lost master without waiting for its lock to expire. That is safe whenever the master has declared itself replaceable: it
+ * then changes nothing but manager_status, and cannot write that once another CRM has claimed the term.
+ */
+final class MasterSuccession {
+    /** A master renews its lock every 10 s, and the ring may stall for 15 s. */
+    private static final long SILENCE_MILLIS = 30_000;
+
+    /** Each further CRM waits this much longer, so that two rarely replace each other. */
+    private static final long TURN_MILLIS = 3_000;
+
+    private final HaEnvironment env;
+    private final LeaseMode leases;
+    private final LockWatch locks;
+    private final PartitionAuthority authority;
+    private long lostSince = Long.MAX_VALUE;
+
+    MasterSuccession(HaEnvironment env, LeaseMode leases, LockWatch locks, PartitionAuthority authority) {
+        this.env = env;
+        this.leases = leases;
+        this.locks = locks;
+        this.authority = authority;
+    }
+
+    /** Removes the manager lock if its holder is lost and may be replaced. */
+    void removeLockOfLostMaster() {
+        try {
+            if (!leases.isOn() || !isDue()) {
+                return;
+            }
+            VoteStatus votes = env.view().votes();
+            if (!votes.relaxation().isConfigured() && !authority.isHeld(votes)) {
+                return;
+            }
+            lostSince = Long.MAX_VALUE;
+            env.store()
+                    .claimTerm(
+                            env.node(), Round.newUid(env), env.view().members().keySet());
+            ManagerStatus last = env.store().readManagerStatus();
+            if (last.isMasterReplaceable()) {
+                env.log().notice("replacing the master on node '" + last.masterNode + "'");
+                env.locks().remove(Locks.MASTER);
+            }
+        } catch (HaException failure) {
+            env.log().warn("unable to replace the master - " + failure.getMessage());
+        }
+    }
+
+    private boolean isDue() {
+        ManagerStatus status = env.store().readManagerStatus();
+        // The term names a new master before its first status does.
+        String master = env.store().readTermHolder().orElse(env.node());
+        LockWatch.Sighting lock = locks.observe(Locks.MASTER);
+        long now = env.clock().monotonicMillis();
+        boolean isLost = master.equals(env.node())
+                || !env.view().members().getOrDefault(master, false)
+                || now - lock.sinceMillis() >= SILENCE_MILLIS;
+        if (!isLost || lock.stamp().isEmpty() || !status.isMasterReplaceable()) {
+            lostSince = Long.MAX_VALUE;
+            return false;
+        }
+        lostSince = Math.min(lostSince, now);
+        List<String> candidates = env.view().members().keySet().stream()
+                .filter(node -> env.view().members().getOrDefault(node, false) && !node.equals(master))
+                .toList();
+        // A CRM that finds its own node in the term has either died as master, or lost a race that the winner is about
+        // to finish.
+        int turn = master.equals(env.node()) ? 1 : Math.min(2, candidates.indexOf(env.node()));
+        return now - lostSince >= turn * TURN_MILLIS;
+    }
+}

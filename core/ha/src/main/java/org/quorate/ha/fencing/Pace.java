@@ -1,0 +1,67 @@
+package org.quorate.ha.fencing;
+
+import java.util.List;
+import org.quorate.ha.HaTimes;
+import org.quorate.ha.lease.GuardRequest;
+import org.quorate.ha.lease.GuardStatus;
+import org.quorate.ha.spi.HaEnvironment;
+
+/**
+ * Shortens the rounds of a daemon while a failover may be under way. Rounds write to {@code /etc/pve}, so a calm cluster keeps Proxmox's
+ * 10 s. Nothing here matters for safety.
+ */
+public final class Pace {
+    private static final long CALM_POLL_MILLIS = 1000;
+    private static final long HURRIED_POLL_MILLIS = 200;
+
+    /** What a failover takes after the lease has ended. */
+    private static final long AFTERMATH_MILLIS = 15_000;
+
+    private final HaEnvironment env;
+    private final LeaseMode leases;
+    private final long hurriedRoundMillis;
+    private List<?> peers = List.of();
+    private long hurriedUntil;
+    private long roundBeganAt;
+
+    public Pace(HaEnvironment env, LeaseMode leases, long hurriedRoundMillis) {
+        this.env = env;
+        this.leases = leases;
+        this.hurriedRoundMillis = hurriedRoundMillis;
+    }
+
+    public void roundBegins(long now) {
+        roundBeganAt = now;
+    }
+
+    /** Keeps the rounds short for a while, because something has changed that others will answer. */
+    public void hurry() {
+        if (leases.isOn()) {
+            hurriedUntil = Math.max(hurriedUntil, env.clock().monotonicMillis() + HaTimes.ROUND);
+        }
+    }
+
+    /** Returns how long to wait before the next call of {@link #isRoundDue}. */
+    public long pollMillis() {
+        if (!leases.isOn()) {
+            return Long.MAX_VALUE;
+        }
+        return env.clock().monotonicMillis() < hurriedUntil ? HURRIED_POLL_MILLIS : CALM_POLL_MILLIS;
+    }
+
+    /** Asks the guard, and returns whether a round is due before its time. */
+    public boolean isRoundDue() {
+        GuardStatus guard = leases.send(new GuardRequest.Query()).orElse(null);
+        long now = env.clock().monotonicMillis();
+        if (guard != null && !peers.equals(List.of(guard.heard(), guard.renewing()))) {
+            peers = List.of(guard.heard(), guard.renewing());
+            hurriedUntil = Math.max(hurriedUntil, now + guard.leaseMillis() + AFTERMATH_MILLIS);
+        }
+        return now < hurriedUntil && hasRested();
+    }
+
+    /** Returns whether the last round began at least a short round ago. */
+    public boolean hasRested() {
+        return env.clock().monotonicMillis() - roundBeganAt >= hurriedRoundMillis;
+    }
+}

@@ -1,0 +1,65 @@
+package org.quorate.ha.lease;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Finds the moments at which a majority had no lease granted to a node. The node had no lease then, because every blocking set has a
+ * member in that majority. Only answers to one request are added up: at different moments, different guards may have kept the lease
+ * alive.
+ */
+final class ExpiryTally {
+    /** The number of requests whose answers are still awaited. */
+    private static final int OPEN_REQUESTS = 8;
+
+    /** The witnesses for each node, by the time of the request. */
+    private final NavigableMap<Long, Map<Integer, Set<Integer>>> witnesses = new TreeMap<>();
+
+    private final SortedMap<Integer, Long> expiredAt = new TreeMap<>();
+
+    /** Opens the tally for a request, with the nodes that have no lease from this guard itself. */
+    void open(long sentAt, int self, Set<Integer> expired, Roster roster) {
+        witnesses.putIfAbsent(sentAt, new HashMap<>());
+        if (witnesses.size() > OPEN_REQUESTS) {
+            witnesses.pollFirstEntry();
+        }
+        expired.forEach(node -> add(sentAt, self, node, roster));
+    }
+
+    void count(Heartbeat.Reply reply, Roster roster, long now) {
+        long sentAt = reply.request().millis();
+        reply.expired().forEach((node, millis) -> {
+            // The reply was made within the round trip, so an expiry that is older than the round trip covers the
+            // request's moment.
+            if (millis >= LeaseTimes.withDrift(now - sentAt + 1)) {
+                add(sentAt, reply.from(), node, roster);
+            }
+        });
+    }
+
+    private void add(long sentAt, int witness, int node, Roster roster) {
+        Map<Integer, Set<Integer>> ofRequest = witnesses.get(sentAt);
+        if (ofRequest != null && witness != node) {
+            Set<Integer> ofNode = ofRequest.computeIfAbsent(node, _ -> new HashSet<>());
+            if (ofNode.add(witness) && roster.isMajority(ofNode)) {
+                expiredAt.merge(node, sentAt, Math::max);
+            }
+        }
+    }
+
+    /** Drops what was counted under other votes. */
+    void forgetRoster() {
+        witnesses.clear();
+        expiredAt.clear();
+    }
+
+    /** Returns the latest such moment for each node that has one. */
+    SortedMap<Integer, Long> expiredAt() {
+        return new TreeMap<>(expiredAt);
+    }
+}

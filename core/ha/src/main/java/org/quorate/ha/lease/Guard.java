@@ -1,0 +1,372 @@
+package org.quorate.ha.lease;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+import org.quorate.ha.OnIsolation;
+import org.quorate.ha.lease.GuardStatus.Phase;
+
+/**
+ * Keeps this promise: while it answers for services, they are contained or the node is reset by the end of the node's lease, and they
+ * do not run again before the LRM has allowed it. One thread calls all methods, with the milliseconds of a clock that is never slewed.
+ */
+public final class Guard {
+    /** How long the guard asks for a lease without being given services. */
+    private static final long ACQUIRE_MILLIS = 8_000;
+
+    /** With the longest timeout, the device is fed as often as Proxmox's multiplexer feeds it. */
+    private static final long SLOW_FEED_MILLIS = 1_000;
+
+    /** What the guard does to its node. No method may block. The work on services is done in the order of the calls. */
+    public interface Host {
+        /** Sends a heartbeat on all links. */
+        void send(int node, Heartbeat heartbeat);
+
+        /** Kills the manager, so that it starts nothing any more, and contains the services. It ends with {@link #workDone}. */
+        void contain(List<GuardedService> services);
+
+        /** Kills services that are frozen. It ends with {@link #workDone}. */
+        void kill(List<GuardedService> services);
+
+        void thaw(List<GuardedService> services);
+
+        void report(Event event, String text);
+    }
+
+    /** What an operator will look for in the history. */
+    public enum Event {
+        LEASE_LOST,
+        CONTAINED,
+        RESUMED,
+        /** The device will expire unless the containment is verified first. */
+        FEEDING_STOPPED
+    }
+
+    private final Host host;
+    private final long process;
+    private final long startedAt;
+    private WatchdogTimeouts timeouts;
+    private @Nullable LeaseExchange exchange;
+    private Phase phase = Phase.IDLE;
+    private List<GuardedService> services = List.of();
+    private boolean isWorking;
+    private boolean preparesHandover;
+    private boolean hasStoppedFeeding;
+    private long acquireUntil;
+    private long nextHeartbeat;
+    private long nextFeed;
+
+    /** Since when the lease has been held without interruption, or {@link Long#MAX_VALUE}. */
+    private long heldSince = Long.MAX_VALUE;
+
+    /** The end of the lease under which the services ran. A later lease does not postpone the reset. */
+    private long containBy;
+
+    /**
+     * Creates a guard without services.
+     *
+     * @param process a random number other than 0
+     */
+    public Guard(Host host, WatchdogTimeouts timeouts, long process, long now) {
+        this.host = host;
+        this.timeouts = timeouts;
+        this.process = process;
+        startedAt = now;
+    }
+
+    /** Continues the work of the previous process. This follows the first {@link GuardRequest.Configure}. */
+    public void inherit(GuardHandover handover, long now) {
+        phase = handover.phase();
+        services = handover.services();
+        if (exchange != null) {
+            exchange.holder.inherit(handover.leaseUntil(), handover.askedUntil());
+        }
+        checkLease(now);
+    }
+
+    public Phase phase() {
+        return phase;
+    }
+
+    public Optional<GuardConfig> config() {
+        return Optional.ofNullable(exchange).map(LeaseExchange::config);
+    }
+
+    private long leaseUntil() {
+        return exchange == null
+                ? 0
+                : exchange.holder.until(
+                        exchange.config().roster(), exchange.config().self());
+    }
+
+    /** This runs before every input, so that no lease that arrives later can hide an interruption. */
+    private void checkLease(long now) {
+        long until = leaseUntil();
+        if (now < until - LeaseTimes.reserve(timeouts.present())) {
+            heldSince = Math.min(heldSince, now);
+            return;
+        }
+        heldSince = Long.MAX_VALUE;
+        if (phase == Phase.RUNNING) {
+            containBy = until;
+            acquireUntil = 0;
+            host.report(Event.LEASE_LOST, "The node cannot renew its lease, so the guard contains its services.");
+            contain();
+        }
+    }
+
+    private void contain() {
+        phase = Phase.CONTAINING;
+        isWorking = true;
+        host.contain(services);
+    }
+
+    /** Reports that the last {@link Host#contain} or {@link Host#kill} is verified. */
+    public void workDone() {
+        isWorking = false;
+        if (phase == Phase.CONTAINING) {
+            phase = Phase.CONTAINED;
+            hasStoppedFeeding = false;
+            services = services.stream()
+                    .filter(service -> service.onIsolation() == OnIsolation.FREEZE)
+                    .toList();
+            host.report(Event.CONTAINED, "The services are contained, so the node needs no reset.");
+        }
+    }
+
+    /** Handles a heartbeat that is authenticated, and addressed to this node. */
+    public void receive(Heartbeat heartbeat, long now) {
+        checkLease(now);
+        if (exchange != null) {
+            exchange.receive(heartbeat, now);
+        }
+        checkLease(now);
+    }
+
+    /** Sends the heartbeats that are due, and returns the time of the next call. {@link #dueFeed} follows each call. */
+    public long tick(long now) {
+        checkLease(now);
+        if (now >= nextHeartbeat) {
+            nextHeartbeat = now + (exchange == null ? SLOW_FEED_MILLIS : LeaseTimes.HEARTBEAT);
+            if (exchange != null) {
+                exchange.request(wantsLease(now) ? leaseMillis(exchange.config()) : 0, now);
+            }
+        }
+        return phase == Phase.RUNNING
+                ? Math.min(nextHeartbeat, leaseUntil() - LeaseTimes.reserve(timeouts.present()))
+                : nextHeartbeat;
+    }
+
+    private boolean wantsLease(long now) {
+        return phase == Phase.RUNNING || now < acquireUntil;
+    }
+
+    private int failoverSeconds(GuardConfig config) {
+        return preparesHandover ? LeaseTimes.MAX_FAILOVER_SECONDS : config.failoverSeconds();
+    }
+
+    private int leasedTimeout(GuardConfig config) {
+        // A node from which nobody can take over gains nothing by a short timeout.
+        return config.roster().isBlocking(List.of(config.self()))
+                ? timeouts.most()
+                : Math.clamp(LeaseTimes.watchdogSeconds(failoverSeconds(config)), timeouts.least(), timeouts.most());
+    }
+
+    private long leaseMillis(GuardConfig config) {
+        return LeaseTimes.lease(failoverSeconds(config), leasedTimeout(config), config.roster());
+    }
+
+    /**
+     * Decides whether to feed the device now.
+     *
+     * @return the timeout that the device is to have. If it differs from the present one, the caller sets it, which is a feed too, and
+     *     then calls {@link #timeoutSet}.
+     */
+    public OptionalInt dueFeed(long now) {
+        checkLease(now);
+        if (!timeouts.exists()) {
+            return OptionalInt.empty();
+        }
+        if (phase == Phase.CONTAINING && now > containBy - LeaseTimes.reset(timeouts.present())) {
+            if (!hasStoppedFeeding) {
+                hasStoppedFeeding = true;
+                host.report(Event.FEEDING_STOPPED, "The lease is running out, and the services are not contained yet.");
+            }
+            return OptionalInt.empty();
+        }
+        int timeout = wantedTimeout(now);
+        if (now < nextFeed && timeout == timeouts.present()) {
+            return OptionalInt.empty();
+        }
+        // Half a heartbeat of slack lets a feed share its wake-up with a heartbeat.
+        nextFeed = now + (timeout == timeouts.most() && exchange == null ? SLOW_FEED_MILLIS : LeaseTimes.HEARTBEAT / 2);
+        return OptionalInt.of(timeout);
+    }
+
+    private int wantedTimeout(long now) {
+        if (phase == Phase.CONTAINING) {
+            return timeouts.present();
+        }
+        int wanted = exchange != null && wantsLease(now) ? leasedTimeout(exchange.config()) : timeouts.most();
+        boolean isCovered = now + LeaseTimes.FRESHNESS < leaseUntil() - LeaseTimes.reserve(wanted);
+        return phase != Phase.RUNNING || wanted < timeouts.present() || isCovered ? wanted : timeouts.present();
+    }
+
+    /** Reports that the device has taken a new timeout. */
+    public void timeoutSet(int seconds, long now) {
+        checkLease(now);
+        timeouts = timeouts.withPresent(seconds);
+        checkLease(now);
+    }
+
+    public GuardStatus handle(GuardRequest request, long now) {
+        checkLease(now);
+        boolean isAccepted = switch (request) {
+            case GuardRequest.Query _ -> true;
+            case GuardRequest.Configure configure -> configure(configure);
+            case GuardRequest.Acquire _ -> acquire(now);
+            case GuardRequest.Extend extend -> extend(extend.until());
+            case GuardRequest.Run run -> heldSince <= run.since() && enter(Phase.RUNNING, run.services());
+            case GuardRequest.Update update -> phase == Phase.RUNNING && enter(phase, update.services());
+            case GuardRequest.Release release -> enter(Phase.IDLE, release.services());
+        };
+        checkLease(now);
+        return status(isAccepted, now);
+    }
+
+    private boolean configure(GuardRequest.Configure request) {
+        if (exchange == null) {
+            exchange = new LeaseExchange(request.config(), process, host::send, startedAt);
+            nextHeartbeat = 0;
+        } else if (phase == Phase.IDLE
+                || request.mayChangeVotes()
+                || request.config().hasVotesOf(exchange.config())) {
+            exchange.configure(request.config());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private boolean acquire(long now) {
+        if (exchange == null || phase == Phase.CONTAINING) {
+            return false;
+        }
+        if (!wantsLease(now)) {
+            nextHeartbeat = 0;
+        }
+        acquireUntil = now + ACQUIRE_MILLIS;
+        return true;
+    }
+
+    private boolean extend(long until) {
+        if (exchange == null || exchange.config().roster().deviceVotes() == 0) {
+            return false;
+        }
+        exchange.holder.extend(until);
+        return true;
+    }
+
+    /** Returns false if the caller must ask again, because frozen services that may not continue have to be killed first. */
+    private boolean enter(Phase next, List<GuardedService> allowed) {
+        if (isWorking) {
+            return false;
+        }
+        if (phase == Phase.CONTAINED) {
+            Map<String, Long> tokens = new HashMap<>();
+            allowed.stream().filter(GuardedService::mayContinue).forEach(each -> tokens.put(each.sid(), each.token()));
+            List<GuardedService> stale = services.stream()
+                    .filter(each -> !Long.valueOf(each.token()).equals(tokens.get(each.sid())))
+                    .toList();
+            if (!stale.isEmpty()) {
+                services =
+                        services.stream().filter(each -> !stale.contains(each)).toList();
+                isWorking = true;
+                host.kill(stale.stream().map(GuardedService::toBeKilled).toList());
+                return false;
+            }
+            host.thaw(services);
+            host.report(Event.RESUMED, "The node is back in the cluster, and may run services again.");
+        }
+        phase = next;
+        services = next == Phase.IDLE ? List.of() : List.copyOf(allowed);
+        acquireUntil = 0;
+        return true;
+    }
+
+    private GuardStatus status(boolean isAccepted, long now) {
+        if (exchange == null) {
+            return new GuardStatus(
+                    isAccepted,
+                    now,
+                    phase,
+                    timeouts.exists(),
+                    "",
+                    false,
+                    0,
+                    0,
+                    0,
+                    Collections.emptySortedSet(),
+                    Collections.emptySortedSet(),
+                    Collections.emptySortedMap());
+        }
+        GuardConfig config = exchange.config();
+        return new GuardStatus(
+                isAccepted,
+                now,
+                phase,
+                timeouts.exists(),
+                config.roster().votes(),
+                heldSince <= now,
+                leaseMillis(config),
+                exchange.holder.grantedUntil(config.roster(), config.self()),
+                exchange.holder.extendedUntil(),
+                exchange.heard(now),
+                exchange.renewing(now),
+                exchange.expiredAt());
+    }
+
+    /**
+     * Prepares for the end of the process. The caller repeats this until it returns true, and goes on feeding meanwhile. Services that
+     * still run are killed, because nothing would contain them afterwards.
+     */
+    public boolean retire(long now) {
+        checkLease(now);
+        if (phase == Phase.RUNNING) {
+            containBy = leaseUntil();
+            services = services.stream()
+                    .map(each -> each.onIsolation() == OnIsolation.FREEZE ? each.toBeKilled() : each)
+                    .toList();
+            host.report(Event.LEASE_LOST, "The guard was asked to stop while it had services, so it kills them.");
+            contain();
+        }
+        return enter(Phase.IDLE, List.of());
+    }
+
+    /**
+     * Prepares for an upgrade. The guard asks for the longest lease and sets a longer timeout, so that its successor has the time to
+     * start. The caller repeats this until it has a result, and goes on feeding meanwhile.
+     */
+    public Optional<GuardHandover> handOver(long now) {
+        checkLease(now);
+        preparesHandover = true;
+        boolean isReady = phase != Phase.RUNNING
+                || exchange == null
+                || (timeouts.present() == leasedTimeout(exchange.config())
+                        && leaseUntil() - LeaseTimes.reserve(timeouts.present())
+                                > now + LeaseTimes.tolerance(LeaseTimes.MAX_FAILOVER_SECONDS) / 2);
+        return isReady && !isWorking
+                ? Optional.of(new GuardHandover(
+                        phase, services, leaseUntil(), exchange == null ? 0 : exchange.holder.askedUntil(), timeouts))
+                : Optional.empty();
+    }
+
+    /** Goes back to the configured times, after an upgrade has failed. */
+    public void cancelHandover() {
+        preparesHandover = false;
+    }
+}

@@ -1,0 +1,36 @@
+package org.quorate.ha.lease;
+
+import java.util.List;
+
+/** What the manager asks of its node's guard. Each request is answered with a {@link GuardStatus}. Times are on the guard's clock. */
+public sealed interface GuardRequest {
+    /** Changes nothing. */
+    record Query() implements GuardRequest {}
+
+    /**
+     * Sets the configuration.
+     *
+     * @param mayChangeVotes whether other votes are accepted while the guard has services. No master may rely on the lease then.
+     */
+    record Configure(GuardConfig config, boolean mayChangeVotes) implements GuardRequest {}
+
+    /** Makes the guard ask for a lease for a few seconds. */
+    record Acquire() implements GuardRequest {}
+
+    /** Reports a lease that the LRM has got through the file system, which stands in for the QDevice. */
+    record Extend(long until) implements GuardRequest {}
+
+    /**
+     * Makes the guard keep its lease, and contain these services if it cannot. It is refused unless the lease has been held without
+     * interruption since the given time. Frozen services are thawed or killed.
+     *
+     * @param since a time before the LRM made sure that nobody has asked to fence the node
+     */
+    record Run(List<GuardedService> services, long since) implements GuardRequest {}
+
+    /** Replaces the services of a guard in the phase {@code RUNNING}. */
+    record Update(List<GuardedService> services) implements GuardRequest {}
+
+    /** Ends the guarding. Services that run go on, and frozen ones are thawed or killed. */
+    record Release(List<GuardedService> services) implements GuardRequest {}
+}

@@ -1,0 +1,16 @@
+package org.quorate.ha.lease;
+
+import org.quorate.ha.OnIsolation;
+
+/**
+ * A service that may run on this node, and that the guard must therefore contain when the lease runs out.
+ *
+ * @param token its fencing token, which differs if it has been started anywhere since
+ * @param depth the length of its longest chain of prerequisites; services with a greater depth are stopped first
+ * @param mayContinue whether a frozen instance with this token may be thawed
+ */
+public record GuardedService(String sid, long token, OnIsolation onIsolation, int depth, boolean mayContinue) {
+    GuardedService toBeKilled() {
+        return new GuardedService(sid, token, OnIsolation.KILL, depth, false);
+    }
+}

@@ -1,0 +1,335 @@
+package org.quorate.ha.lease;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.ha.OnIsolation;
+
+/**
+ * Encodes what guards send to each other, to their manager and to their successor (spec 75 §19). Each message begins with the version
+ * and a type. A reader ignores bytes after the last field that it knows, so that a later release can append fields.
+ */
+public final class LeaseCodec {
+    private static final int VERSION = 1;
+
+    private static final int REQUEST = 1;
+    private static final int REPLY = 2;
+    private static final int QUERY = 10;
+    private static final int CONFIGURE = 11;
+    private static final int ACQUIRE = 12;
+    private static final int EXTEND = 13;
+    private static final int RUN = 14;
+    private static final int UPDATE = 15;
+    private static final int RELEASE = 16;
+    private static final int STATUS = 20;
+    private static final int HANDOVER = 30;
+
+    @FunctionalInterface
+    private interface Writer<T> {
+        void write(DataOutputStream out, T value) throws IOException;
+    }
+
+    @FunctionalInterface
+    private interface Reader<T> {
+        T read(DataInputStream in) throws IOException;
+    }
+
+    private LeaseCodec() {}
+
+    public static byte[] encode(Heartbeat heartbeat) {
+        return bytes(heartbeat, LeaseCodec::writeHeartbeat);
+    }
+
+    /** Returns the heartbeat, or nothing if the bytes are malformed. */
+    public static Optional<Heartbeat> heartbeat(byte[] bytes) {
+        return parse(bytes, LeaseCodec::readHeartbeat);
+    }
+
+    public static byte[] encode(GuardRequest request) {
+        return bytes(request, LeaseCodec::writeRequest);
+    }
+
+    /** Returns the request, or nothing if the bytes are malformed. */
+    public static Optional<GuardRequest> request(byte[] bytes) {
+        return parse(bytes, LeaseCodec::readRequest);
+    }
+
+    public static byte[] encode(GuardStatus status) {
+        return bytes(status, LeaseCodec::writeStatus);
+    }
+
+    /** Returns the status, or nothing if the bytes are malformed. */
+    public static Optional<GuardStatus> status(byte[] bytes) {
+        return parse(bytes, LeaseCodec::readStatus);
+    }
+
+    public static byte[] encode(GuardHandover handover) {
+        return bytes(handover, LeaseCodec::writeHandover);
+    }
+
+    /** Returns the handover, or nothing if the bytes are malformed. */
+    public static Optional<GuardHandover> handover(byte[] bytes) {
+        return parse(bytes, LeaseCodec::readHandover);
+    }
+
+    private static <T> byte[] bytes(T value, Writer<T> writer) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
+        try {
+            bytes.write(VERSION);
+            writer.write(new DataOutputStream(bytes), value);
+        } catch (IOException tooLongText) {
+            throw new UncheckedIOException(tooLongText);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static <T> Optional<T> parse(byte[] bytes, Reader<T> reader) {
+        try {
+            DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+            return in.readUnsignedByte() == VERSION ? Optional.of(reader.read(in)) : Optional.empty();
+        } catch (IOException | IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    private static void writeHeartbeat(DataOutputStream out, Heartbeat heartbeat) throws IOException {
+        out.write(heartbeat instanceof Heartbeat.Request ? REQUEST : REPLY);
+        out.writeInt(heartbeat.from());
+        switch (heartbeat) {
+            case Heartbeat.Request request -> {
+                writeStamp(out, request.sent());
+                out.writeLong(request.until());
+                out.writeBoolean(request.isRenewal());
+                writeStamp(out, request.heard());
+            }
+            case Heartbeat.Reply reply -> {
+                writeStamp(out, reply.sent());
+                writeStamp(out, reply.request());
+                out.writeLong(reply.granted());
+                writeTimes(out, reply.expired());
+            }
+        }
+    }
+
+    private static Heartbeat readHeartbeat(DataInputStream in) throws IOException {
+        return switch (in.readUnsignedByte()) {
+            case REQUEST ->
+                new Heartbeat.Request(in.readInt(), readStamp(in), readTime(in), in.readBoolean(), readStamp(in));
+            case REPLY -> new Heartbeat.Reply(in.readInt(), readStamp(in), readStamp(in), readTime(in), readTimes(in));
+            default -> throw unknownType();
+        };
+    }
+
+    private static void writeRequest(DataOutputStream out, GuardRequest request) throws IOException {
+        switch (request) {
+            case GuardRequest.Query _ -> out.write(QUERY);
+            case GuardRequest.Acquire _ -> out.write(ACQUIRE);
+            case GuardRequest.Configure configure -> {
+                out.write(CONFIGURE);
+                writeConfig(out, configure.config());
+                out.writeBoolean(configure.mayChangeVotes());
+            }
+            case GuardRequest.Extend extend -> {
+                out.write(EXTEND);
+                out.writeLong(extend.until());
+            }
+            case GuardRequest.Run run -> {
+                out.write(RUN);
+                writeServices(out, run.services());
+                out.writeLong(run.since());
+            }
+            case GuardRequest.Update update -> {
+                out.write(UPDATE);
+                writeServices(out, update.services());
+            }
+            case GuardRequest.Release release -> {
+                out.write(RELEASE);
+                writeServices(out, release.services());
+            }
+        }
+    }
+
+    private static GuardRequest readRequest(DataInputStream in) throws IOException {
+        return switch (in.readUnsignedByte()) {
+            case QUERY -> new GuardRequest.Query();
+            case ACQUIRE -> new GuardRequest.Acquire();
+            case CONFIGURE -> new GuardRequest.Configure(readConfig(in), in.readBoolean());
+            case EXTEND -> new GuardRequest.Extend(readTime(in));
+            case RUN -> new GuardRequest.Run(readServices(in), readTime(in));
+            case UPDATE -> new GuardRequest.Update(readServices(in));
+            case RELEASE -> new GuardRequest.Release(readServices(in));
+            default -> throw unknownType();
+        };
+    }
+
+    private static void writeConfig(DataOutputStream out, GuardConfig config) throws IOException {
+        out.writeInt(config.self());
+        writeList(out, config.roster().members(), (_, member) -> {
+            out.writeInt(member.id());
+            out.writeUTF(member.name());
+            out.writeLong(member.votes());
+            writeList(out, member.addresses(), DataOutputStream::writeUTF);
+        });
+        out.writeLong(config.roster().deviceVotes());
+        out.writeLong(config.roster().deviceMillis());
+        out.writeInt(config.failoverSeconds());
+        out.writeShort(config.port());
+        out.writeUTF(config.key());
+        out.writeBoolean(config.grantsLeases());
+    }
+
+    private static GuardConfig readConfig(DataInputStream in) throws IOException {
+        int self = in.readInt();
+        List<Roster.Member> members = readList(
+                in, _ -> new Roster.Member(in.readInt(), in.readUTF(), readTime(in), readList(in, _ -> in.readUTF())));
+        return new GuardConfig(
+                self,
+                new Roster(members, readTime(in), readTime(in)),
+                in.readInt(),
+                in.readUnsignedShort(),
+                in.readUTF(),
+                in.readBoolean());
+    }
+
+    private static void writeStatus(DataOutputStream out, GuardStatus status) throws IOException {
+        out.write(STATUS);
+        out.writeBoolean(status.isAccepted());
+        out.writeLong(status.now());
+        out.writeUTF(status.phase().name());
+        out.writeBoolean(status.hasWatchdog());
+        out.writeUTF(status.votes());
+        out.writeBoolean(status.hasLease());
+        out.writeLong(status.leaseMillis());
+        out.writeLong(status.grantedUntil());
+        out.writeLong(status.extendedUntil());
+        writeList(out, status.heard(), DataOutputStream::writeInt);
+        writeList(out, status.renewing(), DataOutputStream::writeInt);
+        writeTimes(out, status.expiredAt());
+    }
+
+    private static GuardStatus readStatus(DataInputStream in) throws IOException {
+        if (in.readUnsignedByte() != STATUS) {
+            throw unknownType();
+        }
+        return new GuardStatus(
+                in.readBoolean(),
+                readTime(in),
+                GuardStatus.Phase.valueOf(in.readUTF()),
+                in.readBoolean(),
+                in.readUTF(),
+                in.readBoolean(),
+                readTime(in),
+                readTime(in),
+                readTime(in),
+                new TreeSet<>(readList(in, DataInputStream::readInt)),
+                new TreeSet<>(readList(in, DataInputStream::readInt)),
+                readTimes(in));
+    }
+
+    private static void writeHandover(DataOutputStream out, GuardHandover handover) throws IOException {
+        out.write(HANDOVER);
+        out.writeUTF(handover.phase().name());
+        writeServices(out, handover.services());
+        out.writeLong(handover.leaseUntil());
+        out.writeLong(handover.askedUntil());
+        out.write(handover.timeouts().least());
+        out.write(handover.timeouts().most());
+        out.write(handover.timeouts().present());
+    }
+
+    private static GuardHandover readHandover(DataInputStream in) throws IOException {
+        if (in.readUnsignedByte() != HANDOVER) {
+            throw unknownType();
+        }
+        return new GuardHandover(
+                GuardStatus.Phase.valueOf(in.readUTF()),
+                readServices(in),
+                readTime(in),
+                readTime(in),
+                new WatchdogTimeouts(in.readUnsignedByte(), in.readUnsignedByte(), in.readUnsignedByte()));
+    }
+
+    private static void writeServices(DataOutputStream out, List<GuardedService> services) throws IOException {
+        writeList(out, services, (_, service) -> {
+            out.writeUTF(service.sid());
+            out.writeLong(service.token());
+            out.writeUTF(service.onIsolation().name());
+            out.writeInt(service.depth());
+            out.writeBoolean(service.mayContinue());
+        });
+    }
+
+    private static List<GuardedService> readServices(DataInputStream in) throws IOException {
+        return readList(
+                in,
+                _ -> new GuardedService(
+                        in.readUTF(),
+                        in.readLong(),
+                        OnIsolation.valueOf(in.readUTF()),
+                        in.readInt(),
+                        in.readBoolean()));
+    }
+
+    private static void writeStamp(DataOutputStream out, Heartbeat.Stamp stamp) throws IOException {
+        out.writeLong(stamp.process());
+        out.writeLong(stamp.millis());
+    }
+
+    private static Heartbeat.Stamp readStamp(DataInputStream in) throws IOException {
+        return new Heartbeat.Stamp(in.readLong(), readTime(in));
+    }
+
+    private static void writeTimes(DataOutputStream out, SortedMap<Integer, Long> times) throws IOException {
+        writeList(out, times.entrySet(), (_, entry) -> {
+            out.writeInt(entry.getKey());
+            out.writeLong(entry.getValue());
+        });
+    }
+
+    private static SortedMap<Integer, Long> readTimes(DataInputStream in) throws IOException {
+        SortedMap<Integer, Long> times = new TreeMap<>();
+        readList(in, _ -> Map.entry(in.readInt(), readTime(in)))
+                .forEach(each -> times.put(each.getKey(), each.getValue()));
+        return times;
+    }
+
+    /** Without negative numbers, no difference of two times overflows. */
+    private static long readTime(DataInputStream in) throws IOException {
+        long value = in.readLong();
+        if (value < 0) {
+            throw new IOException("a number is negative");
+        }
+        return value;
+    }
+
+    private static <T> void writeList(DataOutputStream out, Collection<T> items, Writer<T> writer) throws IOException {
+        out.writeInt(items.size());
+        for (T item : items) {
+            writer.write(out, item);
+        }
+    }
+
+    /** The list grows only with the items that are really there. */
+    private static <T> List<T> readList(DataInputStream in, Reader<T> reader) throws IOException {
+        List<T> items = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            items.add(reader.read(in));
+        }
+        return items;
+    }
+
+    private static IOException unknownType() {
+        return new IOException("the type is unknown");
+    }
+}

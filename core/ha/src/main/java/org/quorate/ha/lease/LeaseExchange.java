@@ -1,0 +1,137 @@
+package org.quorate.ha.lease;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/** Exchanges heartbeats with the other guards. Every guard sends requests all the time, whether or not it wants a lease. */
+final class LeaseExchange {
+    /** The last reply of a peer, and the time of the request that it answered. */
+    private record Contact(Heartbeat.Stamp stamp, long requestedAt) {}
+
+    final LeaseHolder holder = new LeaseHolder();
+
+    private final long process;
+    private final BiConsumer<Integer, Heartbeat> network;
+    private final LeaseGrantor grantor;
+    private final ExpiryTally tally = new ExpiryTally();
+    private final Map<Integer, Contact> contacts = new HashMap<>();
+    private final Map<Integer, Heartbeat.Stamp> answered = new HashMap<>();
+    private GuardConfig config;
+    private boolean reachesMajority;
+
+    LeaseExchange(GuardConfig config, long process, BiConsumer<Integer, Heartbeat> network, long now) {
+        this.config = config;
+        this.process = process;
+        this.network = network;
+        grantor = new LeaseGrantor(process, now);
+    }
+
+    GuardConfig config() {
+        return config;
+    }
+
+    void configure(GuardConfig changed) {
+        if (!changed.hasVotesOf(config)) {
+            holder.forgetRoster();
+            tally.forgetRoster();
+        }
+        config = changed;
+    }
+
+    /**
+     * Sends a request to each peer.
+     *
+     * @param leaseMillis the length of the lease to ask for, or 0 for none
+     */
+    void request(long leaseMillis, long now) {
+        boolean reached = reachesMajority;
+        SortedSet<Integer> reachable = heard(now);
+        reachable.add(config.self());
+        reachesMajority = config.roster().isMajority(reachable);
+        if (reachesMajority && !reached) {
+            // After an outage of the whole network, the nodes that are still missing get one failover time to return.
+            grantor.postponeExpiries(now + config.failoverSeconds() * 1000L);
+        }
+        if (leaseMillis > 0) {
+            holder.ask(now + leaseMillis);
+        }
+        tally.open(now, config.self(), expired(now).keySet(), config.roster());
+        Heartbeat.Stamp sent = new Heartbeat.Stamp(process, now);
+        for (Roster.Member peer : config.roster().members()) {
+            if (peer.id() != config.self()) {
+                Contact contact = contacts.get(peer.id());
+                Heartbeat.Stamp heard = contact == null ? Heartbeat.Stamp.NONE : contact.stamp();
+                network.accept(
+                        peer.id(),
+                        new Heartbeat.Request(config.self(), sent, holder.askedUntil(), leaseMillis > 0, heard));
+            }
+        }
+    }
+
+    private SortedMap<Integer, Long> expired(long now) {
+        return reachesMajority ? grantor.expired(config.roster(), config.self(), now) : Collections.emptySortedMap();
+    }
+
+    void receive(Heartbeat heartbeat, long now) {
+        if (heartbeat.from() == config.self() || !config.roster().has(heartbeat.from())) {
+            return;
+        }
+        switch (heartbeat) {
+            case Heartbeat.Request request -> answer(request, now);
+            case Heartbeat.Reply reply -> accept(reply, now);
+        }
+    }
+
+    private void answer(Heartbeat.Request request, long now) {
+        // A request arrives once on each link, and each reply goes out on all of them.
+        if (request.sent().equals(answered.put(request.from(), request.sent()))) {
+            return;
+        }
+        boolean isGranted = config.grantsLeases() && grantor.grant(request, now);
+        network.accept(
+                request.from(),
+                new Heartbeat.Reply(
+                        config.self(),
+                        new Heartbeat.Stamp(process, now),
+                        request.sent(),
+                        isGranted ? request.until() : 0,
+                        expired(now)));
+    }
+
+    private void accept(Heartbeat.Reply reply, long now) {
+        if (reply.request().process() != process) {
+            return;
+        }
+        Contact contact = contacts.get(reply.from());
+        if (contact == null || reply.request().millis() > contact.requestedAt()) {
+            contacts.put(reply.from(), new Contact(reply.sent(), reply.request().millis()));
+        }
+        holder.granted(reply.from(), reply.granted());
+        tally.count(reply, config.roster(), now);
+    }
+
+    /** Returns the peers that have answered one of the last requests. */
+    SortedSet<Integer> heard(long now) {
+        SortedSet<Integer> peers = new TreeSet<>();
+        contacts.forEach((peer, contact) -> {
+            if (now - contact.requestedAt() <= LeaseTimes.FRESHNESS) {
+                peers.add(peer);
+            }
+        });
+        return peers;
+    }
+
+    /** Returns the peers that have renewed their lease so recently that they need not have contained their services. */
+    SortedSet<Integer> renewing(long now) {
+        return grantor.renewedSince(now - LeaseTimes.tolerance(config.failoverSeconds()));
+    }
+
+    SortedMap<Integer, Long> expiredAt() {
+        return tally.expiredAt();
+    }
+}

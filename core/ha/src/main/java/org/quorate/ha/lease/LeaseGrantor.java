@@ -1,0 +1,85 @@
+package org.quorate.ha.lease;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Remembers the leases that this guard has granted to the other nodes. It needs no disk, because no lease is longer than a limit. */
+final class LeaseGrantor {
+    private static final class Grant {
+        long until;
+
+        /** Whether {@code until} stands for what an earlier process may have granted. */
+        boolean isAssumed = true;
+
+        long renewedAt = Long.MIN_VALUE;
+
+        Grant(long until) {
+            this.until = until;
+        }
+    }
+
+    private final long process;
+    private final long startedAt;
+    private final Map<Integer, Grant> grants = new HashMap<>();
+    private long quietUntil;
+
+    LeaseGrantor(long process, long now) {
+        this.process = process;
+        startedAt = now;
+    }
+
+    private Grant of(int node) {
+        return grants.computeIfAbsent(node, _ -> new Grant(startedAt + LeaseTimes.withDrift(LeaseTimes.MAX_LEASE)));
+    }
+
+    /** Grants the request if it is fresh, and returns whether it did. */
+    boolean grant(Heartbeat.Request request, long now) {
+        long length = request.until() - request.sent().millis();
+        boolean isFresh =
+                request.heard().process() == process && now - request.heard().millis() <= LeaseTimes.FRESHNESS;
+        if (!isFresh || length > LeaseTimes.MAX_LEASE) {
+            return false;
+        }
+        Grant grant = of(request.from());
+        // A request covers all earlier ones of its node, and so replaces the assumption.
+        if (grant.isAssumed) {
+            grant.isAssumed = false;
+            grant.until = now;
+        }
+        if (length > 0) {
+            grant.until = Math.max(grant.until, now + LeaseTimes.withDrift(length));
+        }
+        if (request.isRenewal()) {
+            grant.renewedAt = now;
+        }
+        return true;
+    }
+
+    /** Reports no expiry before this time. */
+    void postponeExpiries(long until) {
+        quietUntil = Math.max(quietUntil, until);
+    }
+
+    /** Returns for how long each of the other nodes has been without a lease from this guard. */
+    SortedMap<Integer, Long> expired(Roster roster, int self, long now) {
+        SortedMap<Integer, Long> expired = new TreeMap<>();
+        for (Roster.Member member : roster.members()) {
+            long since = Math.max(quietUntil, of(member.id()).until);
+            if (member.id() != self && now > since) {
+                expired.put(member.id(), now - since);
+            }
+        }
+        return expired;
+    }
+
+    /** Returns the nodes that have renewed their lease at or after this time. */
+    SortedSet<Integer> renewedSince(long time) {
+        SortedSet<Integer> nodes = new TreeSet<>(grants.keySet());
+        nodes.removeIf(node -> of(node).renewedAt < time);
+        return nodes;
+    }
+}

@@ -1,0 +1,71 @@
+package org.quorate.ha.lease;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The configured nodes and their votes. No command changes these at run time, as {@code pvecm expected} changes the quorum.
+ *
+ * @param deviceVotes the votes of the QDevice, or 0. It has no guard, so the file system stands in for it.
+ * @param deviceMillis how long the ring can stall while it waits for the QDevice, or 0
+ */
+public record Roster(List<Member> members, long deviceVotes, long deviceMillis) {
+    /** An answer names every node, and must fit into one datagram. */
+    public static final int MAX_MEMBERS = 96;
+
+    /**
+     * A node.
+     *
+     * @param addresses the numeric addresses of its links
+     */
+    public record Member(int id, String name, long votes, List<String> addresses) {
+        public Member {
+            addresses = List.copyOf(addresses);
+        }
+    }
+
+    public Roster {
+        members = members.stream().sorted(Comparator.comparingInt(Member::id)).toList();
+    }
+
+    public Optional<Member> find(String name) {
+        return members.stream().filter(member -> member.name().equals(name)).findFirst();
+    }
+
+    boolean has(int id) {
+        return members.stream().anyMatch(member -> member.id() == id);
+    }
+
+    /** Returns a text that is the same for two rosters exactly if they have the same majorities. */
+    public String votes() {
+        return members.stream()
+                        .map(member -> Integer.toUnsignedString(member.id()) + "=" + member.votes())
+                        .collect(Collectors.joining(","))
+                + (deviceVotes == 0 ? "" : "+" + deviceVotes);
+    }
+
+    private long votesOf(Collection<Integer> ids) {
+        long sum = 0;
+        for (Member member : members) {
+            sum += ids.contains(member.id()) ? member.votes() : 0;
+        }
+        return sum;
+    }
+
+    private long total() {
+        return deviceVotes + members.stream().mapToLong(Member::votes).sum();
+    }
+
+    /** Returns whether these nodes have a majority if the QDevice is with them. */
+    public boolean isMajority(Collection<Integer> ids) {
+        return 2 * (votesOf(ids) + deviceVotes) > total();
+    }
+
+    /** Returns whether every majority has one of these nodes, so that nobody can take over from them. */
+    public boolean isBlocking(Collection<Integer> ids) {
+        return 2 * votesOf(ids) >= total();
+    }
+}

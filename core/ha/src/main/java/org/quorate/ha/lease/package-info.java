@@ -1,0 +1,5 @@
+/** The guard of a node, and the leases that the guards grant each other. docs/operating/ha-leases.md has the argument. */
+@NullMarked
+package org.quorate.ha.lease;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,36 @@
+package org.quorate.ha.lrm;
+
+import java.util.List;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.Resources;
+import org.quorate.ha.config.StartOrder;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+
+/**
+ * What a worker needs to know about the other services, because it cannot look at the LRM's state.
+ *
+ * @param mayStart whether the master wants all prerequisites to run on this node
+ * @param dependents the managed services that need this one, in the order in which they are stopped
+ */
+record JobContext(
+        long token, boolean mayStart, List<String> prerequisites, List<String> dependents, HealthMonitor.Plan health) {
+    static JobContext of(
+            String sid, String node, ManagerStatus status, Resources resources, HealthMonitor.Plan health) {
+        StartOrder order = resources.order();
+        ServiceEntry own = status.services.get(sid);
+        boolean mayStart = !order.isCyclic(sid)
+                && order.prerequisites(sid).stream()
+                        .map(status.services::get)
+                        .allMatch(entry ->
+                                entry != null && entry.node.equals(node) && entry.state == ServiceState.STARTED);
+        List<String> dependents = order.dependents(sid).stream()
+                .filter(dependent -> {
+                    Resource resource = resources.bySid().get(dependent);
+                    return resource != null && resource.isManaged();
+                })
+                .toList();
+        return new JobContext(own == null ? 0 : own.token, mayStart, order.prerequisites(sid), dependents, health);
+    }
+}

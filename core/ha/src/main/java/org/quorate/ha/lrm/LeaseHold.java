@@ -1,0 +1,331 @@
+package org.quorate.ha.lrm;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.quorate.ha.HaException;
+import org.quorate.ha.OnIsolation;
+import org.quorate.ha.config.ClusterOptions;
+import org.quorate.ha.config.Resources;
+import org.quorate.ha.fencing.LeaseMode;
+import org.quorate.ha.lease.GuardConfig;
+import org.quorate.ha.lease.GuardRequest;
+import org.quorate.ha.lease.GuardStatus;
+import org.quorate.ha.lease.GuardedService;
+import org.quorate.ha.lease.Roster;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.LeaseObstacle;
+import org.quorate.ha.status.LeaseReport;
+import org.quorate.ha.status.ManagerStatus;
+
+/** The LRM's side of its node's guard: it configures the guard, has it get a lease, and tells it which services to answer for. */
+final class LeaseHold {
+    /** A master of Proxmox VE fences after 60 s at the earliest. The other LRMs get this long to go back to their locks. */
+    private static final long MIXED_GRACE_MILLIS = 30_000;
+
+    private static final long ACQUIRE_MILLIS = 1500;
+    private static final long POLL_MILLIS = 50;
+
+    /** The file system extends a lease that the guards have not renewed for this long. */
+    private static final long EXTEND_AFTER_MILLIS = 2000;
+
+    private final HaEnvironment env;
+    private final LeaseMode leases;
+    private final LocalServices services;
+    private final RejoinGate gate;
+
+    /** The guard's last answer. It stays while the guard is being upgraded. */
+    private @Nullable GuardStatus known;
+
+    private List<GuardedService> registered = List.of();
+    private LeaseObstacle obstacle = LeaseObstacle.MIXED;
+    private boolean hasFenceDevice;
+    private boolean isUnreachable;
+    private boolean isDetached;
+    private long mixedSince = Long.MAX_VALUE;
+    private long extendedAt;
+    private long extensionMillis;
+
+    LeaseHold(HaEnvironment env, LeaseMode leases, LocalServices services, RejoinGate gate) {
+        this.env = env;
+        this.leases = leases;
+        this.services = services;
+        this.gate = gate;
+    }
+
+    /** Brings the guard up to date with the configuration. The LRM calls this at the start of each round. */
+    void update() {
+        leases.update();
+        leases.guard().ifPresent(this::note);
+        if (leases.guard().isEmpty()) {
+            return;
+        }
+        try {
+            hasFenceDevice = env.store().readFenceDevices().containsKey(env.node());
+            configure(false);
+        } catch (HaException failure) {
+            if (env.view().isQuorate()) {
+                env.log().warn("unable to configure the guard - " + failure.getMessage());
+            }
+        }
+        obstacle = findObstacle();
+    }
+
+    private void note(GuardStatus status) {
+        if (known == null) {
+            // A previous LRM may have extended the lease.
+            extendedAt = status.now();
+            extensionMillis = Math.max(0, status.extendedUntil() - status.now());
+        }
+        known = status;
+    }
+
+    private Optional<GuardStatus> send(GuardRequest request) {
+        Optional<GuardStatus> answer = leases.send(request);
+        answer.ifPresent(this::note);
+        return answer;
+    }
+
+    private boolean isAccepted(GuardRequest request) {
+        return send(request).filter(GuardStatus::isAccepted).isPresent();
+    }
+
+    /**
+     * Sends the configuration.
+     *
+     * @param mayChangeVotes whether it is certain that no master relies on the lease
+     */
+    void configure(boolean mayChangeVotes) {
+        long now = env.clock().monotonicMillis();
+        boolean isMixed = env.view().members().entrySet().stream()
+                .anyMatch(member -> member.getValue() && !leases.hasGuard(member.getKey()));
+        mixedSince = isMixed ? Math.min(mixedSince, now) : Long.MAX_VALUE;
+        Roster roster = leases.roster().orElse(null);
+        if (roster != null && leases.idOf(env.node()).isPresent()) {
+            ClusterOptions options = leases.options();
+            GuardConfig config = new GuardConfig(
+                    leases.idOf(env.node()).getAsInt(),
+                    roster,
+                    options.failoverSeconds(),
+                    options.port(),
+                    env.store().leaseKey(env.machine()::newSecret),
+                    now - mixedSince < MIXED_GRACE_MILLIS);
+            boolean _ = isAccepted(new GuardRequest.Configure(config, mayChangeVotes));
+        }
+    }
+
+    private LeaseObstacle findObstacle() {
+        if (!leases.isOn() || env.machine().isLeavingLeases()) {
+            return leases.isOn() ? LeaseObstacle.MIXED : leases.obstacle();
+        }
+        if (hasFenceDevice || needsNobody() || isResetInTime()) {
+            return LeaseObstacle.NONE;
+        }
+        return known != null && known.hasWatchdog() ? LeaseObstacle.VIRTUAL_MACHINE : LeaseObstacle.NO_WATCHDOG;
+    }
+
+    /** Returns whether the node alone is a blocking set, so that its lease never ends. */
+    private boolean needsNobody() {
+        return leases.roster().isPresent()
+                && leases.idOf(env.node()).isPresent()
+                && leases.roster()
+                        .get()
+                        .isBlocking(List.of(leases.idOf(env.node()).getAsInt()));
+    }
+
+    private boolean isResetInTime() {
+        return known != null
+                && known.hasWatchdog()
+                && (!env.machine().isVirtual() || leases.options().leasesInVirtualMachines());
+    }
+
+    /** Returns whether the LRM is to try for a lease. Other votes can be set only while no master relies on one. */
+    boolean isWanted() {
+        boolean hasVotes = known != null
+                && leases.roster()
+                        .map(Roster::votes)
+                        .filter(known.votes()::equals)
+                        .isPresent();
+        return obstacle == LeaseObstacle.NONE && (hasVotes || (answersForServices() && promise() != GuardState.LEASED));
+    }
+
+    /** Returns whether the guard has been given services, and has not been released from them. */
+    boolean answersForServices() {
+        return known != null && known.phase() != GuardStatus.Phase.IDLE;
+    }
+
+    boolean isContained() {
+        return known != null && known.isContained();
+    }
+
+    /** Returns what a guard with services promises. */
+    GuardState promise() {
+        return isResetInTime() && !needsNobody() ? GuardState.LEASED : GuardState.LEASED_WITHOUT_RESET;
+    }
+
+    /** Returns whether the lease depends on the file system now, because the guards that answer need the QDevice for a majority. */
+    boolean needsExtension() {
+        GuardStatus guard = leases.guard().orElse(null);
+        return guard != null && guard.phase() == GuardStatus.Phase.RUNNING && lacksGrants(guard);
+    }
+
+    private boolean lacksGrants(GuardStatus guard) {
+        return leases.roster().filter(roster -> roster.deviceVotes() > 0).isPresent()
+                && guard.grantedUntil() < guard.now() + guard.leaseMillis() - EXTEND_AFTER_MILLIS;
+    }
+
+    /**
+     * Has the guard get a lease, unless it has one.
+     *
+     * @param barrier writes lrm_status, and then throws if the master has asked to fence the node
+     * @return a time at which the lease was held, or nothing if it cannot be had
+     * @throws HaException if the guard does not answer, or is busy with a containment
+     */
+    OptionalLong acquire(Runnable barrier) {
+        GuardStatus guard = answer(new GuardRequest.Acquire());
+        if (!guard.isAccepted()) {
+            throw new HaException("the guard is still containing the services");
+        }
+        if (lacksGrants(guard)) {
+            // The master sees this write unless it has written its request before, and then the barrier throws.
+            extendedAt = guard.now();
+            extensionMillis = Math.max(guard.leaseMillis(), guard.extendedUntil() - guard.now());
+            barrier.run();
+            guard = answer(new GuardRequest.Extend(extendedAt + guard.leaseMillis()));
+        }
+        for (long waited = 0; !guard.hasLease() && waited < ACQUIRE_MILLIS; waited += POLL_MILLIS) {
+            env.clock().sleep(POLL_MILLIS);
+            guard = answer(new GuardRequest.Query());
+        }
+        isUnreachable = !guard.hasLease();
+        return guard.hasLease() ? OptionalLong.of(guard.now()) : OptionalLong.empty();
+    }
+
+    private GuardStatus answer(GuardRequest request) {
+        return send(request).orElseThrow(() -> new HaException("the guard does not answer"));
+    }
+
+    /**
+     * Puts the services under the lease.
+     *
+     * @param status read after a write that began after {@code since}, and without a request to fence this node
+     * @throws HaException if the guard refuses
+     */
+    void run(ManagerStatus status, long since) {
+        List<GuardedService> list = servicesToResume(status);
+        if (!insist(new GuardRequest.Run(list, since))) {
+            throw new HaException("the guard has lost its lease, or is still killing a frozen service");
+        }
+        registered = list;
+    }
+
+    /** Returns whether the guard answers for every service that may run here by this status. */
+    boolean register(ManagerStatus status) {
+        List<GuardedService> list = services(status, _ -> false);
+        registered = list;
+        return isAccepted(new GuardRequest.Update(list));
+    }
+
+    /**
+     * Ends the lease. Frozen services continue if they still belong here.
+     *
+     * @param status read after the write that withdrew the promise, and without a request to fence this node
+     * @throws HaException if the guard refuses
+     */
+    void release(ManagerStatus status) {
+        if (!insist(new GuardRequest.Release(servicesToResume(status)))) {
+            throw new HaException("the guard does not answer, or is still containing the services");
+        }
+    }
+
+    /** Ends the lease of a node on which no service runs but frozen ones, which are killed. Returns whether that has worked. */
+    boolean discard() {
+        return insist(new GuardRequest.Release(List.of()));
+    }
+
+    /** A guard refuses while it kills frozen services, which takes a moment. */
+    private boolean insist(GuardRequest request) {
+        for (long waited = 0; !isAccepted(request); waited += POLL_MILLIS) {
+            if (waited >= ACQUIRE_MILLIS || !isContained()) {
+                return false;
+            }
+            env.clock().sleep(POLL_MILLIS);
+        }
+        return true;
+    }
+
+    /** To thaw a service is to start it, so it waits for the same checks. */
+    private List<GuardedService> servicesToResume(ManagerStatus status) {
+        if (isContained() && !status.servicesOn(env.node()).isEmpty()) {
+            gate.update();
+            if (!gate.isOpen()) {
+                throw new HaException("the other nodes have not yet checked which services they run");
+            }
+        }
+        return services(status, gate::admits);
+    }
+
+    private List<GuardedService> services(ManagerStatus status, Predicate<String> isAdmitted) {
+        Resources resources = env.store().readResources();
+        services.expect(status.servicesOn(env.node()).keySet());
+        List<GuardedService> list = new ArrayList<>();
+        status.services.forEach((sid, entry) -> {
+            boolean isOwn = entry.node.equals(env.node());
+            boolean mayRun = isOwn || env.node().equals(entry.target) || !services.isKnownToBeAbsent(sid);
+            if (mayRun && entry.custody != Custody.PROBING) {
+                list.add(new GuardedService(
+                        sid,
+                        entry.token,
+                        resources.order().onIsolation(sid),
+                        resources.order().depth(sid),
+                        isOwn && entry.custody != Custody.STOPPED && isAdmitted.test(sid)));
+            }
+        });
+        return list;
+    }
+
+    /** Notes that the manager exits, and leaves the services to the guard. */
+    void detach() {
+        isDetached = true;
+    }
+
+    /** Returns what lrm_status says about the guard, or null if the node has none that others may count on. */
+    @Nullable
+    LeaseReport report() {
+        if (known == null || env.machine().isLeavingLeases()) {
+            return null;
+        }
+        SortedSet<String> unreachable = new TreeSet<>();
+        env.view().members().forEach((node, present) -> {
+            if (present && leases.isOn() && !node.equals(env.node()) && !leases.isHeard(node)) {
+                unreachable.add(node);
+            }
+        });
+        boolean lacksPeers = obstacle == LeaseObstacle.NONE && isUnreachable && !unreachable.isEmpty();
+        return new LeaseReport(
+                known.votes(),
+                extendedAt,
+                extensionMillis,
+                isDetached,
+                lacksPeers ? LeaseObstacle.UNREACHABLE : obstacle,
+                unreachable,
+                frozenOnSharedStorage());
+    }
+
+    private SortedMap<String, String> frozenOnSharedStorage() {
+        SortedSet<String> frozen = new TreeSet<>();
+        registered.stream()
+                .filter(service -> service.onIsolation() == OnIsolation.FREEZE)
+                .forEach(service -> frozen.add(service.sid()));
+        return answersForServices() ? env.machine().sharedStorageOf(frozen) : new TreeMap<>();
+    }
+}

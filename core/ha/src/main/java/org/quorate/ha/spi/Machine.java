@@ -1,0 +1,54 @@
+package org.quorate.ha.spi;
+
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.quorate.ha.HaException;
+import org.quorate.ha.config.FenceDevice;
+
+/** What the daemons need from their machine apart from services. The defaults describe a physical machine that can do nothing. */
+public interface Machine {
+    Machine PLAIN = new Machine() {};
+
+    /** Returns an id that differs from boot to boot, or an empty text if the machine takes no part in a shutdown of the cluster. */
+    default String bootId() {
+        return "";
+    }
+
+    /** Returns whether a hypervisor can stop the clock and the watchdog together. */
+    default boolean isVirtual() {
+        return false;
+    }
+
+    /** Returns whether the node is about to go back to a manager that knows nothing of leases. */
+    default boolean isLeavingLeases() {
+        return false;
+    }
+
+    /** Returns a new random secret, as one line of text. */
+    default String newSecret() {
+        throw new HaException("this machine cannot generate a key");
+    }
+
+    /** Returns the shared storage that each of these services is known to use. It does not block. */
+    default SortedMap<String, String> sharedStorageOf(Set<String> sids) {
+        return Collections.emptySortedMap();
+    }
+
+    /** Begins to switch another node off. The result is empty if the device has confirmed that the node is off, and else the reason. */
+    default Future<Optional<String>> switchOff(FenceDevice device) {
+        return CompletableFuture.completedFuture(Optional.of("this machine cannot run fence agents"));
+    }
+
+    /**
+     * Begins to power this machine off.
+     *
+     * @throws HaException if that is refused
+     */
+    default void powerOff() {
+        throw new HaException("this machine cannot power itself off");
+    }
+}
