@@ -1,6 +1,7 @@
 package org.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,8 +43,10 @@ final class RandomHaFaultsTest {
     @ParameterizedTest
     @ValueSource(longs = {1661, 2916, 4086, 5385, 9300, 3169, 3771, 7271, 7966, 7028, 964})
     @Tag("soak")
-    void theCheckersDemandNoMoreThanIsGuaranteed(long seed) throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(seed, 1, RunKind.HA, 1).failures()).isEmpty();
+    void theCheckersDemandNoMoreThanIsGuaranteed(long seed) {
+        ScenarioRun run = new ScenarioRun(RandomHaScenario.withoutGuards(seed), new VirtualCoroutineThreads());
+
+        assertThatCode(run::run).doesNotThrowAnyException();
     }
 
     @Test

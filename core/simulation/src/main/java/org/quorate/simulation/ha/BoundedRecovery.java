@@ -188,7 +188,7 @@ public final class BoundedRecovery {
                         .anyMatch(each -> leader.delays(Locks.agent(each.name())));
     }
 
-    /** Returns whether a node that is gone may still run the service, for all that the others can know. */
+    /** Returns whether a node that is gone may still run the service, for all that the others can know. A lease outlives a cluster daemon. */
     private boolean mustWait(ModelService service) {
         boolean trustsWatchdogs = group.members().stream().allMatch(HaMachine::hasOnlyMajorityQuorums);
         for (HaMachine machine : all.machines()) {
@@ -197,7 +197,7 @@ public final class BoundedRecovery {
             }
             boolean isOwner = owns(machine, service);
             if (((isOwner || !service.isGuest()) && suspectsOf(service).contains(machine))
-                    || (isOwner && (!trustsWatchdogs || hasUnguardedService(machine)))) {
+                    || (isOwner && (machine.holdsLease() || !trustsWatchdogs || hasUnguardedService(machine)))) {
                 return true;
             }
         }

@@ -10,7 +10,7 @@ public enum CallKind {
     LOCK,
     /** The rename that publishes a file or moves a guest. */
     RENAME,
-    /** Opening, updating or closing the watchdog. */
+    /** Opening, updating or closing the watchdog, or a request that changes something in the guard. */
     WATCHDOG,
     /** Handing a job to a worker. */
     JOB,

@@ -38,6 +38,9 @@ public final class HaMachine {
     /** The time between the end of the managers and the end of power, in which the cluster daemon leaves the ring. */
     private static final long LAST_SECONDS_NANOS = 2 * HaSimulation.SECOND;
 
+    /** The time after which systemd starts a manager that the guard has killed. */
+    private static final long RESTART_NANOS = HaSimulation.SECOND;
+
     private final HaSimulation all;
     private final SimulatedFileSystem files;
     private final SimulatedNode node;
@@ -57,7 +60,13 @@ public final class HaMachine {
     private int pids;
     private long bootNanos;
     private long lrmEndedNanos;
+    private long slowContainmentNanos;
     private boolean hasPower;
+    private boolean isGuardInstalled;
+    private boolean hasGuard;
+    private boolean isLeased;
+    private boolean isFenceDeviceBroken;
+    private boolean areManagersToStayDown;
     private boolean isMountHanging;
     private boolean isGuarded;
     private boolean areManagersStarting;
@@ -81,6 +90,11 @@ public final class HaMachine {
         votes = node.configuredVotes();
         links = Math.max(1, node.configuration().knet().links().size());
         device = new SimulatedWatchdogDevice(all.cluster(), this::reset);
+        LeaseSetup leases = all.setup().leases();
+        if (leases != null) {
+            isGuardInstalled = !leases.unguarded().contains(nodeId());
+            device.beSlowBy(random.nextInt(10));
+        }
     }
 
     // ---- power
@@ -93,6 +107,7 @@ public final class HaMachine {
         }
         if (!hasPower) {
             hasPower = true;
+            hasGuard = isGuardInstalled;
             isConfirmedOff = false;
             hasHandedOver = false;
             boots++;
@@ -119,10 +134,25 @@ public final class HaMachine {
         hasPower = false;
         isGoingDown = false;
         all.services().forEach(service -> service.endOn(this, "has lost its machine"));
+        setLeased(false);
         setGuarded(false);
         all.files().powerLost(nodeId());
         setMountHanging(false);
         node.crash();
+    }
+
+    /** Cuts the power as the machine's fence device does, and returns whether the device works. */
+    boolean switchOffByDevice() {
+        if (!isFenceDeviceBroken) {
+            all.note(nodeId(), "is switched off by its fence device");
+            powerOff();
+            isConfirmedOff = true;
+        }
+        return !isFenceDeviceBroken;
+    }
+
+    public void setFenceDeviceBroken(boolean isBroken) {
+        isFenceDeviceBroken = isBroken;
     }
 
     private void reset() {
@@ -136,7 +166,7 @@ public final class HaMachine {
     }
 
     /** Returns a random time in ns. */
-    private long between(int leastMillis, int mostMillis) {
+    long between(int leastMillis, int mostMillis) {
         return (leastMillis + random.nextInt(mostMillis - leastMillis)) * HaSimulation.MILLI;
     }
 
@@ -180,7 +210,7 @@ public final class HaMachine {
         }
     }
 
-    private void later(long nanos, Runnable action) {
+    void later(long nanos, Runnable action) {
         int boot = boots;
         all.schedule(nanos, () -> {
             if (boot == boots) {
@@ -193,6 +223,7 @@ public final class HaMachine {
 
     /** Starts the process of the CRM and the LRM, and the multiplexer that it wants. */
     public void startManagers() {
+        areManagersToStayDown = false;
         if (!hasPower || isGoingDown || managers != null || areManagersStarting) {
             return;
         }
@@ -209,7 +240,56 @@ public final class HaMachine {
     /** Restarts the CRM and the LRM cleanly, as an upgrade does. */
     public void restartManagers() {
         if (managers != null) {
+            managers.requestExit(hasGuard ? ExitReason.DETACH : ExitReason.RESTART);
+        }
+    }
+
+    /** Ends the CRM and the LRM cleanly, and leaves them stopped. */
+    public void stopManagers() {
+        if (managers == null) {
+            areManagersStarting = false;
+        }
+        areManagersToStayDown = true;
+        restartManagers();
+    }
+
+    /** Restarts the managers and the guard cleanly, without a handover. */
+    public void restartWithGuard() {
+        if (managers != null) {
             managers.requestExit(ExitReason.RESTART);
+        }
+    }
+
+    public void upgradeGuard() {
+        if (multiplexer != null) {
+            multiplexer.upgrade();
+        }
+    }
+
+    /** Decides whether the machine has a guard from its next boot on. */
+    public void setGuardInstalled(boolean isInstalled) {
+        isGuardInstalled = isInstalled;
+    }
+
+    /** Makes each containment take this long. With 0, it takes up to a second. */
+    public void slowContainment(long nanos) {
+        slowContainmentNanos = nanos;
+    }
+
+    long containmentNanos() {
+        return slowContainmentNanos > 0 ? slowContainmentNanos : between(20, 1_000);
+    }
+
+    void killManagersForContainment() {
+        if (managers != null) {
+            killManagers();
+            areManagersStarting = !areManagersToStayDown;
+            later(RESTART_NANOS, () -> {
+                if (areManagersStarting) {
+                    areManagersStarting = false;
+                    startManagers();
+                }
+            });
         }
     }
 
@@ -245,7 +325,12 @@ public final class HaMachine {
     void managersEnded(SimulatedHaProcess process) {
         if (process == managers) {
             killManagers();
-            startManagers();
+            SimulatedMultiplexer running = multiplexer();
+            if (hasGuard && running != null && process.exitReason() == ExitReason.RESTART) {
+                running.retire(this::startManagers);
+            } else if (!areManagersToStayDown) {
+                startManagers();
+            }
         }
     }
 
@@ -318,6 +403,8 @@ public final class HaMachine {
     void repair() {
         start();
         delayWatchdog(0);
+        slowContainment(0);
+        setFenceDeviceBroken(false);
         setMountHanging(false);
         setMultiplexerPaused(false);
         startMultiplexer();
@@ -329,6 +416,20 @@ public final class HaMachine {
     /** Records that the LRM has opened its watchdog, or has closed it cleanly. */
     void setGuarded(boolean guarded) {
         isGuarded = guarded;
+        if (!isLeased) {
+            forgetInspections();
+        }
+    }
+
+    /** Records whether the guard answers for the services. */
+    void setLeased(boolean leased) {
+        if (leased != isLeased && !isGuarded) {
+            forgetInspections();
+        }
+        isLeased = leased;
+    }
+
+    private void forgetInspections() {
         all.services().stream().filter(service -> service.lastHost() == this).forEach(ModelService::forgetInspection);
     }
 
@@ -366,6 +467,19 @@ public final class HaMachine {
         return boots;
     }
 
+    String bootId() {
+        return name + "-" + boots;
+    }
+
+    boolean hasGuard() {
+        return hasGuard;
+    }
+
+    /** Returns the time of the run in which the machine's clock advances by this much. */
+    long nanosOf(long millis) {
+        return Math.ceilDiv(millis * HaSimulation.MILLI * 1_000_000, 1_000_000L + node.driftPpm());
+    }
+
     long monotonicMillis() {
         return (node.clockNanos() - bootNanos) / HaSimulation.MILLI;
     }
@@ -386,9 +500,14 @@ public final class HaMachine {
         return hasPower;
     }
 
-    /** Returns whether the LRM has left its watchdog open, and has not been asked to end. */
+    /** Returns whether the LRM has left its watchdog open or its services with the guard, and has not been asked to undo that. */
     boolean isGuarded() {
-        return isGuarded && (managers == null || managers.exitReason() == null);
+        ExitReason reason = managers == null ? null : managers.exitReason();
+        return (isGuarded || isLeased) && (reason == null || (reason == ExitReason.DETACH && !isGuarded));
+    }
+
+    boolean holdsLease() {
+        return multiplexer != null && multiplexer.isWorking() && multiplexer.holdsLease();
     }
 
     boolean isConfirmedOff() {
@@ -437,6 +556,11 @@ public final class HaMachine {
     boolean hasQuorum() {
         SimulatedPmxcfsProcess process = files.process();
         return process != null && !isSilent() && process.isQuorate();
+    }
+
+    boolean hasDeviceVote() {
+        VotequorumInfo info = node.isRunning() ? node.node().quorumStatus().votes() : null;
+        return info != null && info.has(VotequorumInfo.QDEVICE_CAST_VOTE);
     }
 
     boolean isRingQuorate() {

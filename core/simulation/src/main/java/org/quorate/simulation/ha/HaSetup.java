@@ -3,7 +3,9 @@ package org.quorate.simulation.ha;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaPolicy;
+import org.quorate.ha.OnIsolation;
 
 /**
  * The HA stack of a scenario.
@@ -11,10 +13,16 @@ import org.quorate.ha.HaPolicy;
  * @param policy how the managers fence
  * @param wallClockLocks whether the file systems age locks by the wall clock, as Proxmox's pmxcfs does
  * @param shutdown the shutdown policy in datacenter.cfg
+ * @param leases the guards, or null if no node has one
  */
-public record HaSetup(HaPolicy policy, boolean wallClockLocks, Shutdown shutdown, List<Service> services) {
+public record HaSetup(
+        HaPolicy policy,
+        boolean wallClockLocks,
+        Shutdown shutdown,
+        List<Service> services,
+        @Nullable LeaseSetup leases) {
     /** The policy of real nodes, without any service. */
-    public static final HaSetup DEFAULT = new HaSetup(HaPolicy.SAFE, false, Shutdown.CONDITIONAL, List.of());
+    public static final HaSetup DEFAULT = new HaSetup(HaPolicy.SAFE, false, Shutdown.CONDITIONAL, List.of(), null);
 
     /** The shutdown policies (spec 75 §7.4). */
     public enum Shutdown {
@@ -30,9 +38,15 @@ public record HaSetup(HaPolicy policy, boolean wallClockLocks, Shutdown shutdown
      * @param id {@code vm:NUMBER} or {@code systemd:NAME.service}
      * @param nodeId where it runs at first
      * @param isManaged whether it is added to HA as soon as the cluster can write
+     * @param onIsolation what a guard does with it
      */
-    public record Service(String id, int nodeId, boolean isManaged) {
+    public record Service(String id, int nodeId, boolean isManaged, OnIsolation onIsolation) {
         private static final Pattern ID = Pattern.compile("vm:[1-9][0-9]{2,8}|systemd:[a-z][a-z0-9-]{0,63}\\.service");
+
+        /** Creates a service that a guard kills. */
+        public Service(String id, int nodeId, boolean isManaged) {
+            this(id, nodeId, isManaged, OnIsolation.KILL);
+        }
 
         /** Returns whether a simulated service can have this id. */
         public static boolean isId(String text) {
@@ -60,19 +74,32 @@ public record HaSetup(HaPolicy policy, boolean wallClockLocks, Shutdown shutdown
     }
 
     public HaSetup withServices(List<Service> newServices) {
-        return new HaSetup(policy, wallClockLocks, shutdown, newServices);
+        return new HaSetup(policy, wallClockLocks, shutdown, newServices, leases);
     }
 
     public HaSetup withPolicy(HaPolicy newPolicy) {
-        return new HaSetup(newPolicy, wallClockLocks, shutdown, services);
+        return new HaSetup(newPolicy, wallClockLocks, shutdown, services, leases);
     }
 
     public HaSetup withWallClockLocks() {
-        return new HaSetup(policy, true, shutdown, services);
+        return new HaSetup(policy, true, shutdown, services, leases);
     }
 
     public HaSetup withShutdown(Shutdown newShutdown) {
-        return new HaSetup(policy, wallClockLocks, newShutdown, services);
+        return new HaSetup(policy, wallClockLocks, newShutdown, services, leases);
+    }
+
+    public HaSetup withLeases(LeaseSetup newLeases) {
+        return new HaSetup(policy, wallClockLocks, shutdown, services, newLeases);
+    }
+
+    /** Returns a copy for a cluster without the nodes above {@code count}. Their services move to that node. */
+    public HaSetup onNodesUpTo(int count) {
+        List<Service> moved = services.stream()
+                .map(each ->
+                        new Service(each.id(), Math.min(each.nodeId(), count), each.isManaged(), each.onIsolation()))
+                .toList();
+        return new HaSetup(policy, wallClockLocks, shutdown, moved, leases == null ? null : leases.onNodesUpTo(count));
     }
 
     public boolean has(String serviceId) {

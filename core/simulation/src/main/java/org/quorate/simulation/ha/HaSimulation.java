@@ -35,12 +35,14 @@ public final class HaSimulation {
     private final Map<String, ModelService> servicesById = new LinkedHashMap<>();
     private final List<ModelService> services;
     private final SimulatedOperator operator;
+    private final ConfiguredRoster configured;
     private final BoundedRecovery recovery = new BoundedRecovery(this);
     private final NoNeedlessReset needlessResets = new NoNeedlessReset();
     private WorkingGroup group = WorkingGroup.NONE;
     private long endNanos = -1;
     private boolean isRepaired;
     private int resets;
+    private boolean areVotesSetByHand;
     private boolean isOver;
     private @Nullable InvariantViolation violation;
 
@@ -59,7 +61,8 @@ public final class HaSimulation {
             }
             machines.add(new HaMachine(this, machine, RandomSource.seeded(seeds.nextLong())));
         }
-        setup.services().forEach(service -> servicesById.put(service.id(), new ModelService(service.id(), this)));
+        configured = ConfiguredRoster.of(machines);
+        setup.services().forEach(service -> servicesById.put(service.id(), new ModelService(service, this)));
         services = List.copyOf(servicesById.values());
         operator = new SimulatedOperator(this, RandomSource.seeded(seeds.nextLong()));
     }
@@ -147,6 +150,10 @@ public final class HaSimulation {
         return Collections.unmodifiableList(machines);
     }
 
+    ConfiguredRoster configured() {
+        return configured;
+    }
+
     SimulatedCluster cluster() {
         return cluster;
     }
@@ -193,6 +200,15 @@ public final class HaSimulation {
         }
     }
 
+    /** Records that an operator has set the expected votes, after which a merge can roll the files back. */
+    public void onVotesSetByHand() {
+        areVotesSetByHand = true;
+    }
+
+    boolean areVotesSetByHand() {
+        return areVotesSetByHand;
+    }
+
     void onOperatorDone() {
         recovery.onChange();
     }
@@ -216,7 +232,7 @@ public final class HaSimulation {
     }
 
     private void sample() {
-        group = WorkingGroup.among(machines, cluster);
+        group = WorkingGroup.among(machines, cluster, configured.deviceVotes());
         needlessResets.sample(machines, group, nowNanos());
         violated(recovery.check(group));
     }

@@ -40,7 +40,7 @@ final class ModelDriver implements ResourceDriver {
         for (String sid : sids) {
             ModelService service = all.service(sid);
             service.inspectedOn(machine);
-            if (service.host() == machine) {
+            if (service.existsOn(machine)) {
                 running.add(sid);
             }
         }
@@ -66,7 +66,7 @@ final class ModelDriver implements ResourceDriver {
 
     /** The service goes on stopping if the worker is killed. */
     private void stop(ModelService service) {
-        if (service.host() != machine) {
+        if (!service.existsOn(machine)) {
             return;
         }
         service.stopBegins();

@@ -2,17 +2,27 @@ package org.quorate.simulation.ha;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
+import org.quorate.ha.OnIsolation;
 
 /** The truth about a guest or a unit: where it runs, whatever the managers believe. */
 public final class ModelService {
     private static final String GUEST = "vm:";
 
     private final String id;
+    private final OnIsolation onIsolation;
     private final HaSimulation all;
     private final List<Placement> history = new ArrayList<>();
+
+    /** The frozen instances, each with the number of times that the service had begun to run when it was frozen. */
+    private final Map<HaMachine, Integer> frozen = new HashMap<>();
+
+    private int runs;
+    private int instances;
     private @Nullable HaMachine host;
     private @Nullable HaMachine lastHost;
     private @Nullable HaMachine lastMigrationSource;
@@ -27,8 +37,9 @@ public final class ModelService {
      */
     public record Placement(long fromNanos, int nodeId) {}
 
-    ModelService(String id, HaSimulation all) {
-        this.id = id;
+    ModelService(HaSetup.Service declared, HaSimulation all) {
+        id = declared.id();
+        onIsolation = declared.onIsolation();
         this.all = all;
     }
 
@@ -46,11 +57,20 @@ public final class ModelService {
         return Collections.unmodifiableList(history);
     }
 
+    /** Returns how many processes the service has had. A thaw continues one. */
+    public int instances() {
+        return instances;
+    }
+
     /** Ends the service's process, as a bug in it would. */
     public void crash() {
         if (host != null) {
             endOn(host, "crashes");
         }
+    }
+
+    OnIsolation onIsolation() {
+        return onIsolation;
     }
 
     boolean isGuest() {
@@ -120,11 +140,39 @@ public final class ModelService {
         stopBegins();
     }
 
+    /** Returns whether the machine has an instance that runs or is frozen. */
+    boolean existsOn(HaMachine machine) {
+        return host == machine || frozen.containsKey(machine);
+    }
+
     void startOn(HaMachine machine) {
-        if (host == machine) {
-            return;
+        if (!existsOn(machine)) {
+            all.note(machine.nodeId(), "starts " + id);
+            instances++;
+            runOn(machine);
         }
-        all.note(machine.nodeId(), "starts " + id);
+    }
+
+    void freezeOn(HaMachine machine) {
+        if (host == machine) {
+            endOn(machine, "is frozen");
+            frozen.put(machine, runs);
+        }
+    }
+
+    void thawOn(HaMachine machine) {
+        Integer runsBefore = frozen.remove(machine);
+        if (runsBefore != null) {
+            all.note(machine.nodeId(), "thaws " + id);
+            if (runsBefore != runs && host == null && !all.areVotesSetByHand()) {
+                all.violated(SingleInstance.staleThaw(this, machine, all.nowNanos()));
+            }
+            runOn(machine);
+        }
+    }
+
+    private void runOn(HaMachine machine) {
+        runs++;
         if (host != null) {
             all.violated(SingleInstance.violation(this, host, machine, all.nowNanos()));
         }
@@ -136,12 +184,14 @@ public final class ModelService {
         record(machine.nodeId());
     }
 
-    /** Ends the service if it runs on this machine. {@code how} completes "the service ..." in the timeline. */
+    /** Ends the service if it runs or is frozen on this machine. {@code how} completes "the service ..." in the timeline. */
     void endOn(HaMachine machine, String how) {
         if (host == machine) {
             all.note(machine.nodeId(), "no longer runs " + id + ": it " + how);
             host = null;
             record(0);
+        } else if (frozen.remove(machine) != null) {
+            all.note(machine.nodeId(), "no longer has the frozen " + id + ": it " + how);
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.engine.QuorumView;
 import org.quorate.ha.HaException;
+import org.quorate.ha.lease.Roster;
 import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.spi.VoteStatus;
@@ -80,8 +81,16 @@ final class SimulatedClusterView implements ClusterView {
         if (votes == null) {
             throw new HaException("the cluster daemon does not answer");
         }
-        long configured = (long) WorkingGroup.votes(all.machines()) + votes.qdeviceVotes();
-        return new VoteStatus(configured, votes.totalVotes(), relaxation(votes, configured));
+        long configured =
+                (long) WorkingGroup.votes(all.machines()) + all.configured().deviceVotes();
+        long cast = votes.has(VotequorumInfo.QDEVICE_CAST_VOTE) ? votes.qdeviceVotes() : 0;
+        return new VoteStatus(configured, votes.totalVotes(), relaxation(votes, configured), cast);
+    }
+
+    @Override
+    public Optional<Roster> roster() {
+        mount.enter(CallKind.CALL);
+        return all.configured().roster();
     }
 
     private static QuorumRelaxation relaxation(VotequorumInfo votes, long configured) {

@@ -14,9 +14,11 @@ import org.quorate.ha.HaPolicy;
 import org.quorate.ha.crm.Crm;
 import org.quorate.ha.lrm.ExitReason;
 import org.quorate.ha.lrm.Lrm;
+import org.quorate.ha.spi.GuardLink;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
+import org.quorate.ha.spi.Machine;
 import org.quorate.ha.store.PveLocks;
 import org.quorate.ha.store.PveStore;
 
@@ -43,7 +45,12 @@ final class SimulatedHaProcess {
 
     private void runCrm() {
         Crm crm = new Crm(environment("crm", mount("crm"), _ -> {}));
-        loop(crm::round, crm::hasEnded, () -> hasLrmEnded, crm::requestExit);
+        loop(
+                crm::round,
+                new Polling(crm::pollMillis, crm::isRoundDue),
+                crm::hasEnded,
+                () -> hasLrmEnded,
+                crm::requestExit);
         all.schedule(0, () -> machine.managersEnded(this));
     }
 
@@ -51,14 +58,26 @@ final class SimulatedHaProcess {
         SimulatedMount mount = mount("lrm");
         Lrm lrm = new Lrm(
                 environment("lrm", mount, machine::setGuarded), new ModelDriver(all, machine, mount, workers), workers);
-        loop(lrm::round, lrm::hasEnded, () -> exitReason != null, () -> lrm.requestExit(requireNonNull(exitReason)));
+        loop(
+                lrm::round,
+                new Polling(lrm::pollMillis, lrm::isRoundDue),
+                lrm::hasEnded,
+                () -> exitReason != null,
+                () -> lrm.requestExit(requireNonNull(exitReason)));
         hasLrmEnded = true;
         machine.lrmEnded();
         crmThread.interrupt();
     }
 
+    /** How a daemon finds out between two rounds that the next one cannot wait. */
+    private record Polling(LongSupplier millis, BooleanSupplier isRoundDue) {}
+
     private void loop(
-            LongSupplier round, BooleanSupplier hasEnded, BooleanSupplier isAskedToEnd, Runnable requestExit) {
+            LongSupplier round,
+            Polling polling,
+            BooleanSupplier hasEnded,
+            BooleanSupplier isAskedToEnd,
+            Runnable requestExit) {
         boolean isTold = false;
         while (true) {
             if (!isTold && isAskedToEnd.getAsBoolean()) {
@@ -69,8 +88,23 @@ final class SimulatedHaProcess {
             if (hasEnded.getAsBoolean()) {
                 return;
             }
-            if (isTold || !isAskedToEnd.getAsBoolean()) {
-                all.threads().current().sleepInterruptibly(Math.max(1, waitMillis) * HaSimulation.MILLI);
+            awaitRound(Math.max(1, waitMillis), polling, isTold ? () -> false : isAskedToEnd);
+        }
+    }
+
+    private void awaitRound(long millis, Polling polling, BooleanSupplier isInterrupted) {
+        long end = all.nowNanos() + millis * HaSimulation.MILLI;
+        while (!isInterrupted.getAsBoolean()) {
+            long pollNanos = Math.min(millis, polling.millis().getAsLong()) * HaSimulation.MILLI;
+            // Asking for the interval can pause the thread.
+            if (isInterrupted.getAsBoolean() || all.nowNanos() >= end) {
+                return;
+            }
+            all.threads().current().sleepInterruptibly(Math.min(pollNanos, end - all.nowNanos()));
+            if (all.nowNanos() >= end
+                    || isInterrupted.getAsBoolean()
+                    || polling.isRoundDue().getAsBoolean()) {
+                return;
             }
         }
     }
@@ -104,7 +138,9 @@ final class SimulatedHaProcess {
                 watchdog,
                 clock,
                 log,
-                RandomSource.seeded(machine.random().nextLong()));
+                RandomSource.seeded(machine.random().nextLong()),
+                machine.hasGuard() ? new SimulatedGuardLink(all, machine) : GuardLink.NONE,
+                all.setup().leases() == null ? Machine.PLAIN : new SimulatedPower(all, machine));
     }
 
     /** Shows the lines of a daemon. Its events and notifications only repeat them. */

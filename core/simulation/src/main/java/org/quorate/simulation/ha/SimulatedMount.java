@@ -50,6 +50,10 @@ final class SimulatedMount implements ClusterFileSystem {
         }
     }
 
+    long wallClock() {
+        return machine.files().wallClock();
+    }
+
     private static HaException notConnected() {
         return new HaException("Transport endpoint is not connected");
     }

@@ -1,22 +1,51 @@
 package org.quorate.simulation.ha;
 
-import java.util.ArrayList;
-import java.util.List;
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayDeque;
+import java.util.OptionalInt;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
+import org.quorate.ha.lease.Guard;
+import org.quorate.ha.lease.GuardHandover;
+import org.quorate.ha.lease.GuardRequest;
+import org.quorate.ha.lease.GuardStatus;
+import org.quorate.ha.lease.Heartbeat;
+import org.quorate.ha.lease.WatchdogTimeouts;
 import org.quorate.ha.watchdog.WatchdogMultiplexer;
 
-/** One process of the real watchdog multiplexer, from opening the device until it is killed. */
+/**
+ * One process of the real watchdog multiplexer, and of the real guard if the machine has one, from opening the device until it is
+ * killed. The device is fed only if both agree.
+ */
 final class SimulatedMultiplexer {
+    private static final WatchdogTimeouts TIMEOUTS = new WatchdogTimeouts(
+            1, SimulatedWatchdogDevice.USUAL_TIMEOUT_SECONDS, SimulatedWatchdogDevice.USUAL_TIMEOUT_SECONDS);
+
+    private static final long HANDOVER_PATIENCE_MILLIS = 10_000;
+    private static final long NEVER = Long.MAX_VALUE;
+
     private final HaSimulation all;
     private final HaMachine machine;
     private final SimulatedWatchdogDevice device;
     private final WatchdogMultiplexer logic;
 
-    /** What is waiting in the sockets while the process is paused. */
-    private final List<Runnable> unread = new ArrayList<>();
+    /** What is waiting in the sockets while the process is paused or being replaced. */
+    private final Queue<Runnable> unread = new ArrayDeque<>();
 
+    private @Nullable Guard guard;
+    private @Nullable Runnable afterRetirement;
+
+    /** The last decision about the device: its timeout, or nothing if it is not to be fed. */
+    private OptionalInt feed = OptionalInt.empty();
+
+    /** Counts the guard's turns, so that a planned one is dropped if an input has caused an earlier one. */
+    private long turns;
+
+    private long handOverUntil = NEVER;
     private boolean isPaused;
-    private boolean wasAboutToFeed;
+    private boolean isBeingReplaced;
     private boolean isOver;
     private int clients;
 
@@ -29,7 +58,12 @@ final class SimulatedMultiplexer {
                 all.note(machine.nodeId(), "watchdog-mux: " + message);
             }
         });
-        tick();
+        device.setTimeout(TIMEOUTS.present());
+        if (machine.hasGuard()) {
+            turn(startGuard(TIMEOUTS));
+        } else {
+            tick();
+        }
     }
 
     private void tick() {
@@ -41,6 +75,134 @@ final class SimulatedMultiplexer {
         }
         all.schedule(HaSimulation.SECOND, this::tick);
     }
+
+    // ---- the guard
+
+    private Guard startGuard(WatchdogTimeouts timeouts) {
+        guard = new Guard(
+                new SimulatedGuardHost(all, machine, this),
+                timeouts,
+                machine.random().nextLong() | 1,
+                machine.monotonicMillis());
+        return guard;
+    }
+
+    private void turn(Guard running) {
+        long turn = ++turns;
+        long now = machine.monotonicMillis();
+        long next = running.tick(now);
+        OptionalInt due = running.dueFeed(now);
+        // A guard also declines if it has just fed the device, which leaves that decision the last one.
+        if (due.isPresent() || running.phase() == GuardStatus.Phase.CONTAINING) {
+            feed = logic.mayFeed(now) ? due : OptionalInt.empty();
+            feedAsDecided();
+        }
+        if (afterRetirement != null && running.retire(now)) {
+            end(afterRetirement);
+        } else if (handOverUntil != NEVER) {
+            tryHandover(running, now);
+        }
+        machine.setLeased(running.phase() != GuardStatus.Phase.IDLE);
+        all.schedule(machine.nanosOf(Math.max(1, next - now)), () -> {
+            if (turn == turns && isReading()) {
+                turn(running);
+            }
+        });
+    }
+
+    private void feedAsDecided() {
+        if (feed.isPresent()) {
+            boolean changes = device.setTimeout(feed.getAsInt());
+            device.feed();
+            if (changes && guard != null) {
+                guard.timeoutSet(feed.getAsInt(), machine.monotonicMillis());
+            }
+        }
+    }
+
+    void receive(Heartbeat heartbeat) {
+        if (guard != null && !isBeingReplaced) {
+            handle(() -> requireNonNull(guard).receive(heartbeat, machine.monotonicMillis()));
+        }
+    }
+
+    /** Carries out a request. The process must have a guard, and be {@link #isReading reading}. */
+    GuardStatus answer(GuardRequest request) {
+        Guard running = requireNonNull(guard);
+        GuardStatus.Phase before = running.phase();
+        GuardStatus status = running.handle(request, machine.monotonicMillis());
+        if (request instanceof GuardRequest.Acquire || status.phase() != before) {
+            turn(running);
+        }
+        return status;
+    }
+
+    void workDone() {
+        requireNonNull(guard).workDone();
+    }
+
+    /** Lets the process do something after a time, or as soon as it runs again. */
+    void later(long nanos, Runnable work) {
+        all.schedule(nanos, () -> handle(work));
+    }
+
+    /** Replaces the guard by a new one that inherits the lease, the sockets and the device. */
+    void upgrade() {
+        if (guard != null && isReading()) {
+            handOverUntil = machine.monotonicMillis() + HANDOVER_PATIENCE_MILLIS;
+        }
+    }
+
+    private void tryHandover(Guard former, long now) {
+        GuardHandover handover = former.handOver(now).orElse(null);
+        if (handover != null) {
+            handOverUntil = NEVER;
+            isBeingReplaced = true;
+            all.schedule(machine.between(300, 3_000), () -> {
+                isBeingReplaced = false;
+                inherit(former, handover);
+                catchUp();
+            });
+        } else if (now > handOverUntil) {
+            handOverUntil = NEVER;
+            former.cancelHandover();
+            all.note(machine.nodeId(), "guard: the upgrade is given up");
+        }
+    }
+
+    private void inherit(Guard former, GuardHandover handover) {
+        if (isOver) {
+            return;
+        }
+        all.note(machine.nodeId(), "guard: was upgraded");
+        Guard successor = startGuard(handover.timeouts());
+        long now = machine.monotonicMillis();
+        if (former.config().isPresent()) {
+            GuardStatus _ =
+                    successor.handle(new GuardRequest.Configure(former.config().get(), true), now);
+        }
+        successor.inherit(handover, now);
+    }
+
+    /** Delivers SIGTERM to a process with a guard, and runs the action when it has ended. */
+    void retire(Runnable action) {
+        afterRetirement = action;
+    }
+
+    private void end(Runnable action) {
+        kill();
+        if (!logic.isActive()) {
+            device.disarm();
+        }
+        machine.later(0, action);
+    }
+
+    /** Returns whether a guard runs its services under a lease. */
+    boolean holdsLease() {
+        return guard != null && guard.phase() == GuardStatus.Phase.RUNNING;
+    }
+
+    // ---- the clients of the multiplexer
 
     /** Accepts a client, and returns the number of its connection. */
     int connect(int pid) {
@@ -57,30 +219,41 @@ final class SimulatedMultiplexer {
         handle(() -> logic.disconnect(client));
     }
 
-    private void handle(Runnable input) {
-        if (isPaused) {
-            unread.add(input);
-        } else if (!isOver) {
+    // ---- the process
+
+    /** Handles an input now, or as soon as the process runs again. */
+    void handle(Runnable input) {
+        if (isReading()) {
             input.run();
+        } else if (!isOver) {
+            unread.add(input);
         }
     }
 
     /** Pauses the process at the worst point, which is between its decision to feed the device and the feeding. */
     void pause() {
-        if (!isPaused && !isOver) {
-            isPaused = true;
-            wasAboutToFeed = logic.mayFeed(machine.monotonicMillis());
+        if (isReading() && guard != null) {
+            turn(guard);
+        } else if (isReading()) {
+            feed = logic.mayFeed(machine.monotonicMillis()) ? OptionalInt.of(TIMEOUTS.present()) : OptionalInt.empty();
         }
+        isPaused = true;
     }
 
     void resume() {
         if (isPaused && !isOver) {
             isPaused = false;
-            if (wasAboutToFeed) {
-                device.feed();
-            }
-            unread.forEach(Runnable::run);
-            unread.clear();
+            feedAsDecided();
+            catchUp();
+        }
+    }
+
+    private void catchUp() {
+        while (isReading() && !unread.isEmpty()) {
+            unread.remove().run();
+        }
+        if (guard != null && isReading()) {
+            turn(guard);
         }
     }
 
@@ -100,8 +273,13 @@ final class SimulatedMultiplexer {
         return !isOver && !isPaused;
     }
 
+    /** Returns whether the process handles inputs at this moment. */
+    boolean isReading() {
+        return isWorking() && !isBeingReplaced;
+    }
+
     /** Returns whether the process has left the marker that keeps a successor from starting (spec 75 §10.2). */
     boolean hasLeftMarker() {
-        return logic.isActive();
+        return logic.isActive() || (guard != null && guard.phase() != GuardStatus.Phase.IDLE);
     }
 }

@@ -5,11 +5,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.quorate.base.RandomSource;
 import org.quorate.ha.HaException;
+import org.quorate.ha.OnIsolation;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.status.ShutdownOrder;
 import org.quorate.ha.store.PveStore;
 
 /**
@@ -25,6 +30,7 @@ public final class SimulatedOperator {
 
     private static final long RETRY_NANOS = 2 * HaSimulation.SECOND;
     private static final int COMMAND_TRIES = 5;
+    private static final int SHUTDOWN_TIMEOUT_SECONDS = 60;
 
     /** A master that dies can lose a command (spec 75 §2.3), so the operator looks whether HA was armed. */
     private static final long LOOK_AGAIN_NANOS = 30 * HaSimulation.SECOND;
@@ -39,6 +45,7 @@ public final class SimulatedOperator {
 
     private final Set<HaMachine> drained = new HashSet<>();
     private final Set<HaMachine> beingConfirmed = new HashSet<>();
+    private String failoverTime = "";
     private boolean isClusterSetUp;
     private boolean wantsDisarmed;
     private boolean hasDisarmed;
@@ -75,6 +82,55 @@ public final class SimulatedOperator {
                 mount.write(service.configurationOn(all.machine(declared.nodeId())), "memory: 512\n");
             }
         }
+        LeaseSetup leases = all.setup().leases();
+        if (leases != null) {
+            writeOptions(mount);
+            if (leases.hasFenceDevices()) {
+                writeFenceDevices(mount);
+            }
+        }
+    }
+
+    private void writeFenceDevices(SimulatedMount mount) {
+        StringBuilder text = new StringBuilder();
+        all.machines().forEach(machine -> text.append("node: " + machine.name() + "\n\tagent fence_ipmilan\n\n"));
+        mount.createDirectory("priv");
+        mount.write(SectionFormat.FENCE_DEVICES.path(), text.toString());
+    }
+
+    private void writeOptions(SimulatedMount mount) {
+        StringBuilder text = new StringBuilder();
+        if (!failoverTime.isEmpty()) {
+            text.append("cluster: options\n\tfailover-time " + failoverTime + "\n\n");
+        }
+        for (ModelService service : all.services()) {
+            if (service.isGuest() && !isolationLine(service).isEmpty()) {
+                text.append("guest: " + service.name() + "\n" + isolationLine(service) + "\n");
+            }
+        }
+        mount.write(SectionFormat.OPTIONS.path(), text.toString());
+    }
+
+    private static String isolationLine(ModelService service) {
+        return service.onIsolation() == OnIsolation.KILL ? "" : "\ton-isolation " + word(service.onIsolation()) + "\n";
+    }
+
+    /** Sets the failover time in seconds, or turns leases off with 0. */
+    public void setFailoverTime(int seconds) {
+        failoverTime = seconds == 0 ? "off" : String.valueOf(seconds);
+        configure(this::writeOptions);
+    }
+
+    /** Orders the nodes that are present to stop their services and to power off. */
+    public void shutDownCluster() {
+        all.threads()
+                .start(() -> keepTrying(COMMAND_TRIES, () -> true, (mount, store) -> {
+                    SortedMap<String, String> boots = new TreeMap<>();
+                    mount.enter(CallKind.CALL).members().stream()
+                            .map(member -> all.machine(member.nodeId()))
+                            .forEach(machine -> boots.put(machine.name(), machine.bootId()));
+                    store.writeShutdownOrder(new ShutdownOrder(mount.wallClock(), SHUTDOWN_TIMEOUT_SECONDS, boots));
+                }));
     }
 
     /** Adds a service to HA, or sets its requested state to {@code started} or {@code ignored}. */
@@ -86,17 +142,18 @@ public final class SimulatedOperator {
     }
 
     private void writeResources() {
+        configure(mount -> {
+            writeSections(mount, true);
+            writeSections(mount, false);
+        });
+    }
+
+    private void configure(Consumer<SimulatedMount> writer) {
         all.threads().start(() -> {
             while (!isClusterSetUp) {
                 all.threads().current().sleep(RETRY_NANOS);
             }
-            keepTrying(
-                    Integer.MAX_VALUE,
-                    () -> true,
-                    (mount, store) -> store.locked(() -> {
-                        writeSections(mount, true);
-                        writeSections(mount, false);
-                    }));
+            keepTrying(Integer.MAX_VALUE, () -> true, (mount, store) -> store.locked(() -> writer.accept(mount)));
         });
     }
 
@@ -119,7 +176,8 @@ public final class SimulatedOperator {
     }
 
     private static String section(ModelService service, boolean isManaged) {
-        return service.id().replace(":", ": ") + "\n\tstate " + (isManaged ? "started" : "ignored") + "\n\n";
+        return service.id().replace(":", ": ") + "\n\tstate " + (isManaged ? "started" : "ignored") + "\n"
+                + (service.isGuest() ? "" : isolationLine(service)) + "\n";
     }
 
     /** Returns whether this machine's tree asks for the service to run. */

@@ -2,14 +2,16 @@ package org.quorate.simulation.ha;
 
 import org.quorate.simulation.SimulatedCluster;
 
-/** A model of {@code /dev/watchdog} under Linux, with a timeout of 10 s (spec 75 §10.2). */
+/** A model of {@code /dev/watchdog} under Linux, whose timeout is 10 s unless a guard sets it (spec 75 §10.2). */
 final class SimulatedWatchdogDevice {
-    private static final long TIMEOUT_NANOS = 10_000_000_000L;
+    static final int USUAL_TIMEOUT_SECONDS = 10;
 
     private final SimulatedCluster cluster;
     private final Runnable reset;
     private boolean isArmed;
-    private boolean isCheckScheduled;
+    private int timeoutSeconds = USUAL_TIMEOUT_SECONDS;
+    private int slowPercent;
+    private long checkNanos = Long.MAX_VALUE;
     private long fedNanos;
     private long lateNanos;
 
@@ -25,6 +27,18 @@ final class SimulatedWatchdogDevice {
         scheduleCheck();
     }
 
+    /** Sets the timeout, and returns whether that is a change. A feed must follow. */
+    boolean setTimeout(int seconds) {
+        boolean changes = seconds != timeoutSeconds;
+        timeoutSeconds = seconds;
+        return changes;
+    }
+
+    /** Makes each timeout last longer. Fencing allows for 10 %. */
+    void beSlowBy(int percent) {
+        slowPercent = percent;
+    }
+
     /** Stops the timer, as the magic close or a loss of power does. */
     void disarm() {
         isArmed = false;
@@ -36,18 +50,26 @@ final class SimulatedWatchdogDevice {
     }
 
     private long deadlineNanos() {
-        return fedNanos + TIMEOUT_NANOS + lateNanos;
+        return fedNanos + timeoutNanos() + lateNanos;
+    }
+
+    private long timeoutNanos() {
+        return timeoutSeconds * HaSimulation.SECOND * (100 + slowPercent) / 100;
     }
 
     private void scheduleCheck() {
-        if (!isCheckScheduled) {
-            isCheckScheduled = true;
-            cluster.schedule(Math.min(deadlineNanos(), cluster.nowNanos() + TIMEOUT_NANOS), this::check);
+        long nanos = Math.min(deadlineNanos(), cluster.nowNanos() + timeoutNanos());
+        if (nanos < checkNanos) {
+            checkNanos = nanos;
+            cluster.schedule(nanos, this::check);
         }
     }
 
     private void check() {
-        isCheckScheduled = false;
+        if (cluster.nowNanos() < checkNanos) {
+            return;
+        }
+        checkNanos = Long.MAX_VALUE;
         if (isArmed && cluster.nowNanos() >= deadlineNanos()) {
             reset.run();
         } else if (isArmed) {

@@ -4,10 +4,19 @@ import org.quorate.simulation.InvariantViolation;
 
 /**
  * No service ever runs on two nodes. {@link ModelService} checks this at every start, and there is no exception: an
- * instance counts from the moment at which its start begins until its stop has ended or its machine has lost power.
+ * instance counts from the moment at which its start begins until its stop has ended or its machine has lost power. A frozen
+ * instance does not run, so a thaw is a start. It must not follow a run of another instance, unless the operator has let the files be
+ * rolled back by setting the expected votes.
  */
 final class SingleInstance {
     private SingleInstance() {}
+
+    static InvariantViolation staleThaw(ModelService service, HaMachine machine, long nowNanos) {
+        return new InvariantViolation(
+                "SingleInstance",
+                "%s thaws on node %d at %d s, although another instance has run since it was frozen"
+                        .formatted(service.id(), machine.nodeId(), nowNanos / HaSimulation.SECOND));
+    }
 
     static InvariantViolation violation(ModelService service, HaMachine first, HaMachine second, long nowNanos) {
         return new InvariantViolation(

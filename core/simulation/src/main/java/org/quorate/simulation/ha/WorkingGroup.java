@@ -20,7 +20,7 @@ record WorkingGroup(List<HaMachine> members) {
 
     private static final long MOST_DELAY_NANOS = 50_000_000;
 
-    static WorkingGroup among(List<HaMachine> machines, SimulatedCluster cluster) {
+    static WorkingGroup among(List<HaMachine> machines, SimulatedCluster cluster, long deviceVotes) {
         List<HaMachine> healthy = machines.stream().filter(HaMachine::isHealthy).toList();
         for (HaMachine first : healthy) {
             List<HaMachine> members = new ArrayList<>();
@@ -29,7 +29,7 @@ record WorkingGroup(List<HaMachine> members) {
                     members.add(other);
                 }
             }
-            if (mayAct(members, machines) && isClosed(members, machines, cluster)) {
+            if (mayAct(members, machines, deviceVotes) && isClosed(members, machines, cluster)) {
                 return new WorkingGroup(members);
             }
         }
@@ -40,8 +40,10 @@ record WorkingGroup(List<HaMachine> members) {
         return members.contains(machine);
     }
 
-    private static boolean mayAct(List<HaMachine> members, List<HaMachine> machines) {
-        int excess = 2 * votes(members) - votes(machines);
+    private static boolean mayAct(List<HaMachine> members, List<HaMachine> machines, long deviceVotes) {
+        long excess = 2L * votes(members)
+                - votes(machines)
+                + (members.stream().allMatch(HaMachine::hasDeviceVote) ? deviceVotes : -deviceVotes);
         // A clean shutdown counts only for a group that has half of the votes.
         Predicate<HaMachine> isOff = excess == 0 ? HaMachine::isKnownToBeOff : HaMachine::isConfirmedOff;
         return excess > 0 || machines.stream().allMatch(each -> members.contains(each) || isOff.test(each));

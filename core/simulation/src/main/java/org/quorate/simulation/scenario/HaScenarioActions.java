@@ -15,6 +15,7 @@ final class HaScenarioActions {
         HA_KILLED("ha", "killed"),
         HA_STARTED("ha", "started"),
         HA_RESTARTED("ha", "restarted"),
+        HA_STOPPED("ha", "stopped"),
         CRM_PAUSED("crm", "paused"),
         CRM_RESUMED("crm", "resumed"),
         LRM_PAUSED("lrm", "paused"),
@@ -23,6 +24,12 @@ final class HaScenarioActions {
         MUX_STARTED("mux", "started"),
         MUX_PAUSED("mux", "paused"),
         MUX_RESUMED("mux", "resumed"),
+        GUARD_UPGRADED("guard", "upgraded"),
+        GUARD_RESTARTED("guard", "restarted"),
+        GUARD_INSTALLED("guard", "installed"),
+        GUARD_REMOVED("guard", "removed"),
+        FENCE_DEVICE_FAILS("fence-device", "fails"),
+        FENCE_DEVICE_WORKS("fence-device", "works"),
         MOUNT_HANGS("mount", "hangs"),
         MOUNT_RESPONDS("mount", "responds"),
         MAINTENANCE_ON("maintenance", "on"),
@@ -48,6 +55,13 @@ final class HaScenarioActions {
                 case HA_KILLED -> machine.killManagers();
                 case HA_STARTED -> machine.startManagers();
                 case HA_RESTARTED -> machine.restartManagers();
+                case HA_STOPPED -> machine.stopManagers();
+                case GUARD_UPGRADED -> machine.upgradeGuard();
+                case GUARD_RESTARTED -> machine.restartWithGuard();
+                case GUARD_INSTALLED -> machine.setGuardInstalled(true);
+                case GUARD_REMOVED -> machine.setGuardInstalled(false);
+                case FENCE_DEVICE_FAILS -> machine.setFenceDeviceBroken(true);
+                case FENCE_DEVICE_WORKS -> machine.setFenceDeviceBroken(false);
                 case CRM_PAUSED -> machine.pause(HaMachine.Daemon.CRM);
                 case CRM_RESUMED -> machine.resume(HaMachine.Daemon.CRM);
                 case LRM_PAUSED -> machine.pause(HaMachine.Daemon.LRM);
@@ -70,6 +84,7 @@ final class HaScenarioActions {
         public boolean isFault() {
             return switch (verb) {
                 case HA_RESTARTED, MAINTENANCE_ON, MAINTENANCE_OFF, CONFIRM_OFF -> false;
+                case HA_STOPPED, GUARD_UPGRADED, GUARD_RESTARTED, GUARD_INSTALLED, GUARD_REMOVED -> false;
                 default -> true;
             };
         }
@@ -118,6 +133,58 @@ final class HaScenarioActions {
         @Override
         public String text() {
             return "watchdog " + nodeId + " late by " + ScenarioValueFormatter.duration(nanos);
+        }
+    }
+
+    record SlowContainment(int nodeId, long nanos) implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.machine(nodeId).slowContainment(nanos);
+        }
+
+        @Override
+        public boolean isFault() {
+            return false;
+        }
+
+        @Override
+        public List<Integer> nodeIds() {
+            return List.of(nodeId);
+        }
+
+        @Override
+        public String text() {
+            return "containment " + nodeId + " takes " + ScenarioValueFormatter.duration(nanos);
+        }
+    }
+
+    /** Sets the failover time, or turns leases off if {@code seconds} is 0. */
+    record FailoverTime(int seconds) implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.operator().setFailoverTime(seconds);
+        }
+
+        @Override
+        public boolean isFault() {
+            return false;
+        }
+
+        @Override
+        public String text() {
+            return "failover-time " + (seconds == 0 ? "off" : String.valueOf(seconds));
+        }
+    }
+
+    record ShutDownCluster() implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.operator().shutDownCluster();
+        }
+
+        @Override
+        public String text() {
+            return "shutdown-cluster";
         }
     }
 

@@ -6,9 +6,12 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaPolicy;
+import org.quorate.ha.OnIsolation;
+import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.simulation.ha.CallKind;
 import org.quorate.simulation.ha.HaMachine;
 import org.quorate.simulation.ha.HaSetup;
+import org.quorate.simulation.ha.LeaseSetup;
 import org.quorate.simulation.ha.SimulatedOperator;
 import org.quorate.simulation.scenario.HaScenarioActions.MachineVerb;
 import org.quorate.simulation.scenario.ScenarioLineReader.NodeNumbers;
@@ -31,7 +34,15 @@ final class HaScenarioSyntax {
             "maintenance",
             "disarm",
             "arm",
-            "confirm-off");
+            "confirm-off",
+            "guard",
+            "containment",
+            "fence-device",
+            "failover-time",
+            "shutdown-cluster");
+
+    private static final List<String> ACTIONS_OF_LEASES =
+            List.of("guard", "containment", "fence-device", "failover-time", "shutdown-cluster");
 
     private static final long SECOND = 1_000_000_000L;
     private static final long LONGEST_STEP_NANOS = 24 * 3600 * SECOND;
@@ -54,7 +65,18 @@ final class HaScenarioSyntax {
             line.expect("wall-clock");
             return setup.withWallClockLocks();
         }
-        return setup.withPolicy(line.choice(HaPolicy.class, "shutdown, locks, or a fencing policy"));
+        LeaseSetup leases = Objects.requireNonNullElse(setup.leases(), LeaseSetup.DEFAULT);
+        if (line.accept("leases")) {
+            return setup.withLeases(leases);
+        }
+        if (line.accept("no-guard")) {
+            return setup.withLeases(leases.withoutGuardOn(line.node(nodes)));
+        }
+        if (line.accept("fence-devices")) {
+            return setup.withLeases(leases.withFenceDevices());
+        }
+        return setup.withPolicy(
+                line.choice(HaPolicy.class, "shutdown, locks, leases, no-guard, fence-devices, or a fencing policy"));
     }
 
     private static HaSetup.Service readService(ScenarioLineReader line, HaSetup setup, NodeNumbers nodes)
@@ -71,7 +93,12 @@ final class HaScenarioSyntax {
         }
         line.expect(id);
         line.expect("on");
-        return new HaSetup.Service(id, line.node(nodes), !line.accept("unmanaged"));
+        int node = line.node(nodes);
+        boolean isManaged = !line.accept("unmanaged");
+        OnIsolation onIsolation = line.accept("on-isolation")
+                ? line.choice(OnIsolation.class, "what the guard does with the service")
+                : OnIsolation.KILL;
+        return new HaSetup.Service(id, node, isManaged, onIsolation);
     }
 
     static String text(HaSetup setup) {
@@ -82,9 +109,18 @@ final class HaScenarioSyntax {
         if (setup.shutdown() != HaSetup.DEFAULT.shutdown()) {
             text.append("ha shutdown " + ScenarioKeywords.of(setup.shutdown()) + "\n");
         }
+        LeaseSetup leases = setup.leases();
+        if (leases != null) {
+            text.append(leases.hasFenceDevices() ? "ha leases\nha fence-devices\n" : "ha leases\n");
+            leases.unguarded().forEach(node -> text.append("ha no-guard " + node + "\n"));
+        }
         for (HaSetup.Service service : setup.services()) {
             text.append("service " + service.id() + " on " + service.nodeId())
-                    .append(service.isManaged() ? "\n" : " unmanaged\n");
+                    .append(service.isManaged() ? "" : " unmanaged")
+                    .append(
+                            service.onIsolation() == OnIsolation.KILL
+                                    ? "\n"
+                                    : " on-isolation " + ScenarioKeywords.of(service.onIsolation()) + "\n");
         }
         return text.toString();
     }
@@ -93,8 +129,25 @@ final class HaScenarioSyntax {
     static ScenarioAction readAction(ScenarioLineReader line, @Nullable HaSetup given, NodeNumbers nodes)
             throws ScenarioSyntaxException {
         HaSetup setup = required(line, given);
+        if (setup.leases() == null && ACTIONS_OF_LEASES.contains(line.peek())) {
+            throw line.error("'" + line.peek() + "' needs guards; add the line 'ha leases' before it");
+        }
         String verb = line.word("an action");
         return switch (verb) {
+            case "shutdown-cluster" -> new HaScenarioActions.ShutDownCluster();
+            case "failover-time" ->
+                new HaScenarioActions.FailoverTime(
+                        line.accept("off")
+                                ? 0
+                                : line.number(
+                                        "off or a number of seconds",
+                                        LeaseTimes.MIN_FAILOVER_SECONDS,
+                                        LeaseTimes.MAX_FAILOVER_SECONDS));
+            case "containment" -> {
+                int node = line.node(nodes);
+                line.expect("takes");
+                yield new HaScenarioActions.SlowContainment(node, line.duration("a time"));
+            }
             case "arm" -> new HaScenarioActions.Arm();
             case "disarm" ->
                 new HaScenarioActions.Disarm(line.choice(SimulatedOperator.DisarmMode.class, "a resource mode"));

@@ -1,8 +1,11 @@
 package org.quorate.simulation.scenario;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.simulation.ha.CallKind;
 import org.quorate.simulation.ha.HaMachine;
@@ -24,6 +27,9 @@ public final class RandomHaScenario {
     /** Long enough for a fault to lead to a takeover while it lasts. */
     private static final int TAKEOVER_MILLIS = 150_000;
 
+    /** The same with leases. The run goes on anyway while a service is owed. */
+    private static final int LEASED_TAKEOVER_MILLIS = 40_000;
+
     private final RandomSource random;
 
     /** Draws what coincides with a fault. It is separate, so that the faults of a seed do not depend on it. */
@@ -33,6 +39,7 @@ public final class RandomHaScenario {
     private final List<HaSetup.Service> services;
     private final List<ScenarioStep> steps = new ArrayList<>();
     private final int drainedNode;
+    private final @Nullable RandomLeaseActions leaseActions;
     private long atMillis;
     private int victim;
 
@@ -42,11 +49,43 @@ public final class RandomHaScenario {
         random = RandomSource.seeded(setup.seed() ^ 0x6861L);
         coincidences = RandomSource.seeded(setup.seed() ^ 0x636fL);
         drainedNode = anyNode();
+        leaseActions = ha.leases() == null ? null : new RandomLeaseActions(setup, ha.leases(), random, this::addAfter);
     }
 
-    /** Generates the scenario of a seed: the cluster, its services, and one or two bursts. */
+    /** Generates the scenario of a seed: the cluster, its services, and one or two bursts. Four of five seeds have guards. */
     public static Scenario of(long seed) {
+        return Math.floorMod(seed, 5) == 0 ? withoutGuards(seed) : withGuards(seed);
+    }
+
+    /** Generates a scenario in which the nodes have only locks. */
+    public static Scenario withoutGuards(long seed) {
         RandomSource random = RandomSource.seeded(seed);
+        ScenarioSetup setup = cluster(seed, random);
+        RandomHaScenario drawn = new RandomHaScenario(
+                setup.nodes() == 2 ? setup.withQuorum("two_node: 1") : setup, requireNonNull(setup.ha()));
+        drawn.atMillis = 10_000 + random.nextInt(60_000);
+        return drawn.withBursts(TAKEOVER_MILLIS, random);
+    }
+
+    private static Scenario withGuards(long seed) {
+        RandomSource random = RandomSource.seeded(seed);
+        ScenarioSetup setup = RandomLeaseActions.addGuards(cluster(seed, random), random);
+        RandomHaScenario drawn = new RandomHaScenario(setup, requireNonNull(setup.ha()));
+        requireNonNull(drawn.leaseActions).addConditions();
+        drawn.atMillis = 10_000 + random.nextInt(35_000);
+        return drawn.withBursts(LEASED_TAKEOVER_MILLIS, random);
+    }
+
+    private Scenario withBursts(int takeoverMillis, RandomSource shape) {
+        addBurst();
+        if (shape.nextInt(2) == 0) {
+            atMillis += shape.nextInt(takeoverMillis);
+            addBurst();
+        }
+        return endAt(atMillis + takeoverMillis, shape.nextInt(3) == 0);
+    }
+
+    private static ScenarioSetup cluster(long seed, RandomSource random) {
         int kind = random.nextInt(20);
         int nodes = kind < 3 ? 2 : kind < 18 ? 3 : kind - 14;
         List<HaSetup.Shutdown> policies = List.of(HaSetup.Shutdown.values());
@@ -56,21 +95,13 @@ public final class RandomHaScenario {
                 .with(new HaSetup.Service("vm:102", 1 + random.nextInt(nodes), random.nextInt(2) == 0))
                 .with(new HaSetup.Service("systemd:web.service", 1 + random.nextInt(nodes), random.nextInt(3) > 0));
         ha = random.nextInt(5) == 0 ? ha.withWallClockLocks() : ha;
-        ScenarioSetup setup = ScenarioSetup.DEFAULT
+        return ScenarioSetup.DEFAULT
                 .withNodes(nodes)
                 // By default the token makes 30 idle rounds after each write, which would be most of the run's cost.
                 .withTotem("seqno_unchanged_const: 1")
                 .withTraffic(TrafficProfile.NONE)
                 .withHa(ha)
                 .withSeed(seed);
-        RandomHaScenario drawn = new RandomHaScenario(nodes == 2 ? setup.withQuorum("two_node: 1") : setup, ha);
-        drawn.atMillis = 10_000 + random.nextInt(60_000);
-        drawn.addBurst();
-        if (random.nextInt(2) == 0) {
-            drawn.atMillis += random.nextInt(TAKEOVER_MILLIS);
-            drawn.addBurst();
-        }
-        return drawn.endAt(drawn.atMillis + TAKEOVER_MILLIS, random.nextInt(3) == 0);
     }
 
     /**
@@ -103,12 +134,17 @@ public final class RandomHaScenario {
     private void addBurst() {
         victim = random.nextInt(2) == 0 ? oneOf(services).nodeId() : anyNode();
         for (int left = 1 + random.nextInt(4); left > 0; left--) {
-            if (left > 1 && random.nextInt(2) == 0) {
+            if (leaseActions != null && random.nextInt(4) == 0) {
+                leaseActions.add(node(), span());
+            } else if (left > 1 && random.nextInt(2) == 0) {
                 addOperatorAction();
             } else {
                 addFault();
             }
-            atMillis += random.nextInt(oneOf(List.of(1_000, 12_000, 25_000, 70_000)));
+            atMillis += random.nextInt(oneOf(
+                    leaseActions == null
+                            ? List.of(1_000, 12_000, 25_000, 70_000)
+                            : List.of(1_000, 8_000, 12_000, 25_000)));
         }
     }
 
@@ -283,7 +319,11 @@ public final class RandomHaScenario {
 
     /** Returns a random duration in ms, on the scale of a round, the watchdog, a lock or a whole failover. */
     private int span() {
-        return 1 + random.nextInt(oneOf(List.of(15_000, 80_000, 160_000, 600_000)));
+        return 1
+                + random.nextInt(oneOf(
+                        leaseActions == null
+                                ? List.of(15_000, 80_000, 160_000, 600_000)
+                                : List.of(8_000, 25_000, 50_000, 120_000)));
     }
 
     private int node() {

@@ -132,6 +132,7 @@ public final class ScenarioRun {
     /** Records that an operator manually sets the expected votes of this node's partition. */
     void onOperator(int nodeId) {
         invariants.onVotesSetByHand(cluster.node(nodeId));
+        ha().ifPresent(HaSimulation::onVotesSetByHand);
     }
 
     RingInstallationTracker installations() {

@@ -154,11 +154,7 @@ public record ScenarioSetup(
 
     /** Returns the HA stack with the services of the nodes above {@code count} moved to that node. */
     private @Nullable HaSetup haOf(int count) {
-        return ha == null
-                ? null
-                : ha.withServices(ha.services().stream()
-                        .map(each -> new HaSetup.Service(each.id(), Math.min(each.nodeId(), count), each.isManaged()))
-                        .toList());
+        return ha == null ? null : ha.onNodesUpTo(count);
     }
 
     /** Returns the setup as lines of a script. */

@@ -150,7 +150,7 @@ final class HaCheckersTest {
     /** Returns the first chosen seed that runs a service twice once it is changed, but without the change. */
     private static Scenario firstCaught(Predicate<String> isChosen, UnaryOperator<Scenario> change) {
         Scenario caught = LongStream.rangeClosed(1, MOST_SEEDS)
-                .mapToObj(RandomHaScenario::of)
+                .mapToObj(RandomHaScenario::withoutGuards)
                 .filter(scenario -> isChosen.test(scenario.text()))
                 .filter(scenario -> "SingleInstance".equals(HaScripts.violated(change.apply(scenario))))
                 .findFirst()

@@ -1,0 +1,31 @@
+package org.quorate.simulation.ha;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The guards of a scenario whose nodes can use leases.
+ *
+ * @param unguarded the nodes that begin with a multiplexer that has no guard
+ * @param hasFenceDevices whether each node has a device that can switch it off
+ */
+public record LeaseSetup(List<Integer> unguarded, boolean hasFenceDevices) {
+    public static final LeaseSetup DEFAULT = new LeaseSetup(List.of(), false);
+
+    public LeaseSetup {
+        unguarded = unguarded.stream().distinct().sorted().toList();
+    }
+
+    public LeaseSetup withoutGuardOn(int nodeId) {
+        return new LeaseSetup(
+                Stream.concat(unguarded.stream(), Stream.of(nodeId)).toList(), hasFenceDevices);
+    }
+
+    public LeaseSetup withFenceDevices() {
+        return new LeaseSetup(unguarded, true);
+    }
+
+    LeaseSetup onNodesUpTo(int count) {
+        return new LeaseSetup(unguarded.stream().filter(id -> id <= count).toList(), hasFenceDevices);
+    }
+}

@@ -1,0 +1,39 @@
+package org.quorate.simulation.ha;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.quorate.ha.config.FenceDevice;
+import org.quorate.ha.spi.Machine;
+
+/** A physical machine as its daemons see it. The fence devices have a network of their own, which never fails. */
+record SimulatedPower(HaSimulation all, HaMachine machine) implements Machine {
+    @Override
+    public String bootId() {
+        return machine.bootId();
+    }
+
+    @Override
+    public String newSecret() {
+        return "%016x%016x"
+                .formatted(machine.random().nextLong(), machine.random().nextLong());
+    }
+
+    /** The agent dies with its own machine. Its target can be started again before the agent has reported. */
+    @Override
+    public Future<Optional<String>> switchOff(FenceDevice device) {
+        CompletableFuture<Optional<String>> outcome = new CompletableFuture<>();
+        HaMachine target = all.machine(device.node());
+        machine.later(machine.between(200, 2_000), () -> {
+            Optional<String> failure =
+                    target.switchOffByDevice() ? Optional.empty() : Optional.of("the device does not answer");
+            machine.later(machine.between(100, 1_000), () -> outcome.complete(failure));
+        });
+        return outcome;
+    }
+
+    @Override
+    public void powerOff() {
+        machine.later(0, () -> machine.shutDown(false));
+    }
+}
