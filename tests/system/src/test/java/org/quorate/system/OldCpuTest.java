@@ -174,6 +174,8 @@ class OldCpuTest extends InteropTest {
         run(machine, "quorate watchdog-mux --help", "Usage");
         machine.output("/usr/lib/quorate/bin/qnetd-first-start && systemctl is-active pve-cluster");
         programsRun.add("qnetd-first-start");
+        machine.output("/usr/lib/quorate/bin/ocf-agent absent stop");
+        programsRun.add("ocf-agent");
         TOOLS.entrySet().parallelStream().forEach(tool -> run(machine, tool.getKey(), tool.getValue()));
     }
 

@@ -131,8 +131,10 @@ public final class HaMain {
         return HaDaemon.of(
                 environment(node, crmLog),
                 environment(node, lrmLog),
-                new NodeResourceDriver(
-                        new SystemdDriver(RUN.resolve("permits")), new GuestDriver(node, files, perl, lrmLog::info)));
+                NodeResourceDriver.of(
+                        new SystemdDriver(RUN.resolve("permits")),
+                        new GuestDriver(node, files, perl, lrmLog::info),
+                        lrmLog::warn));
     }
 
     private HaEnvironment environment(String node, HaLog log) {

@@ -1,49 +1,104 @@
 package org.quorate.ha.daemons;
 
+import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.HealthCheck;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.daemons.address.AddressDriver;
+import org.quorate.ha.daemons.health.HealthChecks;
+import org.quorate.ha.daemons.ocf.OcfDriver;
 import org.quorate.ha.spi.ResourceDriver;
 
-/** Passes each service to the driver of its type. */
-record NodeResourceDriver(ResourceDriver units, ResourceDriver guests) implements ResourceDriver {
+/** Passes each service to the driver of its type, and adds the operator's health check to the driver's own. */
+record NodeResourceDriver(ResourceDriver units, ResourceDriver addresses, ResourceDriver agents, ResourceDriver guests)
+        implements ResourceDriver {
+    /** Returns the drivers of this machine. */
+    static NodeResourceDriver of(ResourceDriver units, ResourceDriver guests, Consumer<String> warnings) {
+        return new NodeResourceDriver(units, new AddressDriver(warnings), new OcfDriver(units, warnings), guests);
+    }
+
     @Override
     public boolean supports(String type) {
-        return units.supports(type) || guests.supports(type);
+        return all().stream().anyMatch(driver -> driver.supports(type));
     }
 
     @Override
     public Set<String> running(Collection<String> sids) {
-        Set<String> running = new TreeSet<>(
-                units.running(sids.stream().filter(ServiceIds::isHostService).toList()));
-        running.addAll(guests.running(
-                sids.stream().filter(sid -> !ServiceIds.isHostService(sid)).toList()));
+        Set<String> running = new TreeSet<>();
+        for (ResourceDriver driver : all()) {
+            Set<String> own = sidsOf(driver, sids);
+            if (!own.isEmpty()) {
+                running.addAll(driver.running(own));
+            }
+        }
         return running;
     }
 
     @Override
     public void start(String sid) {
-        of(sid).start(sid);
+        driverOf(sid).start(sid);
+    }
+
+    @Override
+    public void start(String sid, long token) {
+        driverOf(sid).start(sid, token);
+    }
+
+    @Override
+    public void define(Collection<Resource> resources) {
+        for (ResourceDriver driver : all()) {
+            driver.define(resources.stream()
+                    .filter(each -> driverOf(each.sid()).equals(driver))
+                    .toList());
+        }
+    }
+
+    @Override
+    public Optional<String> check(Resource resource) {
+        HealthCheck check = resource.options().check();
+        Duration timeout = Duration.ofSeconds(resource.options().checkSeconds());
+        return driverOf(resource.sid())
+                .check(resource)
+                .or(() -> check == null ? Optional.empty() : HealthChecks.run(check, timeout));
     }
 
     @Override
     public void stop(String sid, OptionalInt timeoutSeconds) {
-        of(sid).stop(sid, timeoutSeconds);
+        driverOf(sid).stop(sid, timeoutSeconds);
     }
 
     @Override
     public boolean move(String sid, String target, boolean live) {
-        return of(sid).move(sid, target, live);
+        return driverOf(sid).move(sid, target, live);
     }
 
     @Override
     public void block(Set<String> unitSids) {
-        units.block(unitSids);
+        units.block(sidsOf(units, unitSids));
     }
 
-    private ResourceDriver of(String sid) {
-        return ServiceIds.isHostService(sid) ? units : guests;
+    private List<ResourceDriver> all() {
+        return List.of(units, addresses, agents, guests);
+    }
+
+    private Set<String> sidsOf(ResourceDriver driver, Collection<String> sids) {
+        return sids.stream().filter(sid -> driverOf(sid).equals(driver)).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private ResourceDriver driverOf(String sid) {
+        return switch (ServiceIds.type(sid)) {
+            case ServiceIds.UNIT_TYPE -> units;
+            case ServiceIds.ADDRESS_TYPE -> addresses;
+            case ServiceIds.OCF_TYPE -> agents;
+            default -> guests;
+        };
     }
 }

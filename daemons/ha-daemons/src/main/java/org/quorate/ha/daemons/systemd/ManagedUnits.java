@@ -49,11 +49,11 @@ final class ManagedUnits {
     private boolean needsReload;
     private boolean hasReloaded;
 
-    ManagedUnits(Systemctl systemctl, Path unitDirectory, Path permits, Path cgroupRoot) {
+    ManagedUnits(Systemctl systemctl, Path unitDirectory, Path permits, Path tokens, Path cgroupRoot) {
         this.systemctl = systemctl;
         this.unitDirectory = unitDirectory;
         this.cgroupRoot = cgroupRoot;
-        this.blocker = new UnitBlocker(unitDirectory, permits);
+        this.blocker = new UnitBlocker(unitDirectory, permits, tokens);
     }
 
     /** Blocks these units and unblocks all others. Whatever runs keeps running. */
@@ -114,13 +114,13 @@ final class ManagedUnits {
      * Starts a unit and waits for its job. The permit exists only during this call. If it lasted while the unit is
      * assigned here, a socket or a timer could start the unit again after the manager has seen it stopped.
      */
-    void start(String unit) throws IOException {
+    void start(String unit, long token) throws IOException {
         UnitStatus status = accept(unit);
         if (status.activeState().equals("failed")) {
             // The manager counts the restarts itself, so systemd's start limit must not refuse one.
             systemctl.run(Systemctl.ANSWER_TIME, List.of("reset-failed", "--", unit));
         }
-        blocker.permit(unit);
+        blocker.permit(unit, token);
         try {
             systemctl.run(START_TIME, List.of("start", "--", unit));
         } finally {

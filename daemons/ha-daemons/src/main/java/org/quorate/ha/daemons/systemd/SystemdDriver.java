@@ -16,6 +16,9 @@ import org.quorate.host.BlockedUnits;
 
 /** Runs the resources of the type {@code systemd} on this machine. */
 public final class SystemdDriver implements ResourceDriver {
+    /** The fencing tokens outlive the manager, as the units do. */
+    private static final Path TOKENS = Path.of("/run/quorate/ha/tokens");
+
     private final ManagedUnits units;
 
     /**
@@ -24,7 +27,8 @@ public final class SystemdDriver implements ResourceDriver {
      * @param permits a directory that is emptied whenever the manager's process ends
      */
     public SystemdDriver(Path permits) {
-        units = new ManagedUnits(Systemctl.LOCAL, BlockedUnits.UNIT_DIRECTORY, permits, Path.of("/sys/fs/cgroup"));
+        units = new ManagedUnits(
+                Systemctl.LOCAL, BlockedUnits.UNIT_DIRECTORY, permits, TOKENS, Path.of("/sys/fs/cgroup"));
     }
 
     @Override
@@ -45,8 +49,13 @@ public final class SystemdDriver implements ResourceDriver {
 
     @Override
     public void start(String sid) {
+        start(sid, 0);
+    }
+
+    @Override
+    public void start(String sid, long token) {
         try {
-            units.start(ServiceIds.name(sid));
+            units.start(ServiceIds.name(sid), token);
         } catch (IOException e) {
             throw new HaException(String.valueOf(e.getMessage()), e);
         }

@@ -18,10 +18,12 @@ import org.quorate.posix.file.DurableFile;
 final class UnitBlocker {
     private final Path unitDirectory;
     private final Path permits;
+    private final Path tokens;
 
-    UnitBlocker(Path unitDirectory, Path permits) {
+    UnitBlocker(Path unitDirectory, Path permits, Path tokens) {
         this.unitDirectory = unitDirectory;
         this.permits = permits;
+        this.tokens = tokens;
     }
 
     /** Returns whether the unit has a drop-in, and nobody has changed it. */
@@ -43,6 +45,7 @@ final class UnitBlocker {
     void unblock(String unit) throws IOException {
         Path file = BlockedUnits.dropIn(unitDirectory, unit);
         Files.deleteIfExists(file);
+        Files.deleteIfExists(tokenFile(unit));
         Path directory = file.resolveSibling("");
         try (Stream<Path> others = Files.list(directory)) {
             if (others.findAny().isEmpty()) {
@@ -51,13 +54,25 @@ final class UnitBlocker {
         }
     }
 
-    void permit(String unit) throws IOException {
+    /** Lets the unit start with this fencing token, or with none if it is 0. The token stays, for the unit's reload and stop commands. */
+    void permit(String unit, long token) throws IOException {
+        if (token == 0) {
+            Files.deleteIfExists(tokenFile(unit));
+        } else {
+            Files.createDirectories(tokens);
+            Files.writeString(tokenFile(unit), "QUORATE_FENCING_TOKEN=" + token + "\n");
+        }
         Files.createDirectories(permits);
         Files.write(permits.resolve(unit), new byte[0]);
     }
 
     void revoke(String unit) throws IOException {
         Files.deleteIfExists(permits.resolve(unit));
+    }
+
+    /** systemd takes the path for a pattern, in which a backslash is special. No unit has a plus sign in its name. */
+    private Path tokenFile(String unit) {
+        return tokens.resolve(unit.replace('\\', '+'));
     }
 
     private byte[] dropIn(String unit) {
@@ -67,10 +82,12 @@ final class UnitBlocker {
                 [Unit]
                 AssertPathExists=%s
                 Before=quorate-ha-services.target
+                After=watchdog-mux.service
                 [Service]
+                EnvironmentFile=-%s
                 # The manager restarts the unit, and moves it if it keeps failing. systemd's restarts would hide the failures.
                 Restart=no
                 RestartForceExitStatus=
-                """.formatted(permits.resolve(unit)).getBytes(UTF_8);
+                """.formatted(permits.resolve(unit), tokenFile(unit)).getBytes(UTF_8);
     }
 }

@@ -39,7 +39,11 @@ class ManagedUnitsTest {
     void createDriver() throws IOException {
         Files.createFile(Files.createDirectory(root.resolve("cgroup")).resolve("cgroup.controllers"));
         units = new ManagedUnits(
-                this::systemctl, root.resolve("units"), root.resolve("permits"), root.resolve("cgroup"));
+                this::systemctl,
+                root.resolve("units"),
+                root.resolve("permits"),
+                root.resolve("tokens"),
+                root.resolve("cgroup"));
     }
 
     private Optional<String> systemctl(@SuppressWarnings("UnusedVariable") Duration limit, List<String> words)
@@ -89,7 +93,7 @@ class ManagedUnitsTest {
         states.put("former.service", "active");
         assertThat(units.running(List.of("former.service"))).isEmpty();
 
-        new UnitBlocker(root.resolve("units"), root.resolve("permits")).block("former.service");
+        new UnitBlocker(root.resolve("units"), root.resolve("permits"), root.resolve("tokens")).block("former.service");
         assertThat(units.running(List.of("former.service"))).containsExactly("former.service");
         units.stop("former.service", Optional.empty());
         assertThat(units.running(List.of("former.service"))).isEmpty();
@@ -177,13 +181,13 @@ class ManagedUnitsTest {
     @Test
     void thePermitExistsOnlyDuringAStart() throws IOException {
         states.put(WEB, "failed");
-        units.start(WEB);
+        units.start(WEB, 0);
         assertThat(actions()).containsExactly("reset-failed -- web.service", "start -- web.service");
         assertThat(hadPermit).isTrue();
         assertThat(root.resolve("permits")).isEmptyDirectory();
 
         failing = "start";
-        assertThatIOException().isThrownBy(() -> units.start(DB));
+        assertThatIOException().isThrownBy(() -> units.start(DB, 0));
         assertThat(root.resolve("permits")).isEmptyDirectory();
     }
 
@@ -195,7 +199,7 @@ class ManagedUnitsTest {
         units.blockExactly(refused);
         assertThat(units.running(refused)).isEmpty();
         for (String unit : refused) {
-            assertThatIOException().isThrownBy(() -> units.start(unit)).withMessageContaining(unit);
+            assertThatIOException().isThrownBy(() -> units.start(unit, 0)).withMessageContaining(unit);
             assertThatIOException().isThrownBy(() -> units.stop(unit, Optional.empty()));
         }
         assertThat(actions()).isEmpty();

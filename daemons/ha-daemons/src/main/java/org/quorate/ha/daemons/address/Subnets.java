@@ -1,0 +1,51 @@
+package org.quorate.ha.daemons.address;
+
+import java.io.IOException;
+import java.util.List;
+import org.quorate.base.IpAddress;
+import org.quorate.posix.net.InterfaceAddress;
+
+/** Chooses the interface for a floating address that names none. */
+final class Subnets {
+    private Subnets() {}
+
+    /**
+     * Returns the interface with the smallest subnet that contains the address.
+     *
+     * @throws IOException if there is none, or more than one
+     */
+    static String interfaceFor(IpAddress address, List<InterfaceAddress> present) throws IOException {
+        List<InterfaceAddress> matches = present.stream()
+                .filter(each -> !each.isLoopback() && contains(each, address))
+                .toList();
+        int longest =
+                matches.stream().mapToInt(InterfaceAddress::prefixLength).max().orElse(0);
+        List<String> devices = matches.stream()
+                .filter(each -> each.prefixLength() == longest)
+                .map(FloatingAddresses::device)
+                .distinct()
+                .toList();
+        if (devices.size() == 1) {
+            return devices.getFirst();
+        }
+        String problem = devices.isEmpty()
+                ? "no interface of this node is"
+                : "the interfaces " + String.join(", ", devices) + " are all";
+        throw new IOException(problem + " in the subnet of " + address + "; name one with 'ha-manager set ip:" + address
+                + " --interface NAME'");
+    }
+
+    private static boolean contains(InterfaceAddress subnet, IpAddress address) {
+        byte[] own = subnet.address().toBytes();
+        byte[] other = address.toBytes();
+        if (own.length != other.length || subnet.prefixLength() == 0) {
+            return false;
+        }
+        for (int bit = 0; bit < subnet.prefixLength(); bit++) {
+            if (((own[bit / 8] ^ other[bit / 8]) & (0x80 >> (bit % 8))) != 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,40 @@
+package org.quorate.ha.daemons.health;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.ha.HaException;
+import org.quorate.ha.config.HealthCheck;
+
+/** Runs the check that the operator has given a service. */
+public final class HealthChecks {
+    private HealthChecks() {}
+
+    /** Returns why the check has failed, which it also does if it takes longer than the timeout. */
+    public static Optional<String> run(HealthCheck check, Duration timeout) {
+        return switch (check) {
+            case HealthCheck.Command command -> runCommand(command.line(), timeout);
+            case HealthCheck.Tcp tcp -> new SocketCheck(tcp.host(), tcp.port()).run(_ -> {}, timeout);
+            case HealthCheck.Http http -> {
+                HttpGet get = new HttpGet(http.uri());
+                yield new SocketCheck(get.host(), get.port()).run(get::exchange, timeout);
+            }
+        };
+    }
+
+    private static Optional<String> runCommand(String line, Duration timeout) {
+        try {
+            // The line goes through a pipe, because the JVM would encode an argument by its locale.
+            CommandOutcome outcome = CommandOutcome.of(
+                    List.of("/bin/sh", "-c", "exec /bin/sh -c -- \"$(cat)\" </dev/null"),
+                    SurrogateEscape.encode(line),
+                    timeout);
+            return outcome.hasSucceeded() ? Optional.empty() : Optional.of("the command " + outcome.describe());
+        } catch (IOException e) {
+            // That is the manager's trouble, and says nothing about the service.
+            throw new HaException("cannot run a health check - " + e.getMessage(), e);
+        }
+    }
+}

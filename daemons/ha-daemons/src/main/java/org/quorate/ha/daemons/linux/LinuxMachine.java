@@ -1,0 +1,143 @@
+package org.quorate.ha.daemons.linux;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import org.quorate.ha.HaException;
+import org.quorate.ha.config.FenceDevice;
+import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.ha.spi.Machine;
+import org.quorate.host.FenceAgent;
+import org.quorate.host.Subprocess;
+
+/** The machine that the manager runs on. */
+public final class LinuxMachine implements Machine {
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+    /** The package creates this file before it goes back to a manager that knows nothing of leases. */
+    private static final Path WITHOUT_LEASES = Path.of("/run/quorate/ha-without-leases");
+
+    /** What {@code systemd-detect-virt} prints on a physical machine and in a container. It names only the innermost layer. */
+    private static final Set<String> NOT_VIRTUAL = Set.of(
+            "none",
+            "openvz",
+            "lxc",
+            "lxc-libvirt",
+            "systemd-nspawn",
+            "docker",
+            "podman",
+            "rkt",
+            "wsl",
+            "proot",
+            "pouch",
+            "container-other");
+
+    private static final int SECRET_BYTES = 32;
+
+    private final Consumer<String> warnings;
+    private final String bootId;
+    private final boolean isVirtual;
+    private final SharedStorageWatch storage;
+
+    /** Asks the machine for what does not change while the process runs. */
+    public LinuxMachine(Consumer<String> warnings) {
+        this.warnings = warnings;
+        bootId = readBootId(warnings);
+        isVirtual = detectHypervisor(warnings);
+        storage = new SharedStorageWatch(
+                new SharedStorageScan(Path.of("/proc"), new SharedBlockDevices(Path.of("/sys"))), warnings);
+    }
+
+    @Override
+    public String bootId() {
+        return bootId;
+    }
+
+    @Override
+    public boolean isVirtual() {
+        return isVirtual;
+    }
+
+    @Override
+    public boolean isLeavingLeases() {
+        return Files.exists(WITHOUT_LEASES);
+    }
+
+    @Override
+    public String newSecret() {
+        byte[] secret = new byte[SECRET_BYTES];
+        new SecureRandom().nextBytes(secret);
+        return HexFormat.of().formatHex(secret);
+    }
+
+    @Override
+    public SortedMap<String, String> sharedStorageOf(Set<String> sids) {
+        return storage.of(sids);
+    }
+
+    @Override
+    public Future<Optional<String>> switchOff(FenceDevice device) {
+        CompletableFuture<Optional<String>> result = new CompletableFuture<>();
+        Thread.ofPlatform().daemon().name("fence " + device.node()).start(() -> {
+            try {
+                new FenceAgent(FenceAgent.DIRECTORY.resolve(device.agent()), device.parameters()).switchOff();
+                result.complete(Optional.empty());
+            } catch (IOException e) {
+                result.complete(Optional.of(String.valueOf(e.getMessage())));
+            } finally {
+                // The master must get an answer even if this thread dies of an error.
+                if (result.complete(Optional.of("the manager has failed to run the agent; see its log"))) {
+                    warnings.accept("an internal error has ended the call of " + device);
+                }
+            }
+        });
+        return result;
+    }
+
+    @Override
+    public void powerOff() {
+        try {
+            Systemctl.LOCAL.run(Systemctl.ANSWER_TIME, List.of("poweroff", "--no-block"));
+        } catch (IOException e) {
+            throw new HaException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static String readBootId(Consumer<String> warnings) {
+        try {
+            return Files.readString(BOOT_ID).strip();
+        } catch (IOException e) {
+            warnings.accept("this node takes no part in a shutdown of the cluster, because it cannot read " + BOOT_ID
+                    + " - " + e);
+            return "";
+        }
+    }
+
+    /** In doubt the machine is virtual, because that rules out leases, which is the safe side. */
+    private static boolean detectHypervisor(Consumer<String> warnings) {
+        try {
+            Subprocess.ProcessResult result = Subprocess.run(
+                    Subprocess.builder(List.of("systemd-detect-virt")), new byte[0], Systemctl.ANSWER_TIME);
+            String layer = new String(result.output(), UTF_8).strip();
+            if (layer.isEmpty()) {
+                throw new IOException(result.errors());
+            }
+            return !NOT_VIRTUAL.contains(layer);
+        } catch (IOException e) {
+            warnings.accept("assuming that this node is a virtual machine, because systemd-detect-virt has failed - "
+                    + e.getMessage());
+            return true;
+        }
+    }
+}
