@@ -24,9 +24,14 @@ public record ResetReason(boolean isReset, String text) {
      * @param entries the events of that boot; those of one daemon must be in the order in which they were recorded
      */
     public static ResetReason of(List<HaHistoryEntry> entries) {
-        Optional<HaHistoryEntry> stopped = entries.stream()
-                .filter(entry -> entry.kind().equals(HaHistoryEntry.FEEDING_STOPPED))
-                .findFirst();
+        Optional<HaHistoryEntry> stopped = unanswered(entries, HaHistoryEntry.FEEDING_STOPPED);
+        Optional<HaHistoryEntry> lapsed = unanswered(entries, HaHistoryEntry.LEASE_LOST);
+        if (stopped.isPresent() && lapsed.isPresent()) {
+            return new ResetReason(
+                    true,
+                    "The watchdog reset this node. " + quote("the guard", lapsed.get()) + ' '
+                            + quote("the guard", stopped.get()));
+        }
         Optional<String> lostLock = lockStillLost(entries).map(entry -> quote("the LRM", entry));
         if (stopped.isPresent()) {
             return new ResetReason(
@@ -47,6 +52,14 @@ public record ResetReason(boolean isReset, String text) {
                 "This node went down while its watchdog was armed, and no expiry was recorded. A power loss, a kernel crash, and a reset"
                         + " after the multiplexer or the disk had stopped working cannot be told apart."
                         + lostLock.map(sentence -> ' ' + sentence).orElse(""));
+    }
+
+    /** Returns the first entry of this kind that no containment has followed. The guard feeds again if one is verified at the last moment. */
+    private static Optional<HaHistoryEntry> unanswered(List<HaHistoryEntry> entries, String kind) {
+        return entries.reversed().stream()
+                .takeWhile(entry -> !entry.kind().equals(HaHistoryEntry.CONTAINED))
+                .filter(entry -> entry.kind().equals(kind))
+                .reduce((_, earlier) -> earlier);
     }
 
     /** Returns the entry that reports this reason in a later boot. */

@@ -45,9 +45,15 @@ public final class HaDaemon {
         Crm crm = new Crm(ofCrm);
         Lrm lrm = new Lrm(ofLrm, driver, new ThreadWorkers(ofLrm.log()));
         return new HaDaemon(
-                new RoundLoop(new RoundLoop.Daemon(crm::round, crm::hasEnded, crm::isIdle), ofCrm.clock(), ofCrm.log()),
+                new RoundLoop(
+                        new RoundLoop.Daemon(crm::round, crm::hasEnded, crm::isIdle, crm::pollMillis, crm::isRoundDue),
+                        ofCrm.clock(),
+                        ofCrm.log()),
                 crm::requestExit,
-                new RoundLoop(new RoundLoop.Daemon(lrm::round, lrm::hasEnded, lrm::isIdle), ofLrm.clock(), ofLrm.log()),
+                new RoundLoop(
+                        new RoundLoop.Daemon(lrm::round, lrm::hasEnded, lrm::isIdle, lrm::pollMillis, lrm::isRoundDue),
+                        ofLrm.clock(),
+                        ofLrm.log()),
                 lrm::requestExit);
     }
 

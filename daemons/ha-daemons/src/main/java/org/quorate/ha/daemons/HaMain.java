@@ -17,14 +17,18 @@ import org.quorate.ha.HaTimes;
 import org.quorate.ha.daemons.guest.GuestDriver;
 import org.quorate.ha.daemons.guest.ProxmoxPerl;
 import org.quorate.ha.daemons.history.HaHistory;
+import org.quorate.ha.daemons.linux.GuardFrames;
+import org.quorate.ha.daemons.linux.LinuxMachine;
 import org.quorate.ha.daemons.linux.MountedFileSystem;
 import org.quorate.ha.daemons.linux.Pve2StatusService;
 import org.quorate.ha.daemons.linux.PveClusterView;
+import org.quorate.ha.daemons.linux.SocketGuardLink;
 import org.quorate.ha.daemons.linux.SocketWatchdog;
 import org.quorate.ha.daemons.linux.SystemHaClock;
 import org.quorate.ha.daemons.log.DaemonLog;
 import org.quorate.ha.daemons.log.FencingNotifier;
 import org.quorate.ha.daemons.log.JournalWriter;
+import org.quorate.ha.daemons.systemd.GuardJobs;
 import org.quorate.ha.daemons.systemd.SystemTransition;
 import org.quorate.ha.daemons.systemd.Systemctl;
 import org.quorate.ha.daemons.systemd.SystemdDriver;
@@ -34,6 +38,7 @@ import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.HaClock;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaLog;
+import org.quorate.ha.spi.Machine;
 import org.quorate.ha.store.PveLocks;
 import org.quorate.ha.store.PveStore;
 import org.quorate.host.BlockedUnits;
@@ -66,6 +71,7 @@ public final class HaMain {
     private final MountedFileSystem files = new MountedFileSystem(ETC_PVE);
     private final HaClock clock = new SystemHaClock();
 
+    private final Machine machine = new LinuxMachine(line -> journal.log(Level.WARNING, line));
     private volatile boolean isMachineGoingDown;
 
     private HaMain() {}
@@ -147,7 +153,9 @@ public final class HaMain {
                 new SocketWatchdog(WatchdogAvailability.SOCKET),
                 clock,
                 log,
-                RandomSource.seeded(new SecureRandom().nextLong()));
+                RandomSource.seeded(new SecureRandom().nextLong()),
+                new SocketGuardLink(GuardFrames.SOCKET, log::warn),
+                machine);
     }
 
     /** Without quorum the files may be out of date, so the manager stays. */
@@ -198,7 +206,7 @@ public final class HaMain {
             SystemTransition transition = SystemTransition.query(Systemctl.LOCAL);
             isMachineGoingDown = transition != SystemTransition.NONE;
             return switch (transition) {
-                case NONE -> ExitReason.RESTART;
+                case NONE -> GuardJobs.endsGuard(Systemctl.LOCAL) ? ExitReason.RESTART : ExitReason.DETACH;
                 case SHUTDOWN -> ExitReason.SHUTDOWN;
                 case REBOOT -> ExitReason.REBOOT;
             };

@@ -20,8 +20,14 @@ final class RoundLoop {
      * What the CRM and the LRM have in common.
      *
      * @param round runs a round, and returns the milliseconds to wait before the next
+     * @param pollMillis how much of that wait may pass before {@code isRoundDue} is asked
      */
-    record Daemon(LongSupplier round, BooleanSupplier hasEnded, BooleanSupplier isIdle) {}
+    record Daemon(
+            LongSupplier round,
+            BooleanSupplier hasEnded,
+            BooleanSupplier isIdle,
+            LongSupplier pollMillis,
+            BooleanSupplier isRoundDue) {}
 
     private final Daemon daemon;
     private final HaClock clock;
@@ -82,9 +88,20 @@ final class RoundLoop {
             if (idle && !isExiting && mayRetire.getAsBoolean()) {
                 return HaDaemon.Outcome.IDLE;
             }
-            long end = clock.monotonicMillis() + pause;
-            for (long left = pause; left > 0 && !hasNewRequest(); left = end - clock.monotonicMillis()) {
-                clock.sleep(Math.min(left, NAP_MILLIS));
+            await(clock.monotonicMillis() + pause);
+        }
+    }
+
+    private void await(long end) {
+        long polledAt = clock.monotonicMillis();
+        for (long now = polledAt; now < end && !hasNewRequest(); now = clock.monotonicMillis()) {
+            long untilPoll = daemon.pollMillis.getAsLong() - (now - polledAt);
+            if (untilPoll > 0) {
+                clock.sleep(Math.min(Math.min(end - now, untilPoll), NAP_MILLIS));
+            } else if (daemon.isRoundDue.getAsBoolean()) {
+                return;
+            } else {
+                polledAt = now;
             }
         }
     }

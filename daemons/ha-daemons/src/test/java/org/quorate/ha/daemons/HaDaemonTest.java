@@ -35,7 +35,10 @@ class HaDaemonTest {
 
         RoundLoop loop() {
             return new RoundLoop(
-                    new RoundLoop.Daemon(this::round, () -> roundsLeft == 0, () -> isIdle), new SystemHaClock(), this);
+                    new RoundLoop.Daemon(
+                            this::round, () -> roundsLeft == 0, () -> isIdle, () -> Long.MAX_VALUE, () -> false),
+                    new SystemHaClock(),
+                    this);
         }
 
         long round() {

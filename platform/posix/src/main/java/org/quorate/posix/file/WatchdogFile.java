@@ -68,6 +68,15 @@ public final class WatchdogFile {
         return new WatchdogFile(fd);
     }
 
+    /** Returns the device that the previous program of this process had open. Unlike opening it, this does not restart the timer. */
+    public static WatchdogFile inherit(int fd) {
+        return new WatchdogFile(fd);
+    }
+
+    public int fd() {
+        return fd;
+    }
+
     public Driver driver() throws PosixException {
         control("WDIOC_GETSUPPORT", WDIOC_GETSUPPORT);
         return new Driver(

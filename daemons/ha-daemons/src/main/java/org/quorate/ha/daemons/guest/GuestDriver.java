@@ -1,7 +1,6 @@
 package org.quorate.ha.daemons.guest;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -31,7 +30,7 @@ public final class GuestDriver implements ResourceDriver {
      * @param log receives the progress of the guests' tasks
      */
     public GuestDriver(String node, ClusterFileSystem files, ProxmoxPerl perl, Consumer<String> log) {
-        this(node, files, perl, new GuestProcesses(Path.of("/proc"), Path.of("/run/qemu-server")), log);
+        this(node, files, perl, GuestProcesses.LOCAL, log);
     }
 
     GuestDriver(

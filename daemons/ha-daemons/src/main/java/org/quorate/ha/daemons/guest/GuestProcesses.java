@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds the guests that have a process on this node, without starting Perl (spec 75 §11.2). */
-final class GuestProcesses {
+public final class GuestProcesses {
+    /** The guests of this machine. */
+    public static final GuestProcesses LOCAL = new GuestProcesses(Path.of("/proc"), Path.of("/run/qemu-server"));
+
     private static final Pattern CONTAINER_SOCKET =
             Pattern.compile(" @/var/lib/lxc/(\\d+)/command@*$", Pattern.MULTILINE);
 
@@ -26,7 +29,7 @@ final class GuestProcesses {
     }
 
     /** Returns whether the VM's pid file names a process that has this file as its own pid file. */
-    boolean hasQemu(String id) throws IOException {
+    public boolean hasQemu(String id) throws IOException {
         Path pidFile = pidFiles.resolve(id + ".pid");
         String pid = readIfPresent(pidFile).strip();
         if (!pid.matches("[1-9][0-9]{0,9}")) {
@@ -49,7 +52,7 @@ final class GuestProcesses {
     }
 
     /** Returns the ids of all running containers. */
-    Set<String> containers() throws IOException {
+    public Set<String> containers() throws IOException {
         return CONTAINER_SOCKET
                 .matcher(Files.readString(proc.resolve("net/unix"), ISO_8859_1))
                 .results()

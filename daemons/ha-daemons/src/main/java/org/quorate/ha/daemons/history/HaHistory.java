@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import org.quorate.base.log.Level;
 import org.quorate.ha.history.HaHistoryEntry;
 import org.quorate.ha.history.ResetReason;
+import org.quorate.ha.lease.Guard;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.host.HaAutostart;
@@ -145,6 +146,18 @@ public final class HaHistory implements AutoCloseable {
     /** Notes that the multiplexer will let the device expire, with the line that it logs about that. */
     public void feedingStopped(String why) {
         add(HaHistoryEntry.MULTIPLEXER, "", HaHistoryEntry.FEEDING_STOPPED, HaHistoryEntry.ERROR, why);
+    }
+
+    /** Notes what the guard has done about its lease. */
+    public void guardEvent(Guard.Event event, String text) {
+        switch (event) {
+            case LEASE_LOST ->
+                add(HaHistoryEntry.MULTIPLEXER, "", HaHistoryEntry.LEASE_LOST, HaHistoryEntry.ERROR, text);
+            case CONTAINED ->
+                add(HaHistoryEntry.MULTIPLEXER, "", HaHistoryEntry.CONTAINED, HaHistoryEntry.WARNING, text);
+            case RESUMED -> add(HaHistoryEntry.MULTIPLEXER, "", HaHistoryEntry.RESUMED, HaHistoryEntry.INFO, text);
+            case FEEDING_STOPPED -> feedingStopped(text);
+        }
     }
 
     private void add(String source, String sid, String kind, String level, String text) {

@@ -1,20 +1,28 @@
 package org.quorate.ha.daemons.linux;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.client.VoteInfo;
 import org.quorate.config.file.ConfDocument;
 import org.quorate.config.file.ConfSyntaxException;
 import org.quorate.ha.HaException;
+import org.quorate.ha.lease.Roster;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.QuorumRelaxation;
 
 /** The votes as they are configured. Unlike votequorum's own numbers, no command changes these at run time. */
 final class ConfiguredVotes {
+    private static final int MAX_LINKS = 8;
     private static final String NODE = "nodelist.node.";
 
     private final Map<String, String> keys;
@@ -74,18 +82,56 @@ final class ConfiguredVotes {
             configured += votes;
             present += members.contains((int) number(node + "nodeid", 0)) ? votes : 0;
         }
-        if (keys.containsKey("quorum.device.model")) {
-            boolean isLastManStanding = "lms".equals(keys.get("quorum.device.net.algorithm"));
-            long usual = Math.max(reported.deviceVotes(), isLastManStanding ? nodes.size() - 1 : 1);
-            long votes = number("quorum.device.votes", usual);
-            configured += votes;
-            present += reported.flags().contains(VoteInfo.Flag.DEVICE_CAST_VOTE) ? votes : 0;
-        }
+        long device = deviceVotes(reported.deviceVotes());
+        long cast = reported.flags().contains(VoteInfo.Flag.DEVICE_CAST_VOTE) ? device : 0;
+        configured += device;
+        present += cast;
         // Raising a member's votes at run time lowers the quorum just as 'pvecm expected' does.
         long surplus = Math.max(0, reported.totalVotes() - present);
         boolean isLowered = 2 * (reported.quorum() - surplus) <= configured;
         return new VoteStatus(
-                configured, Math.min(present, reported.totalVotes()), relaxation(reported.flags(), isLowered));
+                configured, Math.min(present, reported.totalVotes()), relaxation(reported.flags(), isLowered), cast);
+    }
+
+    private long deviceVotes(long reported) {
+        boolean isLastManStanding = "lms".equals(keys.get("quorum.device.net.algorithm"));
+        long usual = Math.max(reported, isLastManStanding ? nodePrefixes().size() - 1 : 1);
+        return keys.containsKey("quorum.device.model") ? number("quorum.device.votes", usual) : 0;
+    }
+
+    /**
+     * Returns the nodes for the guards, or nothing if a minority or a half is meant to take over, which leases would prevent.
+     *
+     * @param resolver returns the numeric addresses of a link's name or address
+     */
+    Optional<Roster> roster(Function<String, List<String>> resolver) {
+        List<String> nodes = nodePrefixes();
+        if (nodes.isEmpty()) {
+            throw new HaException("corosync.conf lists no node with a nodeid");
+        }
+        boolean isRelaxed = Stream.of("last_man_standing", "allow_downscale", "auto_tie_breaker")
+                .anyMatch(option -> number("quorum." + option, 0) != 0);
+        if (isRelaxed || nodes.size() > Roster.MAX_MEMBERS || (number("quorum.two_node", 0) != 0 && nodes.size() > 2)) {
+            return Optional.empty();
+        }
+        List<Roster.Member> members = new ArrayList<>();
+        for (String node : nodes) {
+            List<String> addresses = IntStream.range(0, MAX_LINKS)
+                    .mapToObj(link -> keys.get(node + "ring" + link + "_addr"))
+                    .filter(Objects::nonNull)
+                    .flatMap(link -> resolver.apply(link).stream())
+                    .distinct()
+                    .toList();
+            members.add(new Roster.Member(
+                    (int) number(node + "nodeid", 0),
+                    keys.getOrDefault(node + "name", ""),
+                    number(node + "quorum_votes", 1),
+                    addresses));
+        }
+        long device = deviceVotes(0);
+        // qnetd gives up a silent node after 1.2 times the device's timeout.
+        return Optional.of(
+                new Roster(members, device, device == 0 ? 0 : number("quorum.device.timeout", 10_000) * 6 / 5));
     }
 
     /** Returns whether the node list has all of these ids. */

@@ -10,11 +10,13 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
+import org.quorate.ha.lease.Roster;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.posix.net.NameResolver;
 
 /** The cluster as the generated files of pmxcfs and votequorum show it. It needs nothing that only Quorate's daemons offer. */
 public final class PveClusterView implements ClusterView {
@@ -25,6 +27,7 @@ public final class PveClusterView implements ClusterView {
     private final BooleanSupplier quorate;
     private final @Nullable Path clientSockets;
     private final StatusService status;
+    private final ConfiguredRoster roster = new ConfiguredRoster(name -> NameResolver.resolve(name));
 
     // The LRM's workers read these too.
     private volatile SortedMap<String, Boolean> members = Collections.emptySortedMap();
@@ -121,6 +124,11 @@ public final class PveClusterView implements ClusterView {
             return new VoteStatus(1, 1, QuorumRelaxation.NONE);
         }
         return VoteQuery.run(clientSockets, files.read(COROSYNC_CONF));
+    }
+
+    @Override
+    public Optional<Roster> roster() {
+        return files.read(COROSYNC_CONF).flatMap(roster::of);
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.quorate.base.log.Level;
 import org.quorate.ha.HaTimes;
+import org.quorate.ha.lease.WatchdogTimeouts;
 import org.quorate.ha.watchdog.WatchdogMultiplexer;
 import org.quorate.host.Subprocess;
 import org.quorate.host.WatchdogAvailability;
@@ -24,14 +25,25 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
     /** With less, feeding once a second leaves no margin for a busy machine. */
     private static final int MIN_TIMEOUT_SECONDS = 5;
 
+    /** The timeout of the shortest failover time. */
+    private static final int MIN_LEASE_TIMEOUT_SECONDS = 2;
+
     private static final String OTHER_DRIVER =
             "; unload this driver so that softdog is used, or name another as WATCHDOG_MODULE in "
                     + WatchdogAvailability.DEFAULTS;
 
     private final WatchdogFile file;
 
-    private LinuxWatchdogDevice(WatchdogFile file) {
+    private WatchdogTimeouts timeouts;
+
+    private LinuxWatchdogDevice(WatchdogFile file, WatchdogTimeouts timeouts) {
         this.file = file;
+        this.timeouts = timeouts;
+    }
+
+    /** Takes over the device that the previous guard had open. */
+    static WatchdogDevice inherit(int fd, WatchdogTimeouts timeouts) {
+        return new LinuxWatchdogDevice(WatchdogFile.inherit(fd), timeouts);
     }
 
     /**
@@ -55,13 +67,29 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
             throw new IOException("watchdog open: " + e.errnoText() + advice, e);
         }
         try {
-            setTimeout(file);
+            int most = setTimeout(file);
             checkDriver(file, log);
+            int least = most;
+            while (least > MIN_LEASE_TIMEOUT_SECONDS && takes(file, least - 1)) {
+                least--;
+            }
+            if (least != most) {
+                log.log(Level.INFO, "the watchdog takes timeouts from " + least + " to " + most + " s");
+            }
+            return new LinuxWatchdogDevice(file, new WatchdogTimeouts(least, most, setTimeout(file)));
         } catch (IOException unsuitable) {
             file.disarmAndClose();
             throw unsuitable;
         }
-        return new LinuxWatchdogDevice(file);
+    }
+
+    private static boolean takes(WatchdogFile file, int seconds) {
+        try {
+            file.setTimeoutSeconds(seconds);
+            return file.timeoutSeconds() == seconds;
+        } catch (PosixException refused) {
+            return false;
+        }
     }
 
     private static void loadDriver(WatchdogMultiplexer.Listener log) throws IOException {
@@ -84,7 +112,7 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
         }
     }
 
-    private static void setTimeout(WatchdogFile file) throws IOException {
+    private static int setTimeout(WatchdogFile file) throws IOException {
         int taken;
         try {
             file.setTimeoutSeconds(TIMEOUT_SECONDS);
@@ -96,6 +124,7 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
             throw new IOException("watchdog set timeout: the device has taken " + taken + " s, but fencing needs "
                     + MIN_TIMEOUT_SECONDS + " to " + TIMEOUT_SECONDS + " s" + OTHER_DRIVER);
         }
+        return taken;
     }
 
     private static void checkDriver(WatchdogFile file, WatchdogMultiplexer.Listener log) throws IOException {
@@ -113,8 +142,25 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
     }
 
     @Override
-    public void feed() throws PosixException {
-        file.keepAlive();
+    public WatchdogTimeouts timeouts() {
+        return timeouts;
+    }
+
+    @Override
+    public void feed(int timeoutSeconds) throws PosixException {
+        if (timeoutSeconds == timeouts.present()) {
+            file.keepAlive();
+            return;
+        }
+        // Linux restarts the timer with each new timeout.
+        timeouts = timeouts.withPresent(Math.max(timeoutSeconds, timeouts.present()));
+        file.setTimeoutSeconds(timeoutSeconds);
+        timeouts = timeouts.withPresent(file.timeoutSeconds());
+    }
+
+    @Override
+    public int descriptor() {
+        return file.fd();
     }
 
     @Override

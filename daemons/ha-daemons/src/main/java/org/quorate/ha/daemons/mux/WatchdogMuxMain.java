@@ -8,38 +8,60 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.quorate.base.log.Level;
 import org.quorate.ha.daemons.history.HaHistory;
+import org.quorate.ha.daemons.linux.GuardFrames;
 import org.quorate.ha.daemons.linux.SystemHaClock;
 import org.quorate.ha.daemons.log.JournalWriter;
+import org.quorate.ha.lease.Guard;
+import org.quorate.ha.lease.GuardHandover;
+import org.quorate.ha.watchdog.WatchdogMultiplexer;
 import org.quorate.host.Subprocess;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.event.Epoll;
+import org.quorate.posix.event.EventFd;
 import org.quorate.posix.event.ProcessSignal;
 import org.quorate.posix.event.SignalReceiver;
 import org.quorate.posix.local.SystemdNotify;
 import org.quorate.posix.process.CpuScheduling;
+import org.quorate.posix.process.InheritedDescriptors;
 import org.quorate.posix.process.MemoryLock;
+import org.quorate.posix.process.ProcessExec;
+import org.quorate.posix.process.RawClock;
 import org.quorate.posix.process.UnixAccounts;
 
-/** The process {@code quorate watchdog-mux}. However it ends, the device stays armed unless all clients have left cleanly. */
+/**
+ * The process {@code quorate watchdog-mux}, which is the node's guard. However it ends, the device stays armed unless all clients have
+ * left cleanly and no service runs under a lease.
+ */
 public final class WatchdogMuxMain {
     /** The text of {@code --help}. */
     public static final String USAGE = """
             Usage: quorate watchdog-mux
-            The process of watchdog-mux.service: feeds /dev/watchdog as long as the HA manager is healthy. It has no options.
-            If there is no device, it loads the kernel module that the variable WATCHDOG_MODULE names, or softdog.
+
+            The process of watchdog-mux.service, which is the guard of the HA manager: it exchanges leases with the other nodes,
+            contains the services if its own lease runs out, and feeds /dev/watchdog. It has no options. If there is no device, it
+            loads the kernel module that the variable WATCHDOG_MODULE names, or softdog. SIGHUP upgrades it in place.
             """;
 
-    private final JournalWriter journal = new JournalWriter(System.out, WatchdogMuxMain::syncBeforeReset);
+    /** The successor of an upgrade gets this option, with the descriptor of the device or -1. */
+    private static final String RESUME = "--resume=";
 
+    private static final Duration RETIRE_TIME = Duration.ofSeconds(60);
+
+    private final JournalWriter journal = new JournalWriter(System.out, WatchdogMuxMain::syncBeforeReset);
     private final HaHistory history =
             HaHistory.start(HaHistory.DIRECTORY, HaHistory.Writer.MULTIPLEXER, line -> journal.log(Level.NOTICE, line));
 
     private WatchdogMuxMain() {}
 
     public static void main(String[] arguments) {
-        if (arguments.length > 0) {
+        boolean resumes = arguments.length == 1 && arguments[0].matches(RESUME + "-?[0-9]{1,6}");
+        if (arguments.length > 0 && !resumes) {
             boolean isHelp = List.of("-h", "--help").contains(arguments[0]);
             (isHelp ? System.out : System.err).print(USAGE);
             System.exit(isHelp ? 0 : 64);
@@ -48,14 +70,17 @@ public final class WatchdogMuxMain {
             System.err.println("please run as root");
             System.exit(1);
         }
-        Runtime.getRuntime().halt(new WatchdogMuxMain().run() ? 0 : 1);
+        OptionalInt inherited = resumes
+                ? OptionalInt.of(Integer.parseInt(arguments[0].substring(RESUME.length())))
+                : OptionalInt.empty();
+        Runtime.getRuntime().halt(new WatchdogMuxMain().run(inherited) ? 0 : 1);
     }
 
-    private boolean run() {
+    private boolean run(OptionalInt inherited) {
         try (journal;
                 history) {
             try {
-                return serve();
+                return start(inherited);
             } catch (IOException e) {
                 journal.log(Level.ERROR, String.valueOf(e.getMessage()));
                 return false;
@@ -63,44 +88,133 @@ public final class WatchdogMuxMain {
         }
     }
 
-    private boolean serve() throws IOException {
-        if (Files.exists(ACTIVE_MARKER)) {
+    private boolean start(OptionalInt inherited) throws IOException {
+        GuardFiles files = GuardFiles.create(GuardFrames.DIRECTORY);
+        if (Files.exists(ACTIVE_MARKER) || (inherited.isEmpty() && files.isLeased())) {
             throw new IOException("watchdog active - unable to restart watchdog-mux");
         }
         // The handlers come first, so that no signal ends the process between arming and serving.
         try (SignalReceiver signals = new SignalReceiver(
                         EnumSet.of(ProcessSignal.TERMINATE, ProcessSignal.INTERRUPT, ProcessSignal.HANGUP));
-                WatchdogMuxServer server = listen(LinuxWatchdogDevice.arm(journal::log))) {
-            history.armed();
-            server.wakeOn(signals.fd());
-            protectFromLoad();
-            SystemdNotify.fromEnvironment().ready();
-            while (true) {
-                server.serve();
-                server.await();
-                Set<ProcessSignal> received = signals.drain();
-                if (received.remove(ProcessSignal.HANGUP)) {
-                    journal.log(Level.INFO, "got SIGHUP - ignored");
+                Epoll epoll = new Epoll(WatchdogMultiplexer.MAX_CLIENTS + 3);
+                WatchdogMuxServer clients = new WatchdogMuxServer(
+                        SOCKET, ACTIVE_MARKER, epoll, new SystemHaClock()::monotonicMillis, this::report)) {
+            Optional<GuardHandover> handover =
+                    inherited.isPresent() ? Optional.of(files.takeHandover()) : Optional.empty();
+            WatchdogDevice device = handover.isEmpty()
+                    ? arm()
+                    : inherited.getAsInt() < 0
+                            ? WatchdogDevice.NONE
+                            : LinuxWatchdogDevice.inherit(
+                                    inherited.getAsInt(), handover.get().timeouts());
+            // Threads of this process signal it until the process ends, so it is never closed.
+            EventFd wake = new EventFd();
+            GuardLoop guard = new GuardLoop(new GuardLoop.Surroundings(
+                    device, files, new RawClock()::millis, wake::signal, clients::mayFeed, journal::log, this::record));
+            try {
+                if (device.descriptor() >= 0) {
+                    clients.listen();
+                    history.armed();
                 }
-                if (!received.isEmpty()) {
-                    journal.log(Level.INFO, "got terminate request");
-                    boolean isDisarmed = server.stop();
-                    if (isDisarmed) {
-                        history.released();
-                    }
-                    return isDisarmed;
+                epoll.add(signals.fd(), Epoll.IN, signals.fd());
+                epoll.add(wake.fd(), Epoll.IN, wake.fd());
+                protectFromLoad();
+                guard.resume(handover);
+                GuardControlServer.start(GuardFrames.SOCKET, guard::ask, line -> journal.log(Level.NOTICE, line));
+            } catch (IOException e) {
+                if (!files.isLeased()) {
+                    device.disarm();
                 }
+                throw new IOException("cannot start: " + e, e);
             }
+            SystemdNotify.fromEnvironment().ready();
+            return serve(signals, epoll, wake, clients, guard, device);
         }
     }
 
-    private WatchdogMuxServer listen(WatchdogDevice device) throws IOException {
+    /** Without a device the guard still grants leases, and a node with a fence device can run services. */
+    private WatchdogDevice arm() {
         try {
-            return new WatchdogMuxServer(
-                    SOCKET, ACTIVE_MARKER, device, new SystemHaClock()::monotonicMillis, this::report);
+            return LinuxWatchdogDevice.arm(journal::log);
         } catch (IOException e) {
-            device.disarm();
-            throw new IOException("cannot listen on " + SOCKET + ": " + e.getMessage(), e);
+            journal.log(Level.ERROR, e.getMessage() + "; going on without a watchdog");
+            return WatchdogDevice.NONE;
+        }
+    }
+
+    private boolean serve(
+            SignalReceiver signals,
+            Epoll epoll,
+            EventFd wake,
+            WatchdogMuxServer clients,
+            GuardLoop guard,
+            WatchdogDevice device)
+            throws IOException {
+        boolean upgrades = false;
+        boolean stops = false;
+        long stopBegan = 0;
+        while (true) {
+            wake.drain();
+            clients.serve();
+            long pause = guard.step();
+            Set<ProcessSignal> received = signals.drain();
+            if (received.remove(ProcessSignal.HANGUP)) {
+                journal.log(Level.INFO, "got SIGHUP - upgrading in place once no client is connected");
+                upgrades = true;
+            }
+            if (!received.isEmpty() && !stops) {
+                journal.log(Level.INFO, "got terminate request");
+                stops = true;
+                stopBegan = System.nanoTime();
+            }
+            if (stops) {
+                boolean isRetired = guard.retire();
+                if (isRetired || System.nanoTime() - stopBegan > RETIRE_TIME.toNanos()) {
+                    return stop(clients, device, isRetired);
+                }
+            } else if (upgrades && !clients.isActive()) {
+                upgrades = !triesUpgrade(clients, guard, device);
+            }
+            epoll.await(TimeUnit.MILLISECONDS.toNanos(pause));
+        }
+    }
+
+    private boolean stop(WatchdogMuxServer clients, WatchdogDevice device, boolean isRetired) throws IOException {
+        Files.deleteIfExists(GuardFrames.SOCKET);
+        if (!clients.stopListening() || !isRetired) {
+            report(
+                    Level.ERROR,
+                    isRetired ? "exit watchdog-mux with active connections" : "exit watchdog-mux with services left");
+            return false;
+        }
+        device.disarm();
+        if (device.descriptor() >= 0) {
+            history.released();
+        }
+        journal.log(Level.INFO, "clean exit");
+        return true;
+    }
+
+    /** Replaces this process, which keeps the device open. Returns false if it is too early, and true if it has failed. */
+    private boolean triesUpgrade(WatchdogMuxServer clients, GuardLoop guard, WatchdogDevice device) throws IOException {
+        try {
+            if (!guard.handOver()) {
+                return false;
+            }
+            if (clients.stopListening()) {
+                InheritedDescriptors.keepOnly(device.descriptor());
+                throw ProcessExec.exec(List.of(
+                        System.getProperty("org.quorate.launcher"), "watchdog-mux", RESUME + device.descriptor()));
+            }
+            clients.listen();
+            return false;
+        } catch (IOException e) {
+            journal.log(Level.NOTICE, "the upgrade has failed, so this process goes on: " + e.getMessage());
+            guard.cancelHandover();
+            if (device.descriptor() >= 0) {
+                clients.listen();
+            }
+            return true;
         }
     }
 
@@ -109,6 +223,11 @@ public final class WatchdogMuxMain {
         if (level == Level.ERROR) {
             history.feedingStopped(line);
         }
+    }
+
+    private void record(Guard.Event event, String text) {
+        journal.log(event == Guard.Event.FEEDING_STOPPED ? Level.WARNING : Level.NOTICE, text);
+        history.guardEvent(event, text);
     }
 
     /** Fencing is safe without either measure. They only prevent needless resets of a busy machine. */

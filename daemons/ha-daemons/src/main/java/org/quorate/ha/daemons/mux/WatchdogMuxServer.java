@@ -7,8 +7,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.ha.watchdog.WatchdogMultiplexer;
 import org.quorate.posix.Errno;
@@ -17,87 +17,68 @@ import org.quorate.posix.local.UnixAddress;
 import org.quorate.posix.local.UnixListener;
 import org.quorate.posix.local.UnixSocket;
 
-/** Serves the multiplexer's socket, and feeds the device once a second (spec 75 §10.2). One thread uses it. */
+/** Serves the socket of the daemons that rely on locks, Quorate's or Proxmox's (spec 75 §10.2). One thread uses it. */
 final class WatchdogMuxServer implements AutoCloseable {
-    private static final long FEED_MILLIS = 1000;
     private static final int BACKLOG = 32;
 
     private final Path socket;
     private final Path marker;
-    private final WatchdogDevice device;
+    private final Epoll epoll;
     private final LongSupplier clock;
     private final WatchdogMultiplexer.Listener log;
     private final WatchdogMultiplexer multiplexer;
-    private final Epoll epoll;
-    private final UnixListener listener;
     private final Map<Integer, UnixSocket> clients = new HashMap<>();
     private final byte[] buffer = new byte[4096];
-    private long nextFeed;
+    private @Nullable UnixListener listener;
     private boolean isActive;
 
     /**
-     * Listens on the socket. The device is armed before that, because a client takes its connection as proof that the
-     * node is guarded.
+     * Creates a server that does not listen yet.
      *
+     * @param epoll becomes ready whenever there is something to {@link #serve}
      * @param clock the milliseconds of CLOCK_MONOTONIC
      */
-    WatchdogMuxServer(
-            Path socket, Path marker, WatchdogDevice device, LongSupplier clock, WatchdogMultiplexer.Listener log)
-            throws IOException {
+    WatchdogMuxServer(Path socket, Path marker, Epoll epoll, LongSupplier clock, WatchdogMultiplexer.Listener log) {
         this.socket = socket;
         this.marker = marker;
-        this.device = device;
+        this.epoll = epoll;
         this.clock = clock;
         this.log = log;
         multiplexer = new WatchdogMultiplexer(log);
-        nextFeed = clock.getAsLong();
-        epoll = new Epoll(WatchdogMultiplexer.MAX_CLIENTS + 2);
+    }
+
+    /** Listens on the socket. The device must be armed, because a client takes its connection as proof that the node is guarded. */
+    void listen() throws IOException {
+        if (listener != null) {
+            return;
+        }
         Files.deleteIfExists(socket);
         listener = UnixListener.listen(UnixAddress.ofPath(socket.toString()), UnixSocket.Type.STREAM, BACKLOG, false);
+        epoll.add(listener.fd(), Epoll.IN, listener.fd());
         // Whoever can connect can reset the machine.
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-------"));
-        wakeOn(listener.fd());
     }
 
-    /** Makes {@link #await} return whenever this descriptor is readable. */
-    void wakeOn(int fd) throws IOException {
-        epoll.add(fd, Epoll.IN, fd);
+    /** Returns whether no client has expired or died. */
+    boolean mayFeed() {
+        return multiplexer.mayFeed(clock.getAsLong());
     }
 
-    /** Waits until there is something to {@link #serve}, which is within a second. */
-    void await() throws IOException {
-        epoll.await(TimeUnit.MILLISECONDS.toNanos(Math.max(0, nextFeed - clock.getAsLong())));
+    /** Returns whether a client is connected, or has expired. */
+    boolean isActive() {
+        return multiplexer.isActive();
     }
 
-    /** Handles what the clients have sent, and feeds the device if that is due. No client can make this take long. */
+    /** Handles what the clients have sent. No client can make this take long. */
     void serve() throws IOException {
-        serveClients();
-        long now = clock.getAsLong();
-        if (now >= nextFeed) {
-            nextFeed = now + FEED_MILLIS;
-            if (multiplexer.mayFeed(now)) {
-                feed();
-            }
-        }
-    }
-
-    private void feed() {
-        try {
-            device.feed();
-        } catch (IOException e) {
-            log.log(Level.WARNING, "watchdog update failed: " + e.getMessage());
-        }
-    }
-
-    private void serveClients() throws IOException {
-        for (int i = 0; i <= BACKLOG; i++) {
+        for (int i = 0; i <= BACKLOG && listener != null; i++) {
             UnixSocket client = listener.accept();
             if (client == null) {
                 break;
             }
             if (multiplexer.connect(client.fd(), client.peerCredentials().pid(), clock.getAsLong())) {
                 clients.put(client.fd(), client);
-                wakeOn(client.fd());
+                epoll.add(client.fd(), Epoll.IN, client.fd());
                 updateMarker();
             } else {
                 client.close();
@@ -143,29 +124,26 @@ final class WatchdogMuxServer implements AutoCloseable {
         }
     }
 
-    /**
-     * Takes no more clients, and disarms the device unless one is still connected or has expired.
-     *
-     * @return whether the device is disarmed
-     */
-    boolean stop() throws IOException {
-        // A client that has connected but was not accepted yet already counts on the watchdog.
-        Files.deleteIfExists(socket);
-        serveClients();
-        if (multiplexer.isActive()) {
-            log.log(Level.ERROR, "exit watchdog-mux with active connections");
-            return false;
+    /** Takes no more clients, and returns whether none is left. */
+    boolean stopListening() throws IOException {
+        try (UnixListener open = listener) {
+            if (open != null) {
+                // A client that has connected but was not accepted yet already counts on the watchdog.
+                Files.deleteIfExists(socket);
+                serve();
+                epoll.remove(open.fd());
+            }
+        } finally {
+            listener = null;
         }
-        device.disarm();
-        log.log(Level.INFO, "clean exit");
-        return true;
+        return !multiplexer.isActive();
     }
 
-    /** Closes the sockets, and leaves the device as it is. */
     @Override
     public void close() {
         clients.values().forEach(UnixSocket::close);
-        listener.close();
-        epoll.close();
+        if (listener != null) {
+            listener.close();
+        }
     }
 }

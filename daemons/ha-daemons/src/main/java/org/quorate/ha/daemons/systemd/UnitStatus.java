@@ -17,12 +17,12 @@ import java.util.Map;
  * @param id the unit's own name, which differs from the name asked for if that is an alias
  * @param controlGroup the unit's cgroup, or an empty string if it has none
  */
-record UnitStatus(String id, String activeState, String controlGroup) {
+public record UnitStatus(String id, String activeState, String controlGroup) {
     /** The places of systemd's hierarchy below /sys/fs/cgroup, in the unified and in the hybrid layout. */
     private static final List<String> HIERARCHIES = List.of("", "unified");
 
     /** Asks for all units in one call, and returns their states by the names asked for. */
-    static Map<String, UnitStatus> query(Systemctl systemctl, Collection<String> units) throws IOException {
+    public static Map<String, UnitStatus> query(Systemctl systemctl, Collection<String> units) throws IOException {
         Map<String, UnitStatus> states = new LinkedHashMap<>();
         if (units.isEmpty()) {
             return states;
@@ -55,7 +55,7 @@ record UnitStatus(String id, String activeState, String controlGroup) {
     }
 
     /** Returns whether systemd neither runs the unit, nor starts or stops it, nor waits to restart it. */
-    boolean isInactive() {
+    public boolean isInactive() {
         return activeState.equals("inactive") || activeState.equals("failed");
     }
 

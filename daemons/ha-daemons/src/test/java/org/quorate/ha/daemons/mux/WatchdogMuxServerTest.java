@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.ha.HaException;
 import org.quorate.ha.daemons.linux.SocketWatchdog;
+import org.quorate.ha.lease.WatchdogTimeouts;
+import org.quorate.posix.event.Epoll;
 import org.quorate.posix.local.UnixAddress;
 import org.quorate.posix.local.UnixSocket;
 
@@ -22,38 +24,55 @@ class WatchdogMuxServerTest implements WatchdogDevice {
     private final List<Long> feeds = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
     private long now;
-    private boolean isDisarmed;
+    private Epoll epoll;
+    private GuardLoop guard;
     private Path socket;
     private Path marker;
     private WatchdogMuxServer server;
     private SocketWatchdog client;
 
     @Override
-    public void feed() {
-        feeds.add(now);
+    public WatchdogTimeouts timeouts() {
+        return new WatchdogTimeouts(2, 10, 10);
     }
 
     @Override
-    public void disarm() {
-        isDisarmed = true;
+    public void feed(int timeoutSeconds) {
+        feeds.add(now);
     }
 
     @BeforeEach
     void listen(@TempDir Path directory) throws IOException {
         socket = directory.resolve("socket");
         marker = directory.resolve("active");
-        server = new WatchdogMuxServer(socket, marker, this, () -> now, (_, line) -> lines.add(line));
+        epoll = new Epoll(8);
+        server = new WatchdogMuxServer(socket, marker, epoll, () -> now, (_, line) -> lines.add(line));
+        server.listen();
+        guard = new GuardLoop(new GuardLoop.Surroundings(
+                this,
+                GuardFiles.create(directory.resolve("guard")),
+                () -> now,
+                () -> {},
+                server::mayFeed,
+                (_, line) -> lines.add(line),
+                (_, line) -> lines.add(line)));
         client = new SocketWatchdog(socket);
     }
 
     @AfterEach
     void close() {
         server.close();
+        epoll.close();
+    }
+
+    private void serve() throws IOException {
+        server.serve();
+        long _ = guard.step();
     }
 
     private void serveUntil(long end) throws IOException {
         for (; now < end; now += 500) {
-            server.serve();
+            serve();
         }
     }
 
@@ -62,7 +81,7 @@ class WatchdogMuxServerTest implements WatchdogDevice {
         client.open();
         for (; now <= 3000; now += 100) {
             client.update(now);
-            server.serve();
+            serve();
         }
         assertThat(feeds).containsExactly(0L, 1000L, 2000L, 3000L);
     }
@@ -78,8 +97,7 @@ class WatchdogMuxServerTest implements WatchdogDevice {
         serveUntil(80_000);
 
         assertThat(feeds.getLast()).isEqualTo(65_000);
-        assertThat(server.stop()).isFalse();
-        assertThat(isDisarmed).isFalse();
+        assertThat(server.stopListening()).isFalse();
         assertThat(marker).exists();
     }
 
@@ -94,7 +112,7 @@ class WatchdogMuxServerTest implements WatchdogDevice {
     }
 
     @Test
-    void theMarkerShowsClientsAndAStopAfterTheLastDisarms() throws IOException {
+    void theMarkerShowsClientsAndAStopAfterTheLastMayDisarm() throws IOException {
         assertThat(client.isAvailable()).isTrue();
         serveUntil(1000);
         assertThat(marker).doesNotExist();
@@ -104,8 +122,7 @@ class WatchdogMuxServerTest implements WatchdogDevice {
 
         client.update(now);
         client.close();
-        assertThat(server.stop()).isTrue();
-        assertThat(isDisarmed).isTrue();
+        assertThat(server.stopListening()).isTrue();
         assertThat(marker).doesNotExist();
         assertThat(client.isAvailable()).isFalse();
         assertThatExceptionOfType(HaException.class)
@@ -116,8 +133,6 @@ class WatchdogMuxServerTest implements WatchdogDevice {
     @Test
     void aClientThatWasNotAcceptedYetKeepsTheDeviceArmed() throws IOException {
         client.open();
-        assertThat(server.stop()).isFalse();
-        assertThat(isDisarmed).isFalse();
-        assertThat(lines).endsWith("exit watchdog-mux with active connections");
+        assertThat(server.stopListening()).isFalse();
     }
 }

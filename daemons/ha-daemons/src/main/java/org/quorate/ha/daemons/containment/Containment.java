@@ -1,0 +1,222 @@
+package org.quorate.ha.daemons.containment;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.quorate.ha.OnIsolation;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.daemons.address.FloatingAddresses;
+import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.ha.daemons.systemd.UnitStatus;
+import org.quorate.ha.lease.GuardedService;
+import org.quorate.host.HaAutostart;
+import org.quorate.host.Subprocess;
+
+/** One order to contain services. It is attempted again and again, until it is verified or the watchdog resets the node. */
+final class Containment {
+    private static final Path PERMITS = Path.of("/run/quorate-ha/permits");
+    private static final Duration FREEZE_TIME = Duration.ofMillis(300);
+    private static final Duration STOP_TIME = Duration.ofSeconds(20);
+
+    private final List<GuardedService> services;
+    private final boolean canReset;
+    private final Systemctl systemctl = Systemctl.LOCAL;
+    private final SharedStorage storage = new SharedStorage(Path.of("/"));
+    private final Consumer<String> progress;
+    private boolean mustKillManager;
+    private boolean mustSettleStorage;
+    private String needsReset = "";
+
+    /**
+     * Prepares the order.
+     *
+     * @param isIsolation whether the lease is running out; otherwise frozen services are killed after the node has returned
+     * @param canReset whether the node has a watchdog, without which {@code reset} counts as {@code kill}
+     * @param progress receives what is about to be awaited
+     */
+    Containment(List<GuardedService> services, boolean isIsolation, boolean canReset, Consumer<String> progress) {
+        this.services = services;
+        this.canReset = canReset;
+        this.progress = progress;
+        mustKillManager = isIsolation;
+    }
+
+    /**
+     * Does whatever is left to do.
+     *
+     * @throws IOException with the reason, unless the containment is verified
+     */
+    void attempt() throws IOException {
+        boolean isIsolation = mustKillManager || mustSettleStorage;
+        if (mustKillManager) {
+            progress.accept("systemd does not answer");
+            killManager();
+        }
+        for (GuardedService service : services) {
+            if (ServiceIds.isAddress(service.sid()) && FloatingAddresses.isPresent(ServiceIds.name(service.sid()))) {
+                noteKilled(service);
+                FloatingAddresses.remove(ServiceIds.name(service.sid()));
+            }
+        }
+        List<ServiceProcesses> frozen = new ArrayList<>();
+        List<ServiceProcesses> doomed = new ArrayList<>();
+        for (ServiceProcesses each : ServiceProcesses.of(services, systemctl)) {
+            if (each.mayRun()) {
+                // systemd would give up a unit that is frozen halfway through its start.
+                (each.service().onIsolation() == OnIsolation.FREEZE && each.isSettled() ? frozen : doomed).add(each);
+                for (ControlGroup group : each.groups()) {
+                    group.freeze();
+                }
+            }
+        }
+        doomed.forEach(each -> noteKilled(each.service()));
+        mustSettleStorage |= isIsolation && !doomed.isEmpty();
+        mustKillManager = false;
+        kill(doomed);
+        park(frozen);
+        stop(doomed);
+        verify(doomed);
+    }
+
+    private void noteKilled(GuardedService service) {
+        if (service.onIsolation() == OnIsolation.RESET && canReset) {
+            needsReset = service.sid();
+        }
+    }
+
+    /** A manager that is paused halfway through a start would otherwise finish it later. systemd restarts it. */
+    private void killManager() throws IOException {
+        UnitStatus manager = Objects.requireNonNull(
+                UnitStatus.query(systemctl, List.of(HaAutostart.UNIT)).get(HaAutostart.UNIT));
+        if (!manager.controlGroup().isEmpty()) {
+            ControlGroup.of(manager.controlGroup()).kill();
+        }
+        try (DirectoryStream<Path> permits = Files.newDirectoryStream(PERMITS)) {
+            for (Path permit : permits) {
+                Files.deleteIfExists(permit);
+            }
+        } catch (NoSuchFileException removedWithTheManager) {
+            progress.accept("the services are being frozen");
+        }
+    }
+
+    private static List<ControlGroup> groupsOf(List<ServiceProcesses> some) {
+        return some.stream().flatMap(each -> each.groups().stream()).toList();
+    }
+
+    private void kill(List<ServiceProcesses> doomed) throws IOException {
+        List<ControlGroup> groups = groupsOf(doomed);
+        // A process that hangs in the kernel is killed all the same. It keeps its cgroup from becoming empty.
+        boolean _ = awaitFrozen(groups);
+        List<ControlGroup> all = new ArrayList<>();
+        for (ControlGroup group : groups) {
+            storage.noteOpenFiles(group.pids());
+            all.addAll(group.tree());
+        }
+        progress.accept("the connections of the services are being aborted");
+        Connections.abort(all);
+        for (ControlGroup group : groups) {
+            group.kill();
+            // The unit's stop commands run in the same cgroup.
+            group.thaw();
+        }
+    }
+
+    private void park(List<ServiceProcesses> frozen) throws IOException {
+        if (!awaitFrozen(groupsOf(frozen))) {
+            throw new IOException("a process that is to be frozen hangs in the kernel");
+        }
+        for (ControlGroup group : groupsOf(frozen)) {
+            group.park();
+        }
+    }
+
+    private static boolean awaitFrozen(List<ControlGroup> groups) throws IOException {
+        long began = System.nanoTime();
+        for (ControlGroup group : groups) {
+            while (!group.isFrozen()) {
+                if (System.nanoTime() - began > FREEZE_TIME.toNanos()) {
+                    return false;
+                }
+                LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+            }
+        }
+        return true;
+    }
+
+    /** Runs the stop commands, which unmount file systems, in the reverse of the start order. */
+    private void stop(List<ServiceProcesses> doomed) throws IOException {
+        List<Integer> depths = doomed.stream()
+                .map(each -> each.service().depth())
+                .distinct()
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        for (int depth : depths) {
+            List<ServiceProcesses> level = doomed.stream()
+                    .filter(each ->
+                            each.service().depth() == depth && !each.unit().isEmpty())
+                    .toList();
+            if (!level.isEmpty()) {
+                List<String> units = level.stream().map(ServiceProcesses::unit).toList();
+                progress.accept("the stop commands of " + String.join(", ", units) + " have not ended");
+                List<String> words = new ArrayList<>(List.of("stop", "--job-mode=ignore-dependencies", "--"));
+                words.addAll(units);
+                systemctl.run(STOP_TIME, words);
+            }
+            for (ServiceProcesses each : level) {
+                stopAgent(each.service().sid());
+            }
+        }
+    }
+
+    /** The agent runs outside of the guard's sandbox. */
+    private static void stopAgent(String sid) throws IOException {
+        if (ServiceProcesses.needsAgent(sid)) {
+            List<String> words = List.of(
+                    "systemd-run",
+                    "--quiet",
+                    "--wait",
+                    "--collect",
+                    "/usr/lib/quorate/bin/ocf-agent",
+                    ServiceIds.name(sid),
+                    "stop");
+            if (Subprocess.run(Subprocess.builder(words), new byte[0], STOP_TIME)
+                            .status()
+                    != 0) {
+                throw new IOException("the agent of " + sid + " has failed to stop it");
+            }
+        }
+    }
+
+    private void verify(List<ServiceProcesses> doomed) throws IOException {
+        for (ServiceProcesses each : ServiceProcesses.of(
+                doomed.stream().map(ServiceProcesses::service).toList(), systemctl)) {
+            if (each.mayRun()) {
+                throw new IOException("processes of " + each.service().sid() + " have not exited");
+            }
+        }
+        if (!needsReset.isEmpty()) {
+            throw new IOException(needsReset + " has on-isolation reset");
+        }
+        if (mustSettleStorage) {
+            progress.accept("writes to shared storage have not ended");
+            storage.settle();
+        }
+    }
+
+    /** Thaws services. */
+    static void thaw(List<GuardedService> services) throws IOException {
+        for (ControlGroup group : groupsOf(ServiceProcesses.of(services, Systemctl.LOCAL))) {
+            group.thaw();
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package org.quorate.ha.daemons.mux;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.quorate.ha.daemons.linux.GuardFrames;
+import org.quorate.ha.lease.GuardRequest;
+import org.quorate.ha.lease.GuardStatus;
+import org.quorate.ha.lease.LeaseCodec;
+
+/** Serves the manager's requests, each connection on a thread of its own, so that no client can block the guard. */
+final class GuardControlServer {
+    /** The CRM and the LRM have one each. */
+    private static final int MAX_CONNECTIONS = 8;
+
+    private final Function<GuardRequest, GuardStatus> handler;
+    private final Consumer<String> warnings;
+    private final Semaphore free = new Semaphore(MAX_CONNECTIONS);
+
+    private GuardControlServer(Function<GuardRequest, GuardStatus> handler, Consumer<String> warnings) {
+        this.handler = handler;
+        this.warnings = warnings;
+    }
+
+    /**
+     * Listens until the process ends.
+     *
+     * @param handler is called on the connections' threads
+     */
+    static void start(Path socket, Function<GuardRequest, GuardStatus> handler, Consumer<String> warnings)
+            throws IOException {
+        // A client takes a missing socket for a node without a guard, so that of a predecessor is replaced in one step.
+        Path draft = Path.of(socket + ".new");
+        Files.deleteIfExists(draft);
+        ServerSocketChannel listener =
+                ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(draft));
+        Files.move(draft, socket, StandardCopyOption.ATOMIC_MOVE);
+        GuardControlServer server = new GuardControlServer(handler, warnings);
+        Thread.ofPlatform().daemon().name("control").start(() -> server.accept(listener));
+    }
+
+    private void accept(ServerSocketChannel listener) {
+        try (listener) {
+            while (true) {
+                free.acquireUninterruptibly();
+                SocketChannel connection = listener.accept();
+                Thread.ofPlatform().daemon().name("control-client").start(() -> serve(connection));
+            }
+        } catch (IOException e) {
+            warnings.accept("cannot accept the manager's connections any more: " + e.getMessage());
+        }
+    }
+
+    private void serve(SocketChannel connection) {
+        try (connection) {
+            while (true) {
+                GuardRequest request = LeaseCodec.request(GuardFrames.read(connection))
+                        .orElseThrow(() -> new IOException("a request is malformed"));
+                GuardFrames.write(connection, LeaseCodec.encode(handler.apply(request)));
+            }
+        } catch (IOException e) {
+            if (!(e instanceof EOFException)) {
+                warnings.accept("closing a connection of the manager: " + e.getMessage());
+            }
+        } finally {
+            free.release();
+        }
+    }
+}

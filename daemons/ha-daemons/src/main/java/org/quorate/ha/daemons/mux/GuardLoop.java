@@ -1,0 +1,239 @@
+package org.quorate.ha.daemons.mux;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.log.Level;
+import org.quorate.ha.daemons.containment.ContainmentWorker;
+import org.quorate.ha.lease.Guard;
+import org.quorate.ha.lease.GuardConfig;
+import org.quorate.ha.lease.GuardHandover;
+import org.quorate.ha.lease.GuardRequest;
+import org.quorate.ha.lease.GuardStatus;
+import org.quorate.ha.lease.GuardedService;
+import org.quorate.ha.lease.Heartbeat;
+import org.quorate.ha.watchdog.WatchdogMultiplexer;
+
+/** Connects a {@link Guard} to its machine. One thread owns the guard and the device; other threads only queue work for it. */
+final class GuardLoop implements Guard.Host {
+    /** Heartbeats beyond this number are dropped, as the network might have dropped them. */
+    private static final int MAX_WAITING_HEARTBEATS = 1024;
+
+    /**
+     * What the loop needs from its process.
+     *
+     * @param clock the milliseconds of CLOCK_MONOTONIC_RAW
+     * @param wake ends the owner's wait, from any thread
+     * @param mayFeed tells whether all clients of the multiplexer are alive
+     */
+    record Surroundings(
+            WatchdogDevice device,
+            GuardFiles files,
+            LongSupplier clock,
+            Runnable wake,
+            BooleanSupplier mayFeed,
+            WatchdogMultiplexer.Listener log,
+            BiConsumer<Guard.Event, String> events) {}
+
+    private final Surroundings around;
+    private final Guard guard;
+    private final ContainmentWorker worker;
+    private final boolean hasDevice;
+    private final Queue<Heartbeat> heartbeats = new ArrayBlockingQueue<>(MAX_WAITING_HEARTBEATS);
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+    private @Nullable HeartbeatSocket socket;
+    private @Nullable GuardConfig saved;
+    private String socketFailure = "";
+    private boolean isMarked;
+
+    GuardLoop(Surroundings around) {
+        this.around = around;
+        hasDevice = around.device().timeouts().most() > 0;
+        guard = new Guard(this, around.device().timeouts(), new SecureRandom().nextLong() | 1, now());
+        worker = new ContainmentWorker(hasDevice, reason -> notice("the containment is not verified yet: " + reason));
+        isMarked = around.files().isLeased();
+    }
+
+    private long now() {
+        return around.clock().getAsLong();
+    }
+
+    private void notice(String line) {
+        around.log().log(Level.NOTICE, line);
+    }
+
+    /** Takes up the configuration of the previous process, and its services if it has handed them over. */
+    void resume(Optional<GuardHandover> handover) throws IOException {
+        around.files().readConfig().ifPresent(config -> handle(new GuardRequest.Configure(config, false)));
+        handover.ifPresent(state -> guard.inherit(state, now()));
+    }
+
+    /** Has the owner handle a request, and waits for it. Any other thread may call this. */
+    GuardStatus ask(GuardRequest request) {
+        CompletableFuture<GuardStatus> answer = new CompletableFuture<>();
+        post(() -> answer.complete(handle(request)));
+        return answer.join();
+    }
+
+    private void post(Runnable task) {
+        tasks.add(task);
+        around.wake().run();
+    }
+
+    /** Handles what has arrived, feeds the device if that is due, and returns the milliseconds until the next call. */
+    long step() {
+        for (int left = heartbeats.size(); left > 0; left--) {
+            guard.receive(heartbeats.remove(), now());
+        }
+        for (int left = tasks.size(); left > 0; left--) {
+            tasks.remove().run();
+        }
+        long next = guard.tick(now());
+        if (around.mayFeed().getAsBoolean()) {
+            feed();
+        }
+        return Math.max(0, next - now());
+    }
+
+    private void feed() {
+        OptionalInt timeout = guard.dueFeed(now());
+        if (timeout.isEmpty()) {
+            return;
+        }
+        int before = around.device().timeouts().present();
+        try {
+            around.device().feed(timeout.getAsInt());
+        } catch (IOException e) {
+            around.log().log(Level.WARNING, "watchdog update failed: " + e.getMessage());
+        }
+        if (around.device().timeouts().present() != before) {
+            guard.timeoutSet(around.device().timeouts().present(), now());
+        }
+    }
+
+    private GuardStatus handle(GuardRequest request) {
+        if (request instanceof GuardRequest.Run && !mark(true)) {
+            return guard.handle(new GuardRequest.Run(List.of(), -1), now());
+        }
+        GuardStatus status = guard.handle(request, now());
+        mark(guard.phase() != GuardStatus.Phase.IDLE);
+        if (request instanceof GuardRequest.Configure) {
+            guard.config().ifPresent(this::apply);
+        }
+        return status;
+    }
+
+    /** Returns false if the marker cannot be changed. No service may then come under the lease. */
+    private boolean mark(boolean isLeased) {
+        try {
+            if (isLeased != isMarked && hasDevice) {
+                around.files().setLeased(isLeased);
+                isMarked = isLeased;
+            }
+            return true;
+        } catch (IOException e) {
+            notice("cannot write to " + around.files().directory() + ": " + e);
+            return false;
+        }
+    }
+
+    /** The LRM repeats the configuration in each round, so what fails here is tried again. */
+    private void apply(GuardConfig config) {
+        try {
+            if (!config.equals(saved)) {
+                around.files().writeConfig(config);
+                saved = config;
+            }
+            if (socket != null && !socket.fits(config)) {
+                closeSocket();
+            }
+            if (socket == null) {
+                socket = new HeartbeatSocket(config, this::enqueue, this::notice);
+                around.log().log(Level.INFO, "exchanging leases on UDP port " + config.port());
+            }
+            socketFailure = "";
+        } catch (IOException e) {
+            if (!socketFailure.equals(e.toString())) {
+                socketFailure = e.toString();
+                notice("cannot exchange leases on UDP port " + config.port() + ": " + e.getMessage());
+            }
+        }
+    }
+
+    private void closeSocket() throws IOException {
+        try (HeartbeatSocket _ = socket) {
+            socket = null;
+        }
+    }
+
+    private void enqueue(Heartbeat heartbeat) {
+        if (heartbeats.offer(heartbeat)) {
+            around.wake().run();
+        }
+    }
+
+    /** Kills the services that the guard still answers for, and returns whether that is done. */
+    boolean retire() {
+        boolean isDone = guard.retire(now()) && worker.isIdle();
+        mark(guard.phase() != GuardStatus.Phase.IDLE);
+        return isDone;
+    }
+
+    /** Prepares for an upgrade, and returns whether the successor's files are written. */
+    boolean handOver() throws IOException {
+        Optional<GuardHandover> handover = guard.handOver(now()).filter(_ -> worker.isIdle());
+        if (handover.isPresent()) {
+            Optional<GuardConfig> config = guard.config();
+            if (config.isPresent()) {
+                around.files().writeConfig(config.get());
+            }
+            around.files().writeHandover(handover.get());
+        }
+        return handover.isPresent();
+    }
+
+    void cancelHandover() {
+        guard.cancelHandover();
+    }
+
+    @Override
+    public void send(int node, Heartbeat heartbeat) {
+        if (socket != null) {
+            socket.send(node, heartbeat);
+        }
+    }
+
+    @Override
+    public void contain(List<GuardedService> services) {
+        worker.contain(services, true, () -> post(guard::workDone));
+    }
+
+    @Override
+    public void kill(List<GuardedService> services) {
+        services.forEach(service -> notice("killing the frozen " + service.sid() + ", which may have run elsewhere"));
+        worker.contain(services, false, () -> post(guard::workDone));
+    }
+
+    @Override
+    public void thaw(List<GuardedService> services) {
+        worker.thaw(services);
+    }
+
+    @Override
+    public void report(Guard.Event event, String text) {
+        around.events()
+                .accept(
+                        event,
+                        event == Guard.Event.FEEDING_STOPPED ? text + " The reason: " + worker.obstacle() + "." : text);
+    }
+}

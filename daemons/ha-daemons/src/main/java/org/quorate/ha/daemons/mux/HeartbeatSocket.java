@@ -1,0 +1,169 @@
+package org.quorate.ha.daemons.mux;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.quorate.ha.lease.GuardConfig;
+import org.quorate.ha.lease.Heartbeat;
+import org.quorate.ha.lease.LeaseCodec;
+import org.quorate.ha.lease.Roster;
+
+/**
+ * Sends and receives heartbeats for one configuration (spec 75 §19). A thread of its own authenticates what arrives, so that a flood
+ * does not delay the feeding of the watchdog. Replies go to the configured addresses, and never to the source of a datagram.
+ */
+final class HeartbeatSocket implements AutoCloseable {
+    private static final int MAX_DATAGRAM_BYTES = 2048;
+    private static final int LOW_DELAY = 0x10;
+
+    /** Adds and checks the receiver's id and an HMAC-SHA256. One thread uses an instance. */
+    static final class Seal {
+        private static final int BYTES = 32;
+
+        private final Mac mac;
+
+        Seal(String key) {
+            try {
+                mac = Mac.getInstance("HmacSHA256");
+                mac.init(new SecretKeySpec(key.getBytes(UTF_8), "HmacSHA256"));
+            } catch (GeneralSecurityException everyJavaHasIt) {
+                throw new IllegalStateException(everyJavaHasIt);
+            }
+        }
+
+        byte[] close(int receiver, Heartbeat heartbeat) {
+            byte[] payload = LeaseCodec.encode(heartbeat);
+            ByteBuffer datagram = ByteBuffer.allocate(Integer.BYTES + payload.length + BYTES)
+                    .putInt(receiver)
+                    .put(payload);
+            mac.update(datagram.array(), 0, datagram.position());
+            return datagram.put(mac.doFinal()).array();
+        }
+
+        Optional<Heartbeat> open(int receiver, byte[] datagram, int length) {
+            int end = length - BYTES;
+            if (end <= Integer.BYTES || ByteBuffer.wrap(datagram).getInt() != receiver) {
+                return Optional.empty();
+            }
+            mac.update(datagram, 0, end);
+            return MessageDigest.isEqual(mac.doFinal(), Arrays.copyOfRange(datagram, end, length))
+                    ? LeaseCodec.heartbeat(Arrays.copyOfRange(datagram, Integer.BYTES, end))
+                    : Optional.empty();
+        }
+    }
+
+    private final GuardConfig config;
+    private final Consumer<String> warnings;
+    private final Map<Integer, List<InetSocketAddress>> peers = new HashMap<>();
+    private final Map<InetSocketAddress, String> failures = new HashMap<>();
+    private final DatagramChannel channel;
+    private final Selector selector;
+    private final Seal outgoing;
+
+    /**
+     * Binds the port on all addresses.
+     *
+     * @param receiver is called on the socket's thread
+     */
+    HeartbeatSocket(GuardConfig config, Consumer<Heartbeat> receiver, Consumer<String> warnings) throws IOException {
+        this.config = config;
+        this.warnings = warnings;
+        for (Roster.Member member : config.roster().members()) {
+            peers.put(member.id(), addressesOf(member));
+        }
+        outgoing = new Seal(config.key());
+        channel = DatagramChannel.open();
+        try {
+            channel.setOption(StandardSocketOptions.IP_TOS, LOW_DELAY)
+                    .bind(new InetSocketAddress(config.port()))
+                    .configureBlocking(false);
+            selector = Selector.open();
+            channel.register(selector, SelectionKey.OP_READ);
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+        Thread.ofPlatform().daemon().name("heartbeats").start(() -> receive(receiver));
+    }
+
+    private List<InetSocketAddress> addressesOf(Roster.Member member) {
+        List<InetSocketAddress> addresses = new ArrayList<>();
+        for (String address : member.addresses()) {
+            try {
+                addresses.add(new InetSocketAddress(InetAddress.ofLiteral(address), config.port()));
+            } catch (IllegalArgumentException e) {
+                warnings.accept(
+                        "cannot use the address " + address + " of node " + member.name() + ": " + e.getMessage());
+            }
+        }
+        return addresses;
+    }
+
+    /** Returns whether this socket also serves the other configuration. */
+    boolean fits(GuardConfig other) {
+        return config.self() == other.self()
+                && config.port() == other.port()
+                && config.key().equals(other.key())
+                && config.roster().equals(other.roster());
+    }
+
+    /** Sends on all links, and never blocks. */
+    void send(int node, Heartbeat heartbeat) {
+        byte[] datagram = outgoing.close(node, heartbeat);
+        for (InetSocketAddress address : peers.getOrDefault(node, List.of())) {
+            try {
+                int _ = channel.send(ByteBuffer.wrap(datagram), address);
+                failures.remove(address);
+            } catch (IOException | IllegalArgumentException e) {
+                if (failures.put(address, e.toString()) == null) {
+                    warnings.accept("cannot send heartbeats to " + address.getHostString() + ": " + e.getMessage());
+                }
+            }
+        }
+    }
+
+    private void receive(Consumer<Heartbeat> receiver) {
+        Seal incoming = new Seal(config.key());
+        ByteBuffer buffer = ByteBuffer.allocate(MAX_DATAGRAM_BYTES);
+        while (channel.isOpen()) {
+            try {
+                if (channel.receive(buffer.clear()) == null) {
+                    selector.select(_ -> {});
+                } else {
+                    incoming.open(config.self(), buffer.array(), buffer.position())
+                            .ifPresent(receiver);
+                }
+            } catch (IOException | IllegalStateException e) {
+                if (channel.isOpen()) {
+                    warnings.accept("cannot receive heartbeats any more: " + e);
+                    return;
+                }
+            }
+        }
+    }
+
+    /** The port is free when this returns, because closing the selector releases the channel. */
+    @Override
+    public void close() throws IOException {
+        channel.close();
+        selector.close();
+    }
+}
