@@ -318,7 +318,9 @@ final class LeaseHold {
                 isDetached,
                 lacksPeers ? LeaseObstacle.UNREACHABLE : obstacle,
                 unreachable,
-                frozenOnSharedStorage());
+                frozenOnSharedStorage(),
+                env.machine().isVirtual(),
+                hasFenceDevice);
     }
 
     private SortedMap<String, String> frozenOnSharedStorage() {

@@ -13,6 +13,8 @@ import java.util.SortedSet;
  * @param obstacle why the node does not use a lease, or {@code NONE}
  * @param unreachable the nodes that are in the ring, but whose guards do not answer
  * @param frozenOnSharedStorage for each service with {@code on-isolation freeze} that uses shared storage, that storage
+ * @param isVirtual whether a hypervisor can stop the node's clock and its watchdog together
+ * @param hasFenceDevice whether the node has a fence device. Readers need not open the file with the passwords to learn that.
  */
 public record LeaseReport(
         String votes,
@@ -21,4 +23,27 @@ public record LeaseReport(
         boolean isDetached,
         LeaseObstacle obstacle,
         SortedSet<String> unreachable,
-        SortedMap<String, String> frozenOnSharedStorage) {}
+        SortedMap<String, String> frozenOnSharedStorage,
+        boolean isVirtual,
+        boolean hasFenceDevice) {
+    /** Creates the report of a physical machine without a fence device. */
+    public LeaseReport(
+            String votes,
+            long extendedAt,
+            long extensionMillis,
+            boolean isDetached,
+            LeaseObstacle obstacle,
+            SortedSet<String> unreachable,
+            SortedMap<String, String> frozenOnSharedStorage) {
+        this(
+                votes,
+                extendedAt,
+                extensionMillis,
+                isDetached,
+                obstacle,
+                unreachable,
+                frozenOnSharedStorage,
+                false,
+                false);
+    }
+}

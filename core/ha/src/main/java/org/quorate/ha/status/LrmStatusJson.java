@@ -60,7 +60,9 @@ public final class LrmStatusJson {
                 json.path("detached").asInt() != 0,
                 Json.keyword(LeaseObstacle.class, json.path("obstacle")).orElse(LeaseObstacle.UNKNOWN),
                 new TreeSet<>(Json.texts(json.path("unreachable"))),
-                storage);
+                storage,
+                json.path("virtual").asInt() != 0,
+                json.path("fence_device").asInt() != 0);
     }
 
     private static void formatLease(LeaseReport lease, ObjectNode json) {
@@ -70,6 +72,12 @@ public final class LrmStatusJson {
                 .put("obstacle", lease.obstacle().word());
         if (lease.isDetached()) {
             json.put("detached", 1);
+        }
+        if (lease.isVirtual()) {
+            json.put("virtual", 1);
+        }
+        if (lease.hasFenceDevice()) {
+            json.put("fence_device", 1);
         }
         Json.putTexts(json, "unreachable", lease.unreachable());
         lease.frozenOnSharedStorage()
