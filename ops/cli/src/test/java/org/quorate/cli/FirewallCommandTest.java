@@ -36,6 +36,13 @@ final class FirewallCommandTest {
         assertThat(console.out())
                 .contains("tcp dport 8006 ip saddr 10.1.0.0/16 accept", "tcp dport 5500 counter drop")
                 .doesNotContain("udp", "5500 ip saddr 10.");
+
+        console.clear();
+        assertThat(run(directory, "--guard ring,ha")).isZero();
+        assertThat(console.out())
+                .contains(
+                        "udp dport 5413 ip saddr { 127.0.0.1, 127.0.0.2, 127.0.0.3 } accept",
+                        "udp dport 5413 counter drop");
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package org.quorate.cli.firewall;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,11 +17,12 @@ import org.quorate.host.LocalHostEnvironment;
 import org.quorate.management.Subnet;
 import org.quorate.management.firewall.FirewallAllowList;
 import org.quorate.management.firewall.FirewallPort;
+import org.quorate.management.firewall.LeasePort;
 import picocli.CommandLine.Option;
 
 /** The options of {@code quorate firewall} that select which ports are protected and which addresses are allowed. */
 final class FirewallScopeOptions {
-    private static final List<String> SERVICES = List.of("ring", "api", "qnetd");
+    private static final List<String> SERVICES = List.of("ring", "ha", "api", "qnetd");
 
     @Option(
             names = "--config",
@@ -33,8 +35,9 @@ final class FirewallScopeOptions {
             names = "--guard",
             split = ",",
             paramLabel = "SERVICE",
-            description = "The ports to protect. ring (default): the links' UDP ports; api:"
-                    + " the TCP port of quorate-api, usually 8006; qnetd: the TCP port of qnetd, on the qnetd server.")
+            description =
+                    "The ports to protect. ring (default): the links' UDP ports; ha: the UDP port of the HA guards, usually 5413; api:"
+                            + " the TCP port of quorate-api, usually 8006; qnetd: the TCP port of qnetd, on the qnetd server.")
     private List<String> services = new ArrayList<>();
 
     @Option(
@@ -97,6 +100,7 @@ final class FirewallScopeOptions {
                         .toList();
                 switch (service) {
                     case "ring" -> rules.guardRing(audit.cluster(), more);
+                    case "ha" -> rules.guard(leasePort(), all);
                     case "api" -> rules.guard(FirewallPort.tcp(ApiSettings.localPort()), all);
                     case "qnetd" -> rules.guard(serverPort(audit), all);
                     default ->
@@ -108,6 +112,16 @@ final class FirewallScopeOptions {
             }
         }
         return rules;
+    }
+
+    private static FirewallPort leasePort() throws CommandFailure {
+        try {
+            return LeasePort.read(Path.of("/etc/pve"));
+        } catch (IOException e) {
+            throw new CommandFailure("cannot read the port of the HA guards from /etc/pve/ha/quorate.cfg: "
+                    + TextFormatting.printable(String.valueOf(e.getMessage()))
+                    + "\nCorrect the file or start pve-cluster, or leave ha out of --guard");
+        }
     }
 
     private static FirewallPort serverPort(ConfigurationAudit audit) throws CommandFailure {
