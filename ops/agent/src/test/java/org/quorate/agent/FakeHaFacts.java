@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaGuardFacts;
+import org.quorate.diagnosis.fact.HaLeaseFacts;
 
 /** The HA facts of three nodes, with {@code systemd:web.service} on the first. They are healthy until a test changes them. */
 public final class FakeHaFacts {
@@ -15,6 +17,8 @@ public final class FakeHaFacts {
     public String missingProofOfThird = "";
     public String disarm = "";
 
+    private boolean usesLeases;
+
     private final long nowMs;
     private final String prefix;
 
@@ -22,6 +26,12 @@ public final class FakeHaFacts {
     public FakeHaFacts(long nowMs, String prefix) {
         this.nowMs = nowMs;
         this.prefix = prefix;
+    }
+
+    /** Gives each node a guard, and the node with the service a lease. */
+    public FakeHaFacts withLeases() {
+        usesLeases = true;
+        return this;
     }
 
     public HaFacts facts() {
@@ -44,7 +54,8 @@ public final class FakeHaFacts {
                         Map.of(serviceState, 1),
                         1,
                         List.of(service),
-                        List.of()),
+                        List.of(),
+                        usesLeases ? new HaLeaseFacts(20, 5413, false, true, false) : null),
                 "",
                 List.of(new HaFacts.Event(nowMs - 200_000_000, HaFacts.Event.RESET, "error", "reset")));
     }
@@ -62,6 +73,10 @@ public final class FakeHaFacts {
                 number == 1 && firstIsInMaintenance,
                 services,
                 services,
-                missingProof);
+                missingProof,
+                false,
+                usesLeases
+                        ? new HaGuardFacts(services > 0, "none", true, false, false, false, List.of(), Map.of())
+                        : null);
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaGuardFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
@@ -45,8 +46,7 @@ final class HaMaintenancePlans {
         requireMaster(state);
         List<String> effects = new ArrayList<>(List.of(
                 "The HA master moves the running HA services away from " + name + ", and places no others there."));
-        effects.add(
-                "A virtual machine migrates live. A container or a systemd service is stopped, and is started on its new node.");
+        effects.add("A virtual machine migrates live. Any other service is stopped, and is started on its new node.");
         effects.add(
                 "corosync keeps running. To stop it too, begin the maintenance again when the services have moved.");
         boolean hasTarget = state.nodes().stream()
@@ -90,7 +90,7 @@ final class HaMaintenancePlans {
                 .isPresent();
     }
 
-    /** Returns why stopping corosync may reset this node, or an empty string if no watchdog is armed. */
+    /** Returns why stopping corosync may reset this node, or an empty string if no watchdog depends on it. A lease does not. */
     String resetRisk() {
         HaClusterState state = facts.haState().orElse(null);
         if (state == null) {
@@ -99,8 +99,12 @@ final class HaMaintenancePlans {
                     ? "The HA state is unknown. If the watchdog is armed, it resets this node about a minute after corosync has stopped."
                     : "";
         }
-        boolean isMaster = state.master().equals(name) && !state.disarm().equals("disarmed");
-        return isMaster || state.node(name).filter(HaClusterState.Node::armed).isPresent()
+        boolean isMaster =
+                state.master().equals(name) && !state.disarm().equals("disarmed") && !state.masterNeedsNoWatchdog();
+        return isMaster
+                        || state.node(name)
+                                .filter(node -> node.armed() && !node.hasGuard(HaGuardFacts::leased))
+                                .isPresent()
                 ? (isMaster ? "This node is the HA master" : "This node has armed its watchdog")
                         + ", so it may be reset about a minute after corosync has stopped. To avoid that, stop its HA daemons first."
                 : "";

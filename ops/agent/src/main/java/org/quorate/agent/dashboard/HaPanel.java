@@ -3,6 +3,8 @@ package org.quorate.agent.dashboard;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaGuardFacts;
+import org.quorate.diagnosis.fact.HaLeaseFacts;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.TextFormatting;
 
@@ -76,7 +78,7 @@ record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, Li
         if (state.isDisarmed()) {
             lines.add(new Status(StatusLevel.WARNING, "HA is " + state.disarm() + ": no service is recovered."));
         }
-        if (!state.noTakeover().isEmpty()) {
+        if (state.needsOperatorToRecover()) {
             lines.add(new Status(StatusLevel.WARNING, "There is no takeover by watchdog: " + state.noTakeover() + '.'));
         }
         for (HaClusterState.Node node : state.nodes()) {
@@ -91,9 +93,21 @@ record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, Li
         if (lines.isEmpty() && isKnown(ha)) {
             lines.add(new Status(
                     StatusLevel.OK,
-                    "Fencing is armed: the services of a failed node are recovered after its watchdog has expired."));
+                    "Fencing is armed: the services of a failed node are recovered " + proof(state) + '.'));
         }
         return lines;
+    }
+
+    private static String proof(HaClusterState state) {
+        HaLeaseFacts leases = state.leases();
+        if (leases != null && leases.twoNode()) {
+            return "after its fence device has switched it off";
+        }
+        if (leases != null && state.usesLeases()) {
+            return "after its lease has expired. The failover time is " + leases.failoverSeconds() + " s";
+        }
+        boolean hasSomeLease = state.nodes().stream().anyMatch(node -> node.hasGuard(HaGuardFacts::mayLease));
+        return hasSomeLease ? "after its lease or its watchdog has expired" : "after its watchdog has expired";
     }
 
     /** Only a live master keeps the states up to date. */
@@ -137,6 +151,9 @@ record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, Li
         if (!ha.isMember(node.name())) {
             return new Status(StatusLevel.WARNING, "offline");
         }
+        if (ha.isDetached(node)) {
+            return new Status(StatusLevel.WARNING, "manager stopped");
+        }
         if (!ha.hasLiveLrm(node)) {
             return new Status(
                     ha.mayBeStarting(node.name()) ? StatusLevel.NOTE : StatusLevel.WARNING, "LRM not running");
@@ -147,8 +164,12 @@ record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, Li
     }
 
     private static String watchdog(HaOverview ha, HaClusterState.Node node) {
-        if (!ha.isCurrent() || !ha.hasLiveLrm(node)) {
+        boolean isKept = ha.isMember(node.name()) && ha.isDetached(node);
+        if (!ha.isCurrent() || !(ha.hasLiveLrm(node) || isKept)) {
             return "unknown";
+        }
+        if (node.hasGuard(HaGuardFacts::leased)) {
+            return node.armed() ? "armed, with a lease" : "none, with a lease";
         }
         return node.armed() ? "armed" : "standby";
     }

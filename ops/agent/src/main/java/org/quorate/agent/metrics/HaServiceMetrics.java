@@ -3,6 +3,7 @@ package org.quorate.agent.metrics;
 import java.util.Optional;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaGuardFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 
 /** Produces the metrics of the HA manager. A cluster without HA services has none. */
@@ -46,11 +47,14 @@ final class HaServiceMetrics {
                 hasMaster && state.master().equals(node.host()));
         samples.add(PrometheusMetric.QUORATE_HA_LRM_ALIVE, live.isPresent());
         live.ifPresent(own -> samples.add(PrometheusMetric.QUORATE_HA_WATCHDOG_ARMED, own.armed()));
+        live.ifPresent(own -> samples.add(PrometheusMetric.QUORATE_HA_LEASED, own.hasGuard(HaGuardFacts::leased)));
+        live.map(HaClusterState.Node::guard)
+                .ifPresent(guard -> samples.add(
+                        PrometheusMetric.QUORATE_HA_UNREACHABLE_GUARDS,
+                        guard.unreachable().size()));
         samples.add(PrometheusMetric.QUORATE_HA_DISARMED, state.isDisarmed());
         if (hasMaster) {
-            samples.add(
-                    PrometheusMetric.QUORATE_HA_WATCHDOG_TAKEOVER,
-                    state.noTakeover().isEmpty());
+            samples.add(PrometheusMetric.QUORATE_HA_WATCHDOG_TAKEOVER, !state.needsOperatorToRecover());
         }
         for (HaClusterState.Node each : state.nodes()) {
             samples.add(

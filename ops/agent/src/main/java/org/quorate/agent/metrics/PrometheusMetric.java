@@ -82,9 +82,11 @@ enum PrometheusMetric {
     QUORATE_HA_MASTER_ALIVE("Whether an HA master has written its status within the last minute."),
     QUORATE_HA_IS_MASTER("Whether this node is the live HA master."),
     QUORATE_HA_LRM_ALIVE("Whether this node's LRM has written its status within the last minute."),
-    QUORATE_HA_WATCHDOG_ARMED("Whether this node's LRM has armed the watchdog."),
+    QUORATE_HA_WATCHDOG_ARMED("Whether this node's LRM or guard has armed the watchdog."),
+    QUORATE_HA_LEASED("Whether a lease protects this node's HA services."),
+    QUORATE_HA_UNREACHABLE_GUARDS("Number of members whose guard does not answer this node's."),
     QUORATE_HA_WATCHDOG_TAKEOVER(
-            "Whether the master recovers services without an operator once a watchdog has expired."),
+            "Whether the master recovers services without an operator, by a watchdog, a lease or a fence device."),
     QUORATE_HA_WAITING_FOR_PROOF(
             "Whether the master waits for an operator's confirmation that a node is off.", "owner"),
     QUORATE_HA_DISARMED("Whether an operator has disarmed HA."),

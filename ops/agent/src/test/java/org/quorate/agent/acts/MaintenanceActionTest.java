@@ -48,6 +48,13 @@ class MaintenanceActionTest {
     }
 
     @Test
+    void stoppingCorosyncUnderALeaseResetsNothing() throws IOException {
+        mount = PmxcfsFacts.State.READ_ONLY;
+        ha.withLeases().master = 1;
+        assertThat(plan("begin").question()).isEmpty();
+    }
+
+    @Test
     void aDisarmedClusterMovesNothing() throws IOException {
         ha.disarm = "disarmed";
         assertThat(plan("begin").command()).isEqualTo("systemctl stop corosync");

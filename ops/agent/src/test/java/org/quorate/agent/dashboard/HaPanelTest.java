@@ -34,6 +34,17 @@ class HaPanelTest {
     }
 
     @Test
+    void aHealthyClusterWithLeases() {
+        ha.withLeases();
+        HaPanel panel = panel();
+        assertThat(panel.summary()).extracting(HaPanel.Status::level).containsOnly(StatusLevel.OK);
+        assertThat(panel.summary().getLast().text()).endsWith("The failover time is 20 s.");
+        assertThat(panel.nodes())
+                .extracting(HaPanel.NodeRow::watchdog)
+                .containsExactly("armed, with a lease", "standby", "standby");
+    }
+
+    @Test
     void aNodeThatWaitsForProof() {
         ha.serviceNode = 3;
         ha.serviceState = "fence";

@@ -36,7 +36,7 @@ final class ExampleNodeFacts {
     Map<String, String> unknown = Map.of();
 
     @Nullable
-    HaFacts ha = new FakeHaFacts(NOW_MS, "pve").facts();
+    HaFacts ha = new FakeHaFacts(NOW_MS, "pve").withLeases().facts();
 
     final Map<String, Long> counters = new HashMap<>();
 

@@ -30,6 +30,13 @@ class HaServiceMetricsTest {
     }
 
     @Test
+    void aLeaseIsReported() {
+        assertThat(node.samples())
+                .containsEntry("quorate_ha_leased", "1")
+                .containsEntry("quorate_ha_unreachable_guards", "0");
+    }
+
+    @Test
     void withoutQuorumOnlyTheLastResetIsKnown() {
         node.isQuorate = false;
         assertThat(node.samples().keySet())

@@ -3,11 +3,13 @@ package org.quorate.diagnosis.fact;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A summary of the HA configuration and status files. Times are in ms since the epoch, by the clock of the node that wrote the file.
  *
- * @param configuredMs when the list of services was last changed
+ * @param configuredMs when the list of services or the settings of leases were last changed
  * @param master the node that last wrote the manager's status; empty if none has
  * @param masterMs when it did so; 0 if it never has
  * @param masterIsQuorate whether Quorate wrote that status, and not Proxmox's manager
@@ -15,9 +17,10 @@ import java.util.Optional;
  * @param noTakeover why the master does not take a watchdog as proof that a node is off; empty if it does
  * @param nodes the nodes, sorted by name
  * @param states the number of services in each state
- * @param systemdServices the number of {@code systemd:} services that are not ignored
+ * @param systemdServices the number of {@code systemd:}, {@code ip:} and {@code ocf:} services that are not ignored
  * @param services at most {@link #MAX_SERVICES} services: those in trouble first, and otherwise sorted by id
  * @param problems the files that cannot be read, and the sections and rules that the manager ignores
+ * @param leases {@code null} if no node has announced a guard, and from a release without leases
  */
 public record HaClusterState(
         long configuredMs,
@@ -30,12 +33,41 @@ public record HaClusterState(
         Map<String, Integer> states,
         int systemdServices,
         List<Service> services,
-        List<String> problems) {
+        List<String> problems,
+        @Nullable HaLeaseFacts leases) {
     /** The limit keeps the answer of a node small, because every node sends the list. */
     public static final int MAX_SERVICES = 500;
 
     /** The age at which a status counts as abandoned. A manager writes every 10 s, and a restart takes a few rounds. */
     public static final long ABANDONED_MS = 60_000;
+
+    /** Creates the state of a cluster without guards. */
+    public HaClusterState(
+            long configuredMs,
+            String master,
+            long masterMs,
+            boolean masterIsQuorate,
+            String disarm,
+            String noTakeover,
+            List<Node> nodes,
+            Map<String, Integer> states,
+            int systemdServices,
+            List<Service> services,
+            List<String> problems) {
+        this(
+                configuredMs,
+                master,
+                masterMs,
+                masterIsQuorate,
+                disarm,
+                noTakeover,
+                nodes,
+                states,
+                systemdServices,
+                services,
+                problems,
+                null);
+    }
 
     /**
      * A node and its local resource manager (LRM).
@@ -44,11 +76,13 @@ public record HaClusterState(
      * @param mode the LRM's mode, such as {@code active} or {@code restart}; empty if it has written no status
      * @param lrmMs when the LRM last wrote its status; 0 if it never has
      * @param lrmIsQuorate whether Quorate wrote that status, and not Proxmox's manager
-     * @param armed whether that status says that the LRM has armed the watchdog
+     * @param armed whether that status says that the LRM or the guard has armed the watchdog
      * @param maintenance whether an operator has requested maintenance
      * @param services the number of services that are assigned to the node
      * @param activeServices how many of those are neither stopped nor in error
      * @param missingProof why the master cannot recover the services without an operator; empty if it does not wait for one
+     * @param fenceDeviceFails whether the master has tried in vain to switch the node off
+     * @param guard {@code null} unless the node has announced a guard that takes part in leases
      */
     public record Node(
             String name,
@@ -60,7 +94,41 @@ public record HaClusterState(
             boolean maintenance,
             int services,
             int activeServices,
-            String missingProof) {}
+            String missingProof,
+            boolean fenceDeviceFails,
+            @Nullable HaGuardFacts guard) {
+        /** Creates a node without a guard. */
+        public Node(
+                String name,
+                String state,
+                String mode,
+                long lrmMs,
+                boolean lrmIsQuorate,
+                boolean armed,
+                boolean maintenance,
+                int services,
+                int activeServices,
+                String missingProof) {
+            this(
+                    name,
+                    state,
+                    mode,
+                    lrmMs,
+                    lrmIsQuorate,
+                    armed,
+                    maintenance,
+                    services,
+                    activeServices,
+                    missingProof,
+                    false,
+                    null);
+        }
+
+        /** Returns whether the node has announced a guard of which this is true. */
+        public boolean hasGuard(Predicate<HaGuardFacts> condition) {
+            return guard != null && condition.test(guard);
+        }
+    }
 
     /**
      * A service.
@@ -115,6 +183,24 @@ public record HaClusterState(
     /** Returns the number of all services, including those that are not listed. */
     public int serviceCount() {
         return states.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    /** Returns whether every node protects its services by a lease, or will when it gets some. */
+    public boolean usesLeases() {
+        return leases != null && nodes.stream().allMatch(node -> node.hasGuard(HaGuardFacts::mayLease));
+    }
+
+    /** Returns whether the master has opened no watchdog. */
+    public boolean masterNeedsNoWatchdog() {
+        return leases != null && leases.masterNeedsNoWatchdog();
+    }
+
+    /** Returns whether the votes keep the master from recovering services by itself. With two_node, fence devices make up for that. */
+    public boolean needsOperatorToRecover() {
+        boolean isPowerFenced = leases != null
+                && leases.twoNode()
+                && nodes.stream().allMatch(node -> node.hasGuard(HaGuardFacts::fenceDevice));
+        return !noTakeover.isEmpty() && !isPowerFenced;
     }
 
     public boolean isDisarmed() {

@@ -25,6 +25,10 @@ public record HaFacts(@Nullable HaClusterState state, String watchdogProblem, Li
         public static final String RESET = HaHistoryEntry.RESET;
         /** The node went down with an armed watchdog, and nothing shows why. The event has the time of the next start. */
         public static final String UNEXPLAINED_STOP = HaHistoryEntry.UNEXPLAINED_STOP;
+        /** The guard has lost its lease, and begins to contain the services. */
+        public static final String LEASE_LOST = HaHistoryEntry.LEASE_LOST;
+        /** The guard lets the services run again. */
+        public static final String RESUMED = HaHistoryEntry.RESUMED;
     }
 
     /** Returns the most recent event of one of these kinds. */

@@ -1,7 +1,9 @@
 package org.quorate.diagnosis.fact;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -70,6 +72,32 @@ public record HaOverview(ClusterFacts cluster, RespondingNode source, HaClusterS
                         .flatMap(node -> node.facts().program(ProcessFacts.FILES))
                         .filter(process -> process.ageMs() < STARTUP_MS)
                         .isPresent();
+    }
+
+    /** Returns whether the reports about a node's guard can be trusted: it and the managers have had a minute to find the others. */
+    public boolean hasSettled(String name) {
+        return !mayBeStarting(name)
+                && cluster.node(id(name)).stream()
+                        .flatMap(node -> Stream.concat(
+                                node.facts().haUnits().stream(),
+                                node.facts().unit(SystemdUnitFacts.WATCHDOG_MUX).stream()))
+                        .noneMatch(unit -> unit.isActive() && unit.ageMs() < HaClusterState.ABANDONED_MS);
+    }
+
+    /** Returns the members whose LRM is alive, and has reported a guard of which this is true. */
+    public List<HaClusterState.Node> membersWithGuard(Predicate<HaGuardFacts> condition) {
+        return state.nodes().stream()
+                .filter(node -> isMember(node.name()) && hasLiveLrm(node) && node.hasGuard(condition))
+                .toList();
+    }
+
+    /** Returns whether the manager of a node has left its services to the guard, and that guard has not ended since. */
+    public boolean isDetached(HaClusterState.Node node) {
+        return node.hasGuard(HaGuardFacts::detached)
+                && cluster.node(id(node.name()))
+                        .flatMap(each -> each.facts().unit(SystemdUnitFacts.WATCHDOG_MUX))
+                        .filter(unit -> !unit.isActive() || unit.ageMs() < ageMs(node.name(), node.lrmMs()))
+                        .isEmpty();
     }
 
     private Optional<NodeQueryResult> answer(String name) {

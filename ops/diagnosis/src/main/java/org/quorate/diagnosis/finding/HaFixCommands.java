@@ -29,7 +29,12 @@ public final class HaFixCommands {
 
     /** Returns a service id as one shell word that cannot be read as an option. */
     public static String word(HaClusterState.Service service) {
-        return TextFormatting.quoted(service.id().replaceFirst("^-", "_"));
+        return word(service.id());
+    }
+
+    /** Returns a service id as one shell word that cannot be read as an option. */
+    public static String word(String sid) {
+        return TextFormatting.quoted(sid.replaceFirst("^-", "_"));
     }
 
     /** Returns the command that starts the HA daemons of a node, or an empty string if it has no known unit that is stopped. */

@@ -14,8 +14,11 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaGuardFacts;
+import org.quorate.diagnosis.fact.HaLeaseFacts;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.ClusterOptions;
 import org.quorate.ha.config.Groups;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Resources;
@@ -27,6 +30,7 @@ import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.LeaseReport;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.LrmState;
 import org.quorate.ha.status.LrmStatus;
@@ -34,6 +38,7 @@ import org.quorate.ha.status.LrmStatusJson;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.QuorumRelaxation;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.PveStore;
@@ -46,6 +51,7 @@ final class HaFileSummary {
     private final Map<String, String> files;
     private final List<String> problems = new ArrayList<>();
     private final SortedMap<String, Resource> resources;
+    private final ClusterOptions options;
     private final ManagerStatus manager;
     private final SortedMap<String, LrmStatus> lrms = new TreeMap<>();
 
@@ -57,11 +63,10 @@ final class HaFileSummary {
      */
     HaFileSummary(Map<String, String> files, Collection<String> listedNodes) {
         this.files = files;
+        SectionFile optionsFile = sections(SectionFormat.OPTIONS);
+        options = ClusterOptions.of(optionsFile);
         resources = Resources.of(
-                        sections(SectionFormat.RESOURCES),
-                        sections(SectionFormat.UNITS),
-                        sections(SectionFormat.OPTIONS),
-                        Map.of())
+                        sections(SectionFormat.RESOURCES), sections(SectionFormat.UNITS), optionsFile, Map.of())
                 .bySid();
         manager = parse(PveStore.MANAGER_STATUS, ManagerStatusJson::parse, new ManagerStatus());
         SortedSet<String> nodes = new TreeSet<>(listedNodes);
@@ -99,10 +104,15 @@ final class HaFileSummary {
                         problems.add("the rule '" + rule + "' is dropped: " + String.join("; ", reasons)));
     }
 
-    /** Returns whether Quorate's LRM on that node has reported that it cannot open a watchdog. */
-    boolean lacksWatchdog(String node) {
+    /** Returns why Quorate's LRM on that node has reported no watchdog, or an empty string. */
+    String watchdogProblem(String node) {
         GuardReport guard = lrms.getOrDefault(node, LrmStatus.MISSING).guard();
-        return guard != null && !guard.hasWatchdog();
+        if (guard == null || guard.hasWatchdog()) {
+            return "";
+        }
+        return guard.lease() == null
+                ? "its LRM cannot connect to the watchdog multiplexer"
+                : "its guard runs without a watchdog device";
     }
 
     /** Returns the state, or nothing if there is neither a service nor a problem. */
@@ -138,7 +148,40 @@ final class HaFileSummary {
                         .limit(MAX_PROBLEMS)
                         .map(text -> text.substring(0, Math.min(text.length(), MAX_PROBLEM_LENGTH))
                                 .strip())
-                        .toList()));
+                        .toList(),
+                leases(fencing)));
+    }
+
+    private @Nullable HaLeaseFacts leases(@Nullable FencingReport fencing) {
+        if (lrms.values().stream().allMatch(lrm -> guard(lrm.guard()) == null)) {
+            return null;
+        }
+        return new HaLeaseFacts(
+                options.failoverSeconds(),
+                options.port(),
+                options.leasesInVirtualMachines(),
+                fencing != null && fencing.isReplaceable(),
+                fencing != null && fencing.relaxation() == QuorumRelaxation.TWO_NODE);
+    }
+
+    private static @Nullable HaGuardFacts guard(@Nullable GuardReport report) {
+        LeaseReport lease = report == null ? null : report.lease();
+        if (report == null || lease == null) {
+            return null;
+        }
+        Map<String, String> storage = new TreeMap<>();
+        lease.frozenOnSharedStorage().entrySet().stream()
+                .limit(MAX_PROBLEMS)
+                .forEach(each -> storage.put(each.getKey(), each.getValue()));
+        return new HaGuardFacts(
+                report.state().isLeased(),
+                lease.obstacle().word(),
+                report.canRunServices(),
+                lease.isVirtual(),
+                lease.hasFenceDevice(),
+                lease.isDetached(),
+                List.copyOf(lease.unreachable()),
+                storage);
     }
 
     private HaClusterState.Service service(Resource resource) {
@@ -174,13 +217,16 @@ final class HaFileSummary {
                 (int) assigned.stream()
                         .filter(entry -> entry.state != ServiceState.STOPPED && entry.state != ServiceState.ERROR)
                         .count(),
-                wait != null && wait.needsProof() ? wait.reason() : "");
+                wait != null && wait.needsProof() ? wait.reason() : "",
+                wait == FenceWait.POWER_FAILED,
+                guard(lrm.guard()));
     }
 
     /** Proxmox's LRM does not report its watchdog, which may be open in every state but the first. */
     private static boolean isArmed(@Nullable GuardReport guard, @Nullable LrmState state) {
         return guard != null
                 ? guard.state() != GuardState.RELEASED
+                        && (guard.hasWatchdog() || !guard.state().isLeased())
                 : state != null && state != LrmState.WAIT_FOR_AGENT_LOCK;
     }
 }

@@ -11,13 +11,14 @@ import org.quorate.host.WatchdogAvailability;
 final class HaFilesProbe {
     /**
      * Prints the time of the last change of the services, and then each line of each file after the file's name and a zero byte. One
-     * process reads all files, whatever the number of nodes.
+     * process reads all files, whatever the number of nodes. The fence devices are left out, because their file has passwords.
      */
     private static final String SCRIPT = """
             cd "$0" || exit
-            changed=$(stat -c %Y ha/resources.cfg ha/quorate-resources.cfg 2>/dev/null | sort -n | tail -n 1)
+            changed=$(stat -c %Y ha/resources.cfg ha/quorate-resources.cfg ha/quorate.cfg 2>/dev/null | sort -n | tail -n 1)
             echo "${changed:-0}"
-            for file in ha/resources.cfg ha/quorate-resources.cfg ha/rules.cfg ha/groups.cfg ha/manager_status nodes/*/lrm_status; do
+            for file in ha/resources.cfg ha/quorate-resources.cfg ha/quorate.cfg ha/rules.cfg ha/groups.cfg ha/manager_status \\
+                    nodes/*/lrm_status; do
                 [ -f "$file" ] && set -- "$@" "$file"
             done
             grep --text --null --with-filename '' "$@" /dev/null || [ $? = 1 ]
@@ -69,10 +70,6 @@ final class HaFilesProbe {
         if (nodePaths.practice() != null) {
             return "";
         }
-        return WatchdogAvailability.problem()
-                .orElse(
-                        summary.lacksWatchdog(nodePaths.nodeName())
-                                ? "its LRM cannot connect to the watchdog multiplexer"
-                                : "");
+        return WatchdogAvailability.problem().orElse(summary.watchdogProblem(nodePaths.nodeName()));
     }
 }

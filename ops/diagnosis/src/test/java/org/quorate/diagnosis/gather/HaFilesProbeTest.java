@@ -17,15 +17,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaGuardFacts;
+import org.quorate.diagnosis.fact.HaLeaseFacts;
 import org.quorate.ha.history.HaHistoryEntry;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.LeaseObstacle;
+import org.quorate.ha.status.LeaseReport;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.LrmState;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.LrmStatusJson;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.QuorumRelaxation;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.status.StrayReport;
 
 class HaFilesProbeTest {
     @TempDir
@@ -103,6 +114,43 @@ class HaFilesProbeTest {
                                 new HaClusterState.Service("systemd:web.service", "b", "fence", "started", false, ""),
                                 new HaClusterState.Service("systemd:x.service", "", "ignored", "ignored", false, "")),
                         List.of()));
+    }
+
+    @Test
+    void leasesAreSummarizedWithoutThePasswords() throws IOException {
+        write("ha/quorate-resources.cfg", "ip: 10.0.0.9\n");
+        write("ha/quorate.cfg", "cluster: options\n\tfailover-time 30\n\tlease-in-vms 1\n");
+        Files.createDirectory(mount.resolve("priv"));
+        write("priv/ha-fence-devices.cfg", "node: b\n\tagent fence_ipmilan\n\tpassword hunter2\n");
+        manager.fencing = new FencingReport(
+                QuorumRelaxation.NONE, new TreeMap<>(Map.of("b", FenceWait.POWER_FAILED)), new TreeSet<>(), true);
+        write("ha/manager_status", ManagerStatusJson.format(manager));
+        LeaseReport lease = new LeaseReport(
+                "1=1,2=1",
+                0,
+                0,
+                true,
+                LeaseObstacle.NONE,
+                new TreeSet<>(List.of("a")),
+                new TreeMap<>(Map.of("vm:1", "nfs")),
+                true,
+                true);
+        GuardReport guard = new GuardReport(
+                GuardState.LEASED_WITHOUT_RESET, false, new TreeSet<>(), new TreeMap<>(), StrayReport.NONE, "", lease);
+        write(
+                "nodes/b/lrm_status",
+                LrmStatusJson.format(new LrmStatus(LrmState.ACTIVE, LrmMode.ACTIVE, 999, new TreeMap<>(), guard)));
+
+        HaClusterState state = read().orElseThrow();
+        assertThat(state.problems()).isEmpty();
+        assertThat(state.systemdServices()).isEqualTo(1);
+        assertThat(state.leases()).isEqualTo(new HaLeaseFacts(30, 5413, true, true, false));
+        HaClusterState.Node node = state.node("b").orElseThrow();
+        assertThat(node.guard())
+                .isEqualTo(new HaGuardFacts(true, "none", true, true, true, true, List.of("a"), Map.of("vm:1", "nfs")));
+        assertThat(node.armed()).isFalse();
+        assertThat(node.fenceDeviceFails()).isTrue();
+        assertThat(FactsJson.MAPPER.writeValueAsString(state)).doesNotContain("hunter2");
     }
 
     @Test

@@ -18,7 +18,7 @@ public final class DeadLrmCheck extends HealthCheck {
         super("QR-HA-002", DoctorCheckStage.CONSEQUENCE, "The local resource manager of a node is not running", """
                 The node is a cluster member, but its local resource manager (LRM) has not written its status for a minute.
                 The node cannot start, stop or take over HA services. If the LRM hangs while it has armed the watchdog, the node is
-                about to be reset. If it was stopped cleanly, the suggested command starts it.
+                about to be reset. Services under a lease keep running. If the LRM was stopped, the suggested command starts it.
                 """);
     }
 
@@ -35,6 +35,7 @@ public final class DeadLrmCheck extends HealthCheck {
             long id = ha.id(node.name());
             if (!ha.isMember(node.name())
                     || ha.hasLiveLrm(node)
+                    || ha.isDetached(node)
                     || ha.mayBeStarting(node.name())
                     || exam.isExplained(AffectedComponent.files(id))) {
                 continue;

@@ -15,8 +15,9 @@ public final class MissingFenceProofCheck extends HealthCheck {
 
     public MissingFenceProofCheck() {
         super("QR-HA-007", DoctorCheckStage.CONSEQUENCE, "HA waits for proof that a node is off", """
-                A node is lost, and nothing proves that its services have stopped: no watchdog guarded it, or the votes allow
-                it to keep quorum alone. The master therefore does not start them elsewhere. Bring the node back, or power it off and
+                A node is lost, and nothing proves that its services have stopped: no watchdog guarded it, too few guards confirm that
+                its lease has expired, its fence device fails, or the votes allow it to keep quorum alone.
+                The master therefore does not start them elsewhere. Bring the node back, or power it off and
                 then run 'quorate ha-manager confirm-off NODE'. The master believes that command. If the node is in fact running, its
                 services run twice, which can destroy their data on shared storage. The doctor suggests no command, because it cannot
                 see whether a machine is off.

@@ -10,18 +10,18 @@ import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
-/** Reports {@code systemd:} services in a cluster in which a node runs Proxmox's manager. */
+/** Reports {@code systemd:}, {@code ip:} and {@code ocf:} services in a cluster in which a node runs Proxmox's manager. */
 public final class MixedHaManagersCheck extends HealthCheck {
 
     public MixedHaManagersCheck() {
         super(
                 "QR-HA-012",
                 DoctorCheckStage.CONSEQUENCE,
-                "systemd services are configured while a node runs Proxmox's HA manager",
+                "systemd, ip or ocf services are configured while a node runs Proxmox's HA manager",
                 """
-                Proxmox's manager knows only vm and ct resources. As master it does not manage systemd services, and its local
+                Proxmox's manager knows only vm and ct resources. As master it does not manage the other types, and its local
                 resource manager neither runs them nor keeps them from being started by hand. Switch all nodes to Quorate's manager, or
-                remove the systemd services from HA.
+                remove the systemd, ip and ocf services from HA.
                 """);
     }
 
@@ -45,10 +45,10 @@ public final class MixedHaManagersCheck extends HealthCheck {
             exam.report(
                             masterIsForeign ? Severity.FAILURE : Severity.WARNING,
                             0,
-                            "HA has " + TextFormatting.count(state.systemdServices(), "systemd service")
+                            "HA has " + TextFormatting.count(state.systemdServices(), "systemd, ip or ocf service")
                                     + ", which Proxmox's manager cannot manage")
                     .because(foreign)
-                    .suggestFix("Switch these nodes to Quorate's HA manager, or remove the systemd services from HA.");
+                    .suggestFix("Switch these nodes to Quorate's HA manager, or remove those services from HA.");
         }
     }
 }

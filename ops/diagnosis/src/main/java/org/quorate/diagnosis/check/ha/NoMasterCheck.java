@@ -19,7 +19,8 @@ public final class NoMasterCheck extends HealthCheck {
                 The master is the cluster resource manager (CRM) that holds the manager lock. It writes its status every 10
                 seconds, and has not done so for a minute. Services that run keep running, but nothing is started, moved or
                 recovered. If the master's node has failed, another node takes over when the lock expires, two minutes after its
-                last renewal. Otherwise the HA daemons are not running; the suggested command starts them.
+                last renewal, or with leases after the failover time. Otherwise the HA daemons are not running; the suggested command
+                starts them.
                 """);
     }
 
@@ -48,7 +49,11 @@ public final class NoMasterCheck extends HealthCheck {
                                         + TextFormatting.duration(ageMs) + " ago")
                 .suggestFix(
                         (isChanging
-                                        ? "Another node takes over two minutes after that, if its HA daemons are running."
+                                        ? "Another node takes over "
+                                                + (state.masterNeedsNoWatchdog()
+                                                        ? "within two minutes"
+                                                        : "two minutes after that")
+                                                + ", if its HA daemons are running."
                                         : "Start the HA daemons on every node.")
                                 + " 'journalctl -u quorate-ha' shows why they have stopped or what they wait for.",
                         start);

@@ -1,7 +1,10 @@
 package org.quorate.diagnosis.check.ha;
 
+import java.util.Optional;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaGuardFacts;
+import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
@@ -17,6 +20,7 @@ public final class NoWatchdogCheck extends HealthCheck {
                 HA services are configured, but the node cannot use a watchdog. A node starts HA services only while a watchdog
                 guards it, so services that are assigned to this node do not start. Load the driver of the machine's hardware watchdog,
                 or else the kernel module softdog. No other program may hold /dev/watchdog, and a container cannot load modules.
+                A node with a fence device needs no watchdog while the cluster uses leases, and is not reported then.
                 """);
     }
 
@@ -27,19 +31,28 @@ public final class NoWatchdogCheck extends HealthCheck {
             if (ha == null || ha.state() == null || ha.watchdogProblem().isEmpty()) {
                 continue;
             }
-            int services = ha.state()
-                    .node(node.name())
-                    .map(HaClusterState.Node::activeServices)
-                    .orElse(0);
+            Optional<HaClusterState.Node> own = ha.state().node(node.name());
+            HaOverview overview = new HaOverview(exam.cluster(), node, ha.state());
+            if (own.filter(each -> needsNone(overview, each)).isPresent()) {
+                continue;
+            }
+            int services = own.map(HaClusterState.Node::activeServices).orElse(0);
             exam.report(
                             services > 0 ? Severity.FAILURE : Severity.WARNING,
                             node.id(),
                             node + " has no watchdog, so it cannot run HA services")
                     .because(ha.watchdogProblem())
                     .suggestFix(
-                            "Give the node a watchdog, and then restart its HA daemons. This command shows why the multiplexer does not start.",
+                            "Give the node a watchdog, and then restart its HA daemons. With leases, a fence device is enough. This command shows why the multiplexer has no watchdog.",
                             exam.commands()
                                     .on(node.id(), "journalctl --no-pager -n 20 -u " + SystemdUnitFacts.WATCHDOG_MUX));
         }
+    }
+
+    /** A node that is starting has not yet reported its fence device, or has not yet seen the guards of the others. */
+    private static boolean needsNone(HaOverview ha, HaClusterState.Node node) {
+        boolean mayGetLease = node.lrmMs() == 0 || node.hasGuard(HaGuardFacts::fenceDevice);
+        return node.hasGuard(guard -> guard.canRunServices() && guard.mayLease())
+                || (mayGetLease && !ha.hasSettled(node.name()));
     }
 }

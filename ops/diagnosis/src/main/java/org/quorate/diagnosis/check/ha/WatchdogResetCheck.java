@@ -16,7 +16,7 @@ public final class WatchdogResetCheck extends HealthCheck {
     public WatchdogResetCheck() {
         super("QR-HA-010", DoctorCheckStage.PAST, "A node was reset by its watchdog", """
                 During the last 24 hours, the node started after it had gone down with an armed watchdog. The finding says what the
-                node had recorded before: usually it had lost quorum, or an HA daemon hung or died. If it had recorded nothing, a reset
+                node had recorded before: usually it had lost quorum or its lease, or an HA daemon hung or died. Without a record, a reset
                 cannot be told from a power loss or a kernel crash, and the finding is only a note. 'quorate history' shows what
                 the other nodes saw at that time.
                 """);

@@ -2,6 +2,7 @@ package org.quorate.diagnosis.check.time;
 
 import java.util.Map;
 import org.quorate.diagnosis.fact.FailoverTimeouts;
+import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
@@ -19,7 +20,7 @@ public final class WatchdogMarginCheck extends HealthCheck {
                 Proxmox VE HA resets a node after 60 seconds without one, so from a sum of 45 seconds a single
                 failure can reset all nodes. With corosync's defaults (token 3000, token_coefficient 650), this
                 applies from 29 nodes. The suggested command sets token to 3000 and token_coefficient to 125, the
-                value that 'pvecm create' writes.
+                value that 'pvecm create' writes. HA leases do not depend on the membership, so a cluster that uses them is not reported.
                 """);
     }
 
@@ -27,7 +28,10 @@ public final class WatchdogMarginCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
         RingFacts ring = exam.cluster().mainRing().orElse(null);
         FailoverTimeouts timeouts = ring == null ? new FailoverTimeouts(0, 0, 0) : FailoverTimeouts.of(ring.settings());
-        if (timeouts.failoverMs() >= FailoverTimeouts.WATCHDOG_LIMIT_MS) {
+        boolean usesLeases = HaOverview.current(exam.cluster())
+                .filter(ha -> ha.state().usesLeases())
+                .isPresent();
+        if (timeouts.failoverMs() >= FailoverTimeouts.WATCHDOG_LIMIT_MS && !usesLeases) {
             boolean isArmed = exam.nodes().stream()
                     .anyMatch(node -> node.facts()
                             .unit("watchdog-mux")

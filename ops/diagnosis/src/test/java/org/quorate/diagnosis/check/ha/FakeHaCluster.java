@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.check.ha;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.diagnosis.check.FakeClusterFacts.NOW;
 
 import java.util.List;
@@ -8,6 +9,8 @@ import java.util.stream.Stream;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaGuardFacts;
+import org.quorate.diagnosis.fact.HaLeaseFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 
 /** Builds the facts of three healthy nodes. pvhp1 is the master, and {@code systemd:web.service} runs on pvhp3. */
@@ -38,6 +41,32 @@ final class FakeHaCluster {
         return new FakeClusterFacts(3)
                 .all("/ha", new HaFacts(state, "", List.of()))
                 .all("/units", units("active"));
+    }
+
+    /** Returns the same cluster on physical machines with leases. */
+    static FakeClusterFacts leased() {
+        FakeClusterFacts cluster = healthy().all(STATE + "leases", new HaLeaseFacts(20, 5413, false, true, false));
+        for (int index = 0; index < 3; index++) {
+            cluster.all(
+                    STATE + "nodes/" + index + "/guard",
+                    new HaGuardFacts(index == 2, "none", true, false, false, false, List.of(), Map.of()));
+        }
+        return cluster;
+    }
+
+    /** Sets one member in the reports of all guards. */
+    static FakeClusterFacts allGuards(FakeClusterFacts cluster, String member, Object value) {
+        for (int index = 0; index < 3; index++) {
+            cluster.all(STATE + "nodes/" + index + "/guard/" + member, value);
+        }
+        return cluster;
+    }
+
+    /** Asserts that the doctor has neither a finding nor a note. */
+    static void assertSilent(FakeClusterFacts cluster) {
+        assertThat(cluster.report().findings()).isEmpty();
+        assertThat(cluster.report().notes()).isEmpty();
+        assertThat(cluster.report().unknown()).noneMatch(line -> line.contains("has failed"));
     }
 
     /** Returns the units of a node whose HA unit is in this state. */

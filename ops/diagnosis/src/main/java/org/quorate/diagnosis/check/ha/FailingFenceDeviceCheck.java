@@ -1,0 +1,43 @@
+package org.quorate.diagnosis.check.ha;
+
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.finding.DoctorCheckContext;
+import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.HaFixCommands;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports fence devices that have failed to switch a lost node off. */
+public final class FailingFenceDeviceCheck extends HealthCheck {
+
+    public FailingFenceDeviceCheck() {
+        super("QR-HA-018", DoctorCheckStage.MACHINE, "A fence device fails to switch a node off", """
+                The master needs the node's fence device to prove that the node is off, and the fence agent has failed. The master tries again
+                every 15 seconds, and its journal has the agent's message. Usually the device cannot be reached, has lost power together with the
+                node, or refuses the password. The suggested command asks the device for its status, and switches nothing.
+                """);
+    }
+
+    @Override
+    public void examine(DoctorCheckContext exam) {
+        HaOverview.current(exam.cluster()).ifPresent(ha -> examine(exam, ha));
+    }
+
+    private static void examine(DoctorCheckContext exam, HaOverview ha) {
+        for (HaClusterState.Node node : ha.state().nodes()) {
+            if (node.fenceDeviceFails()) {
+                exam.report(
+                                Severity.FAILURE,
+                                ha.id(node.name()),
+                                "the fence device of " + ha.title(node.name()) + " does not switch it off")
+                        .because("the journal of the master, "
+                                + ha.title(ha.state().master()) + ", has the agent's message")
+                        .suggestFix(
+                                "Repair the device, or correct it with 'quorate ha-manager fence-device set'. This command tests it.",
+                                new HaFixCommands(ha).haManager("fence-test " + FixCommandBuilder.name(node.name())));
+            }
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package org.quorate.diagnosis.check.ha;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaLeaseFacts;
+import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.DoctorCheckContext;
+import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+import org.quorate.ha.status.LeaseObstacle;
+
+/** Reports members whose guards do not answer each other. */
+public final class UnreachableGuardCheck extends HealthCheck {
+
+    public UnreachableGuardCheck() {
+        super("QR-HA-016", DoctorCheckStage.RISK, "The guards of some nodes do not answer each other", """
+                The nodes are members of the cluster, but the heartbeats between their guards get no answer. The guards use UDP port 5413, or
+                lease-port, on the addresses of all links. Usually a firewall blocks that port, or watchdog-mux is not running. A node that
+                reaches too few guards gets no lease or loses it, and the master may be unable to prove that a lease has expired.
+                """);
+    }
+
+    @Override
+    public void examine(DoctorCheckContext exam) {
+        HaOverview.current(exam.cluster()).ifPresent(ha -> examine(exam, ha));
+    }
+
+    private static void examine(DoctorCheckContext exam, HaOverview ha) {
+        HaLeaseFacts leases = ha.state().leases();
+        if (leases == null) {
+            return;
+        }
+        List<String> silent = ha.membersWithGuard(guard -> !guard.unreachable().isEmpty()).stream()
+                .filter(node -> ha.hasSettled(node.name()))
+                .flatMap(node -> describe(ha, node).stream())
+                .toList();
+        if (!silent.isEmpty()) {
+            exam.report(Severity.WARNING, 0, "HA guards get no answer on UDP port " + leases.port())
+                    .because(silent)
+                    .suggestFix(
+                            "Open UDP port " + leases.port()
+                                    + " between all nodes, and check on each with 'systemctl status watchdog-mux' that the guard is running.");
+        }
+    }
+
+    private static Optional<String> describe(HaOverview ha, HaClusterState.Node node) {
+        List<String> peers = Optional.ofNullable(node.guard()).stream()
+                .flatMap(guard -> guard.unreachable().stream())
+                .filter(peer -> ha.isMember(peer) && ha.hasSettled(peer))
+                .map(ha::title)
+                .toList();
+        if (peers.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean lacksLease = node.hasGuard(guard -> guard.obstacle().equals(LeaseObstacle.UNREACHABLE.word()));
+        return Optional.of(ha.title(node.name()) + " gets no answer from " + TextFormatting.all(peers)
+                + (lacksLease ? ", and has no lease" : ""));
+    }
+}

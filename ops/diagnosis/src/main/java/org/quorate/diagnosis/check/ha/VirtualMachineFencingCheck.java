@@ -1,0 +1,64 @@
+package org.quorate.diagnosis.check.ha;
+
+import java.util.List;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaGuardFacts;
+import org.quorate.diagnosis.fact.HaLeaseFacts;
+import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.DoctorCheckContext;
+import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports virtual machines whose services are recovered on the word of a watchdog that a pause would stop. */
+public final class VirtualMachineFencingCheck extends HealthCheck {
+
+    public VirtualMachineFencingCheck() {
+        super("QR-HA-013", DoctorCheckStage.RISK, "HA relies on the watchdog of a virtual machine", """
+                A hypervisor that pauses a virtual machine stops its clock and its watchdog too. If the machine continues after its services
+                were recovered, they run twice for a moment. A virtual machine without a fence device therefore gets no lease, and its failover
+                takes two to three minutes; that is a note. With lease-in-vms, a pause as short as the failover time is enough, and the master
+                does not wait for a fence device; that is a warning. Give each virtual machine a fence device, and leave lease-in-vms off.
+                """);
+    }
+
+    @Override
+    public void examine(DoctorCheckContext exam) {
+        HaOverview.current(exam.cluster()).ifPresent(ha -> examine(exam, ha));
+    }
+
+    private static void examine(DoctorCheckContext exam, HaOverview ha) {
+        HaLeaseFacts leases = ha.state().leases();
+        if (leases == null) {
+            return;
+        }
+        // With two_node no watchdog is trusted, and QR-HA-008 asks for the fence devices.
+        List<HaClusterState.Node> machines = ha.membersWithGuard(guard -> guard.virtualMachine() && !leases.twoNode());
+        List<String> trusted = machines.stream()
+                .filter(node -> leases.inVirtualMachines() && node.hasGuard(HaGuardFacts::mayLease))
+                .map(node -> ha.title(node.name()))
+                .toList();
+        List<String> unfenced = machines.stream()
+                .filter(node -> !node.hasGuard(HaGuardFacts::fenceDevice))
+                .map(node -> ha.title(node.name()))
+                .toList();
+        String advice = "Give each virtual machine a fence device with 'quorate ha-manager fence-device set NODE'";
+        if (!trusted.isEmpty()) {
+            exam.report(Severity.WARNING, 0, "HA services can run twice if a virtual machine is paused")
+                    .because("lease-in-vms is set, and applies to " + TextFormatting.all(trusted))
+                    .because("a pause of " + leases.failoverSeconds()
+                            + " s, as for a snapshot, is enough to have the services recovered")
+                    .suggestFix(advice + ", and then run 'quorate ha-manager options --lease-in-vms 0'.");
+        } else if (!unfenced.isEmpty()) {
+            exam.report(
+                            Severity.NOTE,
+                            0,
+                            "the failover of a virtual machine without a fence device takes two to three minutes")
+                    .because("without a fence device: " + TextFormatting.all(unfenced))
+                    .because(
+                            "if such a machine is paused for that long and then continues, its services run twice for a moment")
+                    .suggestFix(advice + '.');
+        }
+    }
+}

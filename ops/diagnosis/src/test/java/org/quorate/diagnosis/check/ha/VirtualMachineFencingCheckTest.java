@@ -1,0 +1,38 @@
+package org.quorate.diagnosis.check.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.PVHP3;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.STATE;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.assertSilent;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.leased;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.finding.Severity;
+
+class VirtualMachineFencingCheckTest {
+    @Test
+    void aLeasedClusterOnPhysicalMachinesIsHealthy() {
+        assertSilent(leased());
+    }
+
+    @Test
+    void withoutAFenceDeviceItIsSlow() {
+        FakeClusterFacts cluster =
+                leased().all(PVHP3 + "guard/virtual_machine", true).all(PVHP3 + "guard/obstacle", "virtual_machine");
+        assertThat(cluster.first(new VirtualMachineFencingCheck(), Severity.NOTE)
+                        .evidence())
+                .contains("without a fence device: pvhp3 (node 3)");
+        assertSilent(cluster.all(PVHP3 + "guard/fence_device", true).all(PVHP3 + "guard/obstacle", "none"));
+    }
+
+    @Test
+    void aLeaseThatTrustsItsWatchdogIsUnsafeEvenWithAFenceDevice() {
+        FakeClusterFacts cluster = leased().all(PVHP3 + "guard/virtual_machine", true)
+                .all(PVHP3 + "guard/fence_device", true)
+                .all(STATE + "leases/in_virtual_machines", true);
+        assertThat(cluster.first(new VirtualMachineFencingCheck(), Severity.WARNING)
+                        .advice())
+                .contains("--lease-in-vms 0");
+    }
+}
