@@ -111,8 +111,11 @@ run_lanes() {
     if [ "$tags" != '!soak' ] && [[ " ${failed_steps[*]} " != *' package '* ]]; then
         start timed lane timed -10 2 '&timed' '^tests/system$'
         finish_steps
-        # These mostly wait for HA's real timeouts, so all run at once. Beside the other lanes, they would starve those of the CPU.
-        start failover lane failover -10 5 '&failover' '^tests/system$'
+        # These mostly wait for HA's real timeouts, so several run at once. Beside the other lanes, they would starve those of the CPU.
+        start failover lane failover -10 5 '&failover&!leases' '^tests/system$'
+        finish_steps
+        # A lease ends after 6 s without an answer, so fewer of these share the CPUs.
+        start leases lane leases -10 3 '&leases' '^tests/system$'
         finish_steps
     fi
 }

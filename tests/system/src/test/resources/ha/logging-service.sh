@@ -3,6 +3,8 @@
 # no lock, because a lock would prevent the double run that the tests look for.
 set -eu
 
+echo "${QUORATE_FENCING_TOKEN:-}" >"/srv/shared/$INVOCATION_ID.token"
+
 # Reading from this pipe waits without starting a process.
 exec 3<> <(:)
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -27,8 +28,8 @@ final class BootedMachine implements AutoCloseable {
     private final Path image;
     private final Path directory;
     private final TestNetworkNamespace namespace;
-    private @Nullable Process container;
-    private @Nullable ProcessHandle leader;
+    private volatile @Nullable Process container;
+    private volatile @Nullable ProcessHandle leader;
 
     BootedMachine(Path image, Path directory, TestNetworkNamespace namespace) {
         this.image = image;
@@ -145,7 +146,7 @@ final class BootedMachine implements AutoCloseable {
                 .output();
     }
 
-    void pullThePlug() {
+    synchronized void pullThePlug() {
         if (container != null) {
             container.children().forEach(ProcessHandle::destroyForcibly);
             container.onExit().orTimeout(60, TimeUnit.SECONDS).join();
@@ -155,7 +156,14 @@ final class BootedMachine implements AutoCloseable {
     }
 
     boolean isOn() {
-        return leader != null && leader.isAlive();
+        ProcessHandle init = leader;
+        return init != null && init.isAlive();
+    }
+
+    /** Unlike {@link #isOn}, this is also true while the machine boots. */
+    boolean hasPower() {
+        Process started = container;
+        return started != null && started.isAlive();
     }
 
     /**
@@ -168,6 +176,11 @@ final class BootedMachine implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the time of the last of the {@link #watchdogEvents}. */
+    Instant lastWatchdogEvent() throws IOException {
+        return Files.getLastModifiedTime(directory.resolve(WATCHDOG_EVENTS)).toInstant();
     }
 
     boolean wasReset() {

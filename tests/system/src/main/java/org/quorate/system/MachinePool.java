@@ -1,10 +1,13 @@
 package org.quorate.system;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -23,10 +26,11 @@ final class MachinePool implements AutoCloseable {
     private final BridgedTestNetwork network = BridgedTestNetwork.withLinks(2);
     private final Path directory;
     private final List<BootedMachine> machines = new ArrayList<>();
+    private final Set<BootedMachine> unplugged = new HashSet<>();
+    private final List<Closeable> attached = new ArrayList<>();
 
-    /** Boots machines with a release of Debian, such as {@code bookworm}. */
-    MachinePool(int count, String release) throws IOException {
-        Path image = Path.of(script("src/main/sh/make-image", release).strip());
+    /** Boots machines from the root file system that {@link #plainImage} or {@link #serviceImage} has made. */
+    MachinePool(int count, Path image) throws IOException {
         directory = Files.createTempDirectory(image.getParent(), "room");
         Files.copy(debianPackage(), Files.createDirectory(media()).resolve("quorate.deb"));
         Files.copy(proxmoxPackage(), media().resolve("quorate-proxmox.deb"));
@@ -36,6 +40,16 @@ final class MachinePool implements AutoCloseable {
             machines.getLast().powerOn();
         }
         machines.forEach(BootedMachine::awaitBoot);
+    }
+
+    /** Returns the image of a release of Debian, such as {@code bookworm}. */
+    static Path plainImage(String release) {
+        return Path.of(script("src/main/sh/make-image", release).strip());
+    }
+
+    /** Returns an image that also has fence agents, resource agents, {@code ipmi_sim} and nginx, and SBD in apt's cache. */
+    static Path serviceImage() {
+        return Path.of(script("src/main/sh/make-service-image").strip());
     }
 
     /**
@@ -91,15 +105,32 @@ final class MachinePool implements AutoCloseable {
 
     /** Pulls all network cables of a machine. */
     void unplug(BootedMachine machine) {
+        unplugged.add(machine);
         for (int link = 0; link < network.links(); link++) {
             network.unplug(machine.network(), link);
         }
     }
 
     void plug(BootedMachine machine) {
+        unplugged.remove(machine);
         for (int link = 0; link < network.links(); link++) {
             network.plug(machine.network(), link);
         }
+    }
+
+    boolean isPlugged(BootedMachine machine) {
+        return !unplugged.contains(machine);
+    }
+
+    /** Connects a host to the networks that is none of the machines. A pool can have one. */
+    TestNetworkNamespace addClient() {
+        return network.addNamespace(machines.size() + 1);
+    }
+
+    /** Has something that works with the machines closed before they are, and returns it. */
+    <T extends Closeable> T attach(T equipment) {
+        attached.add(equipment);
+        return equipment;
     }
 
     /** Returns a machine by its number, starting from 1. */
@@ -128,6 +159,16 @@ final class MachinePool implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        try {
+            while (!attached.isEmpty()) {
+                attached.removeLast().close();
+            }
+        } finally {
+            wipe();
+        }
+    }
+
+    private void wipe() throws IOException {
         for (BootedMachine machine : machines) {
             machine.close();
         }

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -20,8 +21,17 @@ import java.util.Optional;
  * second. All machines share one kernel, so their clocks agree.
  */
 final class ServiceLog {
-    /** One instance of a service, from its first line to its latest. */
-    record Run(String service, String node, String instance, Instant first, Instant last) {
+    /**
+     * One instance of a service, from its first line to its latest.
+     *
+     * @param longestGap the longest time between two of its lines
+     */
+    record Run(String service, String node, String instance, Instant first, Instant last, Duration longestGap) {
+        private Run continuedAt(Instant time) {
+            Duration gap = Duration.between(last, time);
+            return new Run(service, node, instance, first, time, gap.compareTo(longestGap) > 0 ? gap : longestGap);
+        }
+
         boolean overlaps(Run other) {
             return service.equals(other.service) && !first.isAfter(other.last) && !other.first.isAfter(last);
         }
@@ -59,8 +69,8 @@ final class ServiceLog {
         Instant time = Instant.EPOCH.plus(Long.parseLong(words[3]), ChronoUnit.MICROS);
         runsByInstance.merge(
                 words[2],
-                new Run(words[0], words[1], words[2], time, time),
-                (known, _) -> new Run(known.service, known.node, known.instance, known.first, time));
+                new Run(words[0], words[1], words[2], time, time, Duration.ZERO),
+                (known, _) -> known.continuedAt(time));
     }
 
     /** Returns the instance of a service that has started last. */

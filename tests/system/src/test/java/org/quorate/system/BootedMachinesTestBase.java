@@ -79,7 +79,7 @@ abstract class BootedMachinesTestBase extends InteropTest {
         if (!needed.equals(state)) {
             state = MachineTestStep.SPENT;
             switchOff();
-            room = new MachinePool(3, release());
+            room = new MachinePool(3, image());
             one = room.machine(1);
             two = room.machine(2);
             three = room.machine(3);
@@ -97,6 +97,10 @@ abstract class BootedMachinesTestBase extends InteropTest {
     /** Returns the release of Debian on the machines. */
     String release() {
         return "bookworm";
+    }
+
+    Path image() {
+        return MachinePool.plainImage(release());
     }
 
     /** Returns a prefix that gives a command line the functions of {@code stand-ins.sh}. */

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * The base class of the tests of the HA manager on three machines with five services. All timeouts are those of
- * production, so a failover takes minutes. After each step, the services' log must show no overlap.
+ * production. The cluster uses locks, so a failover takes minutes; {@link HaLeaseTestBase} has leases. After each step, the
+ * services' log must show no overlap.
  */
 @Tag("failover")
 @SuppressWarnings("NullAway.Init") // The log is set when the services are installed.
@@ -36,7 +37,27 @@ abstract class HaMachinesTestBase extends BootedMachinesTestBase {
     /** Creates a cluster whose machines have the units, of which none is managed or running. */
     void fiveUnits() throws IOException {
         threeNodes();
+        installUnits();
+    }
+
+    void installUnits() throws IOException {
         log = HaTestService.install(room, UNITS);
+        one.output("ha-manager options " + clusterOptions());
+    }
+
+    /** Returns the options of {@code ha-manager options}, which are set before the first service is added. */
+    String clusterOptions() {
+        return "--failover-time off";
+    }
+
+    /** Returns the options of {@code ha-manager add} for one of the units. */
+    String serviceOptions(String unit) {
+        return "";
+    }
+
+    /** Returns the machines that are nodes of the cluster. */
+    List<BootedMachine> nodes() {
+        return room.all();
     }
 
     void fiveServices() throws IOException {
@@ -45,12 +66,11 @@ abstract class HaMachinesTestBase extends BootedMachinesTestBase {
     }
 
     void addServices() {
-        UNITS.forEach(unit -> one.output("ha-manager add systemd:" + unit));
+        UNITS.forEach(unit -> one.output("ha-manager add systemd:" + unit + ' ' + serviceOptions(unit)));
         awaitAllServices();
-        assertThat(room.all())
-                .allSatisfy(machine -> assertThat(unitsOn(machine)).isNotEmpty());
+        assertThat(nodes()).allSatisfy(machine -> assertThat(unitsOn(machine)).isNotEmpty());
         // Operators forget to disable their units. Every boot in these tests shows that this starts nothing.
-        room.all().forEach(machine -> machine.output("systemctl enable " + String.join(" ", UNITS)));
+        nodes().forEach(machine -> machine.output("systemctl enable " + String.join(" ", UNITS)));
     }
 
     @AfterEach
@@ -62,7 +82,10 @@ abstract class HaMachinesTestBase extends BootedMachinesTestBase {
 
     /** Returns the master's status file, which is an empty object while there is none. */
     JsonNode managerStatus() {
-        String text = running().getFirst().run("cat /etc/pve/ha/manager_status").stdout();
+        String text = running().stream()
+                .findFirst()
+                .map(machine -> machine.run("cat /etc/pve/ha/manager_status").stdout())
+                .orElse("");
         try {
             return JSON.readTree(text.isEmpty() ? "{}" : text);
         } catch (JsonProcessingException e) {
@@ -70,8 +93,12 @@ abstract class HaMachinesTestBase extends BootedMachinesTestBase {
         }
     }
 
+    /** Returns the nodes that are on and have their cables. */
     List<BootedMachine> running() {
-        return room.all().stream().filter(BootedMachine::isOn).toList();
+        return nodes().stream()
+                .filter(BootedMachine::isOn)
+                .filter(room::isPlugged)
+                .toList();
     }
 
     BootedMachine master() {
@@ -106,7 +133,7 @@ abstract class HaMachinesTestBase extends BootedMachinesTestBase {
     }
 
     /**
-     * Waits until every service writes to the log from a machine that is on, and the master knows that it runs there
+     * Waits until every service writes to the log from a {@link #running} machine, and the master knows that it runs there
      * and that all these machines are online.
      */
     void awaitAllServices() {
@@ -121,17 +148,22 @@ abstract class HaMachinesTestBase extends BootedMachinesTestBase {
                     && UNITS.stream()
                             .allMatch(unit -> log.latest(unit)
                                     .filter(run -> run.last().isAfter(since)
-                                            && named(run.node()).isOn())
+                                            && running().contains(named(run.node())))
                                     .filter(run ->
                                             isStartedOn(run.node(), status.at("/service_status/systemd:" + unit)))
                                     .isPresent());
         });
     }
 
-    private static boolean isStartedOn(String node, JsonNode entry) {
+    static boolean isStartedOn(String node, JsonNode entry) {
         return entry.path("node").asText().equals(node)
                 && entry.path("state").asText().equals("started")
                 && entry.path("running").asInt() == 1;
+    }
+
+    /** Returns the services' instances. systemd gives a unit a new instance id whenever it starts it. */
+    List<String> instances() {
+        return log.runs().stream().map(ServiceLog.Run::instance).toList();
     }
 
     /** Waits for something that may take a whole failover. An overlap ends the wait at once. */
@@ -179,7 +211,7 @@ abstract class HaMachinesTestBase extends BootedMachinesTestBase {
                 + secondsBetween(began, run.first()) + " s"));
         assertThat(started)
                 .extracting(ServiceLog.Run::service)
-                .containsExactlyInAnyOrderElementsOf(victim.isOn() ? List.of() : affected);
+                .containsExactlyInAnyOrderElementsOf(running().contains(victim) ? List.of() : affected);
         assertThat(room.all()).filteredOn(machine -> !machine.equals(victim)).allMatch(BootedMachine::isOn);
     }
 

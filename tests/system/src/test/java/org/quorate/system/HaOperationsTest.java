@@ -75,11 +75,13 @@ class HaOperationsTest extends HaMachinesTestBase {
         List<String> before = instances();
         for (BootedMachine machine : room.all()) {
             String pid = machine.output(mainPid("quorate-ha"));
+            String guard = machine.output(mainPid("watchdog-mux"));
             // dpkg replaces the files and runs the maintainer scripts exactly as it does for a newer version.
             machine.output("apt-get install -y --reinstall /media/quorate.deb");
             assertOneCluster(one, two, three);
             awaitAllServices();
             assertThat(machine.output(mainPid("quorate-ha"))).isNotIn(pid, "0\n");
+            assertThat(machine.output(mainPid("watchdog-mux"))).isEqualTo(guard);
         }
         assertUndisturbed(before);
     }
@@ -88,11 +90,6 @@ class HaOperationsTest extends HaMachinesTestBase {
     private static void awaitRenewal(BootedMachine machine) {
         machine.await("[ $(stat -c %Y /etc/pve/priv/lock/ha_agent_" + machine + "_lock || echo 0) -ge "
                 + Instant.now().getEpochSecond() + " ]");
-    }
-
-    /** Returns the services' instances. systemd gives a unit a new instance id whenever it starts it. */
-    private List<String> instances() {
-        return log.runs().stream().map(ServiceLog.Run::instance).toList();
     }
 
     /** Waits until a watchdog that was left unfed would have expired, and asserts that the same processes still run. */

@@ -17,6 +17,17 @@ final class HaTestService {
 
     private HaTestService() {}
 
+    /** Returns the fencing token that an instance has found in its environment. */
+    static long fencingToken(MachinePool pool, ServiceLog.Run run) throws IOException {
+        return Long.parseLong(Files.readString(pool.shared().resolve(run.instance() + ".token"))
+                .strip());
+    }
+
+    /** Returns a command line that succeeds if a node's LRM reports a lease. */
+    static String isLeased(BootedMachine node) {
+        return "grep -q '\"guard\":\"leased' /etc/pve/nodes/" + node + "/lrm_status";
+    }
+
     /** Installs the units on all machines without starting them, and returns the log that they will write. */
     static ServiceLog install(MachinePool pool, List<String> units) throws IOException {
         Files.copy(

@@ -102,7 +102,7 @@ class OldCpuTest extends InteropTest {
 
     @Test
     void everyProgramRunsOnKvm64() throws IOException {
-        try (MachinePool room = new MachinePool(2, "bookworm")) {
+        try (MachinePool room = new MachinePool(2, MachinePool.plainImage("bookworm"))) {
             BootedMachine emulated = room.machine(1);
             provideEmulator(room.media());
             MachinePool.inParallel(room.all(), machine -> {

@@ -40,6 +40,12 @@ class ServiceLogTest {
     }
 
     @Test
+    void theLongestGapOfAnInstanceIsKept() throws IOException {
+        append("web n1 a 1000\nweb n1 a 8000\ndb n1 b 8500\nweb n1 a 9000\n");
+        assertThat(log.runs()).extracting(run -> run.longestGap().toMillis()).containsExactly(7L, 0L);
+    }
+
+    @Test
     void twoInstancesOnOneNodeOverlapAsWell() throws IOException {
         append("web n1 a 10\nweb n1 b 11\nweb n1 a 12\n");
         assertThat(log.overlaps()).hasSize(1);

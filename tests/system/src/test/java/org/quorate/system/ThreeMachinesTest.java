@@ -348,9 +348,11 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
     @Test
     @MachineTestStep(from = "twoNodesAndAServer")
     @Order(15)
-    void anHaServiceRunsUnderAWatchdogAndIsRelocated() throws IOException {
+    void anHaServiceRunsUnderALeaseAndIsRelocated() throws IOException {
         ServiceLog log = HaTestService.install(room, List.of("app.service"));
         assertThat(room.all()).allMatch(machine -> !machine.watchdogEvents().contains("armed"));
+        // The longest failover time keeps a busy host from ending a lease. That host may be a virtual machine.
+        one.output("ha-manager options --failover-time 60 --lease-in-vms 1");
         one.output("! systemctl is-active quorate-ha watchdog-mux && ha-manager add systemd:app.service");
         Deadline.seconds(60).await("the service to start", () -> !log.runs().isEmpty(), one::journal);
         BootedMachine source = log.runs().getFirst().node().equals(one.toString()) ? one : two;
@@ -361,6 +363,7 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         one.output("ha-manager relocate systemd:app.service " + target);
         Deadline.seconds(60).await("the service to move", () -> log.runs().size() > 1, one::journal);
         source.output("! systemctl is-active app.service");
+        target.await(HaTestService.isLeased(target));
         assertThat(log.runs()).extracting(ServiceLog.Run::node).containsExactly(source.toString(), target.toString());
         assertThat(log.overlaps()).isEmpty();
     }

@@ -1,0 +1,115 @@
+package org.quorate.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Outages and planned work in a cluster with leases and both {@code freeze} and {@code kill} services. Nothing may reset a machine. */
+@Tag("soak")
+class HaLeaseOutageTest extends HaLeaseTestBase {
+    private static final List<String> FREEZING = UNITS.subList(0, 2);
+    private static final Duration OUTAGE = Duration.ofMinutes(2);
+
+    @Override
+    String serviceOptions(String unit) {
+        return "--on-isolation " + (FREEZING.contains(unit) ? "freeze" : "kill");
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveServices", to = "fiveServices")
+    @Order(1)
+    void theGuardIsUpgradedWithoutDisarmingTheWatchdog() {
+        List<String> before = instances();
+        for (BootedMachine machine : room.all()) {
+            String pid = machine.output(mainPid("watchdog-mux")).strip();
+            List<String> events = machine.watchdogEvents();
+            assertThat(events).endsWith("armed");
+            machine.output("apt-get install -y --reinstall /media/quorate.deb");
+            // dpkg has replaced the program, so the file of a process that has not executed the new one is deleted.
+            machine.await("readlink /proc/" + pid + "/exe | grep -v deleted");
+            assertThat(machine.output(mainPid("watchdog-mux")).strip()).isEqualTo(pid);
+            awaitAllServices();
+            assertThat(machine.watchdogEvents()).isEqualTo(events);
+        }
+        assertUndisturbed(before);
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveServices", to = "fiveServices")
+    @Order(2)
+    void leasesAreSwitchedOffAndOnWithoutInterruptingAService() {
+        List<String> before = instances();
+        Instant began = Instant.now();
+        one.output("ha-manager options --failover-time off");
+        nodes().forEach(node -> node.await("grep -q '\"guard\":\"armed\"' /etc/pve/nodes/" + node + "/lrm_status"));
+        note("  all nodes use locks after " + secondsBetween(began, Instant.now()) + " s");
+        assertUndisturbed(before);
+
+        began = Instant.now();
+        one.output("ha-manager options --failover-time " + FAILOVER_TIME.toSeconds());
+        awaitLeases();
+        note("  all nodes use leases after " + secondsBetween(began, Instant.now()) + " s");
+        assertUndisturbed(before);
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveServices", to = "fiveServices")
+    @Order(3)
+    void servicesContinueOrStartAgainAfterAllLinksWereDown() {
+        awaitLeases();
+        List<String> pids = pidsOfFreezingServices();
+        int earlierRuns = log.runs().size();
+        Instant began = Instant.now();
+        room.all().forEach(room::unplug);
+        Deadline.in(OUTAGE).elapse();
+        assertNoReset();
+        // Any node might have been the only one without links, and its services taken over by then.
+        assertThat(log.runs()).allSatisfy(run -> assertThat(run.last()).isBefore(began.plus(FAILOVER_TIME)));
+
+        Instant repaired = Instant.now();
+        room.all().forEach(room::plug);
+        for (String unit : UNITS) {
+            awaitHa(
+                    unit + " to run",
+                    () -> log.latest(unit).orElseThrow().last().isAfter(repaired));
+        }
+        note("  all services run " + secondsBetween(repaired, Instant.now()) + " s after the links are back");
+        awaitAllServices();
+        assertNoReset();
+        assertThat(pidsOfFreezingServices()).isEqualTo(pids);
+        assertThat(log.runs().stream().skip(earlierRuns).map(ServiceLog.Run::service))
+                .containsExactlyInAnyOrderElementsOf(UNITS.subList(FREEZING.size(), UNITS.size()));
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveServices")
+    @Order(4)
+    void aFrozenServiceThatWasTakenOverNeverWritesAgain() throws IOException {
+        String unit = FREEZING.getFirst();
+        BootedMachine victim = withAService(nodeOf(unit));
+        String instance = log.latest(unit).orElseThrow().instance();
+        String pid = victim.output(mainPid(unit)).strip();
+        assertRecovered("isolation with on-isolation freeze", victim, () -> room.unplug(victim));
+        victim.output("test -e /proc/" + pid);
+        ServiceLog.Run frozen = log.runs().get(instances().indexOf(instance));
+
+        rejoin(victim);
+        victim.await("! test -e /proc/" + pid);
+        assertThat(log.runs()).contains(frozen);
+        assertThat(HaTestService.fencingToken(room, log.latest(unit).orElseThrow()))
+                .isGreaterThan(HaTestService.fencingToken(room, frozen));
+        assertNoReset();
+    }
+
+    private List<String> pidsOfFreezingServices() {
+        return FREEZING.stream()
+                .map(unit -> nodeOf(unit) + " " + nodeOf(unit).output(mainPid(unit)))
+                .toList();
+    }
+}

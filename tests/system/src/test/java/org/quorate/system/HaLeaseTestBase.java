@@ -1,0 +1,89 @@
+package org.quorate.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+
+/** The base class of the tests of HA with leases and the default failover time. They print times, and assert none. */
+@Tag("leases")
+abstract class HaLeaseTestBase extends HaMachinesTestBase {
+    /** A lease and a watchdog that nobody has renewed have both ended after this time. */
+    static final Duration FAILOVER_TIME = Duration.ofSeconds(20);
+
+    /** The host may be a virtual machine, and nobody pauses it. */
+    @Override
+    String clusterOptions() {
+        return "--lease-in-vms 1";
+    }
+
+    @Override
+    void addServices() {
+        super.addServices();
+        awaitLeases();
+    }
+
+    /** Waits until each node with services has a lease. A fault before that would be handled by locks. */
+    void awaitLeases() {
+        running().stream()
+                .filter(node -> !unitsOn(node).isEmpty())
+                .forEach(node -> node.await(HaTestService.isLeased(node)));
+    }
+
+    /** Moves a service to the node unless it has one, and returns the node when it is ready for a fault. */
+    BootedMachine withAService(BootedMachine node) {
+        if (unitsOn(node).isEmpty()) {
+            node.output("ha-manager relocate systemd:" + UNITS.getFirst() + ' ' + node);
+            awaitHa("a service to move to " + node, () -> !unitsOn(node).isEmpty());
+            awaitAllServices();
+        }
+        awaitLeases();
+        return node;
+    }
+
+    BootedMachine nodeOf(String unit) {
+        return named(log.latest(unit).orElseThrow().node());
+    }
+
+    /** The container's network namespace outlives it, and would answer packets. So the cables go first. */
+    void cutPower(BootedMachine victim) {
+        room.unplug(victim);
+        victim.pullThePlug();
+    }
+
+    /** Brings back a machine that is off or has no cables. It must rejoin without starting any service. */
+    void rejoin(BootedMachine victim) throws IOException {
+        List<String> before = instances();
+        room.plug(victim);
+        if (!victim.isOn()) {
+            victim.bootAgain();
+        }
+        Instant began = Instant.now();
+        awaitAllServices();
+        note("  " + victim + " is online again after " + secondsBetween(began, Instant.now()) + " s");
+        assertThat(instances()).isEqualTo(before);
+    }
+
+    /** Isolates a node. Its services must move, and it must rejoin without a reset. */
+    void assertIsolationIsSurvived(String fault, BootedMachine victim) throws IOException {
+        assertRecovered(fault, victim, () -> room.unplug(victim));
+        assertNoReset();
+        rejoin(victim);
+        assertNoReset();
+    }
+
+    void assertNoReset() {
+        assertThat(room.all()).noneMatch(BootedMachine::wasReset).allMatch(BootedMachine::isOn);
+    }
+
+    /** Waits for whatever a recent change may have set off, and asserts that the same instances still run. */
+    void assertUndisturbed(List<String> instances) {
+        Deadline.in(FAILOVER_TIME).elapse();
+        assertNoReset();
+        awaitAllServices();
+        assertThat(instances()).isEqualTo(instances);
+    }
+}
