@@ -145,7 +145,7 @@ public final class Forecast {
         GuardReport guard = former.guard();
         GuardReport report = guard == null && !former.equals(LrmStatus.MISSING)
                 ? null
-                : new GuardReport(GuardState.ARMED, guard == null || guard.hasWatchdog(), new TreeSet<>(), probes);
+                : new GuardReport(GuardState.ARMED, guard == null || guard.canRunServices(), new TreeSet<>(), probes);
         return new LrmStatus(LrmState.ACTIVE, mode, former.timestamp() + 1, results, report);
     }
 }
