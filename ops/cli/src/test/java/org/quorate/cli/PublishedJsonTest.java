@@ -139,6 +139,11 @@ final class PublishedJsonTest {
         for (String command : List.of(
                 "rules add node-affinity home --resources systemd:web.service --nodes node1",
                 "relocate systemd:db.service node2 --dry-run",
+                "fence-device set node1 --agent fence_ipmilan --params ip=192.0.2.1",
+                "fence-device list",
+                "fence-test node1",
+                "options",
+                "set systemd:web.service --after systemd:db.service",
                 "status",
                 "config",
                 "rules list",

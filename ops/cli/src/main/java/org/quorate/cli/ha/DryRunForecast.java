@@ -37,6 +37,16 @@ final class DryRunForecast {
         }
     }
 
+    /** Returns the services that a shutdown of the cluster stops. The LRMs do that without the master. */
+    static List<Forecast.Change> ofShutdown(HaSnapshot snapshot) {
+        return snapshot.status().services.entrySet().stream()
+                .filter(each -> each.getValue().state == ServiceState.STARTED
+                        && snapshot.members().presence().getOrDefault(each.getValue().node, false))
+                .map(each -> new Forecast.Change(
+                        each.getKey(), each.getValue().node, each.getValue().node, "started", "stopped"))
+                .toList();
+    }
+
     /** Returns manager_status as it is once a node is fenced. No time passes in a forecast, so its master never gets that far. */
     static String statusAfterFencing(HaSnapshot snapshot, String node, Set<String> confirmedOff) {
         ManagerStatus status = snapshot.status().copy();

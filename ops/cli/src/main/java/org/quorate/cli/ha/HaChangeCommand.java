@@ -25,8 +25,12 @@ record HaChangeCommand(
         if (verb == HaSubcommand.CONFIRM_OFF && !isDryRun) {
             warnOfConfirmation(call);
         }
-        HaOperations.DryRun dryRun = isDryRun ? operations.dryRun(verb.request(), call.parameters()) : null;
-        JsonNode result = dryRun == null ? operations.run(verb.request(), call.parameters()) : dryRun.result();
+        if (verb == HaSubcommand.SHUTDOWN && !isDryRun) {
+            askBeforeShutdown(call);
+        }
+        Map<String, String> parameters = withPassword(call.parameters());
+        HaOperations.DryRun dryRun = isDryRun ? operations.dryRun(verb.request(), parameters) : null;
+        JsonNode result = dryRun == null ? operations.run(verb.request(), parameters) : dryRun.result();
         List<Forecast.Change> forecast = dryRun == null ? null : forecast(verb, call, dryRun);
         boolean isBlocked = result.has("blocking-resources");
         String task = verb.request() == HaRequest.MIGRATE ? "migrate" : "relocate";
@@ -35,6 +39,9 @@ record HaChangeCommand(
         }
         if (call.presentation().isOn("json")) {
             console.print(HaJson.change(verb, result, forecast));
+        } else if (verb == HaSubcommand.SHUTDOWN) {
+            console.print(
+                    (isDryRun ? "Dry run: nothing was changed. " : "The shutdown is ordered. ") + shutdownPlan(result));
         } else if (forecast != null) {
             print(forecast);
         } else if (verb == HaSubcommand.CONFIRM_OFF) {
@@ -53,9 +60,45 @@ record HaChangeCommand(
         return isBlocked ? HaCommandLine.FAILED : 0;
     }
 
+    /** Reads the password for {@code --password -}, which keeps it out of the list of processes and the shell's history. */
+    private Map<String, String> withPassword(Map<String, String> given) throws IOException {
+        Map<String, String> parameters = new TreeMap<>(given);
+        if ("-".equals(given.get("password"))) {
+            parameters.put("password", console.password(isInteractive ? "Password of the fence device: " : ""));
+        }
+        return parameters;
+    }
+
+    private void askBeforeShutdown(HaSubcommand.Call call) throws IOException {
+        if (isInteractive && !call.presentation().isOn("yes")) {
+            console.warn(shutdownPlan(
+                    operations.dryRun(HaRequest.SHUTDOWN, call.parameters()).result()));
+            if (!console.confirms("Type 'yes' to power off the whole cluster: ")) {
+                throw new OperationException("nothing was shut down");
+            }
+        }
+    }
+
+    private static String shutdownPlan(JsonNode order) {
+        return "These nodes stop their HA services and power off: " + names(order.path("nodes"))
+                + ".\nEach waits for the others, but no longer than "
+                + order.path("timeout").asInt()
+                + " s. Nothing fails over, and the services start again when their nodes are back and have quorum."
+                + (order.path("absent").isEmpty()
+                        ? ""
+                        : "\nThese nodes are absent and do not get the order: " + names(order.path("absent")) + '.');
+    }
+
+    private static String names(JsonNode nodes) {
+        return nodes.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
+    }
+
     private List<Forecast.Change> forecast(HaSubcommand verb, HaSubcommand.Call call, HaOperations.DryRun dryRun)
             throws OperationException {
         HaSnapshot snapshot = snapshot();
+        if (verb == HaSubcommand.SHUTDOWN) {
+            return DryRunForecast.ofShutdown(snapshot);
+        }
         Map<String, String> files = new TreeMap<>(dryRun.changedFiles());
         if (verb == HaSubcommand.CONFIRM_OFF) {
             files.put(

@@ -67,7 +67,7 @@ public final class HaCommandLine {
         try {
             Node node = connection.open();
             HaOperations operations = new HaOperations(node.host(), console);
-            if (verb.request().isChange()) {
+            if (call.request().isChange()) {
                 return new HaChangeCommand(node, operations, console, isInteractive).run(verb, call);
             }
             print(new HaQueryCommand(operations).output(verb, call));
@@ -79,7 +79,8 @@ public final class HaCommandLine {
     }
 
     private void report(HaSubcommand verb, HaSubcommand.Call call, OperationException error) {
-        boolean isInvalidRule = error.kind() == OperationException.Kind.PARAMETER;
+        boolean isInvalidRule = error.kind() == OperationException.Kind.PARAMETER
+                && (verb == HaSubcommand.RULES_ADD || verb == HaSubcommand.RULES_SET);
         console.warn((isInvalidRule ? verb.request().invalidRulePrefix() : "") + error.text());
         if (isInteractive) {
             hint(call.parameters().getOrDefault("sid", ""), error.text())

@@ -29,15 +29,15 @@ public final class HaHelp {
               --node N, --dir DIR
                            Before the command: use node N of the local test cluster ('quorate up').
 
-            A service id <sid> is vm:ID, ct:ID, a guest's number, or systemd:UNIT with the
-            unit's full name, such as systemd:nginx.service.
+            A service id <sid> is vm:ID, ct:ID, a guest's number, ip:ADDRESS, ocf:NAME, or
+            systemd:UNIT with the unit's full name, such as systemd:nginx.service.
             """;
 
     private HaHelp() {}
 
     /** Returns the list of all commands. */
     static String overview() {
-        return proxmoxUsage() + "\n" + synopses(EnumSet.range(HaSubcommand.MIGRATE, HaSubcommand.EXPLAIN)) + ADDITIONS;
+        return proxmoxUsage() + "\n" + synopses(EnumSet.range(HaSubcommand.MIGRATE, HaSubcommand.SHUTDOWN)) + ADDITIONS;
     }
 
     /** Returns the list of all commands, followed by the help of each. */

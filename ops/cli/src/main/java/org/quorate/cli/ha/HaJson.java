@@ -7,6 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.config.PropertyValues;
 import org.quorate.ha.config.RequestedState;
+import org.quorate.ha.config.ServiceOptions;
 import org.quorate.ha.plan.Forecast;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
@@ -52,7 +53,13 @@ final class HaJson {
                     .put("node", node)
                     .put("state", state.word())
                     .put("lrm", entries.lrmState(node).orElse(null))
-                    .put("watchdog", entries.lrmState(node).isEmpty() ? null : entries.watchdogState(node))
+                    .put(
+                            "watchdog",
+                            entries.lrmState(node).isEmpty() || snapshot.isLeased(node)
+                                    ? null
+                                    : entries.watchdogState(node))
+                    .put("lease", entries.leaseState(node).orElse(null))
+                    .put("fence_device", snapshot.nodesWithFenceDevice().contains(node))
                     .put("fence_wait", wait == null ? null : wait.word());
         });
         ArrayNode services = json.putArray("services");
@@ -96,7 +103,8 @@ final class HaJson {
     }
 
     private static ObjectNode resource(JsonNode section) {
-        return ApiJson.object()
+        ServiceOptions defaults = ServiceOptions.defaults(section.path("sid").asText());
+        ObjectNode resource = ApiJson.object()
                 .put("sid", section.path("sid").asText())
                 .put(
                         "state",
@@ -105,7 +113,20 @@ final class HaJson {
                 .put("failback", section.path("failback").asInt(1) == 1)
                 .put("max_restart", section.path("max_restart").asInt(1))
                 .put("max_relocate", section.path("max_relocate").asInt(1))
-                .put("group", section.path("group").textValue());
+                .put("group", section.path("group").textValue())
+                .put(
+                        "on_isolation",
+                        section.path("on-isolation")
+                                .asText(defaults.onIsolation().word()))
+                .put("check", section.path("check").textValue())
+                .put("check_timeout", section.path("check-timeout").asInt(defaults.checkSeconds()))
+                .put("check_failures", section.path("check-failures").asInt(defaults.checkFailures()))
+                .put("ready_timeout", section.path("ready-timeout").asInt(defaults.readySeconds()))
+                .put("interface", section.path("interface").textValue())
+                .put("agent", section.path("agent").textValue())
+                .put("params", section.path("params").textValue());
+        PropertyValues.list(section.path("after").asText()).forEach(resource.putArray("after")::add);
+        return resource;
     }
 
     private static ObjectNode rule(JsonNode section) {
@@ -139,6 +160,25 @@ final class HaJson {
     static String explanation(JsonNode explanation) {
         ObjectNode json = document("quorate.ha-explanation");
         explanation.forEachEntry(json::set);
+        return json.toString();
+    }
+
+    static String options(JsonNode options) {
+        String time = options.path("failover-time").asText();
+        return document("quorate.ha-options")
+                .put("failover_time", time.equals("off") ? null : Integer.valueOf(time))
+                .put("lease_in_vms", options.path("lease-in-vms").asInt() == 1)
+                .put("lease_port", options.path("lease-port").asInt())
+                .toString();
+    }
+
+    static String fenceDevices(JsonNode devices) {
+        return document("quorate.ha-fence-devices").set("devices", devices).toString();
+    }
+
+    static String fenceTest(JsonNode result) {
+        ObjectNode json = document("quorate.ha-fence-test");
+        result.forEachEntry(json::set);
         return json.toString();
     }
 

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.management.OperationException;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.ha.FencingAdvice;
@@ -24,9 +25,15 @@ record HaQueryCommand(HaOperations operations) {
         if (verb == HaSubcommand.STATUS) {
             return status(presentation);
         }
-        JsonNode data = operations.run(verb.request(), call.parameters());
+        JsonNode data = operations.run(call.request(), call.parameters());
         if (presentation.isOn("json")) {
-            return verb == HaSubcommand.EXPLAIN ? HaJson.explanation(data) : HaJson.configuration(verb.request(), data);
+            return switch (verb) {
+                case EXPLAIN -> HaJson.explanation(data);
+                case OPTIONS -> HaJson.options(data);
+                case FENCE_DEVICE_LIST -> HaJson.fenceDevices(data);
+                case FENCE_TEST -> HaJson.fenceTest(data);
+                default -> HaJson.configuration(verb.request(), data);
+            };
         }
         return switch (verb) {
             case CONFIG -> sections(data, "sid", "");
@@ -37,6 +44,18 @@ record HaQueryCommand(HaOperations operations) {
                 yield sections(data, "group", "group: ");
             }
             case EXPLAIN -> explanation(data);
+            case OPTIONS ->
+                data.propertyStream()
+                        .map(option -> option.getKey() + ' ' + option.getValue().asText())
+                        .collect(Collectors.joining("\n"));
+            case FENCE_DEVICE_LIST ->
+                data.valueStream().map(HaQueryCommand::fenceDevice).collect(Collectors.joining("\n"));
+            case FENCE_TEST ->
+                "The fence device of %s (%s) answers: the power is %s."
+                        .formatted(
+                                data.path("node").asText(),
+                                data.path("agent").asText(),
+                                data.path("power").asText());
             default -> rules(data, verb == HaSubcommand.RULES_CONFIG, presentation);
         };
     }
@@ -80,6 +99,24 @@ record HaQueryCommand(HaOperations operations) {
                     text.append('\n');
                 });
         return text.toString();
+    }
+
+    private static String fenceDevice(JsonNode device) {
+        String parameters = device.path("params")
+                .propertyStream()
+                .map(each -> each.getKey() + '=' + quoted(each.getValue().asText()))
+                .collect(Collectors.joining(" "));
+        return device.path("node").asText() + "\n\tagent "
+                + device.path("agent").asText() + '\n'
+                + (device.hasNonNull("delay")
+                        ? "\tdelay " + device.path("delay").asInt() + '\n'
+                        : "")
+                + (parameters.isEmpty() ? "" : "\tparams " + parameters + '\n');
+    }
+
+    private static String quoted(String value) {
+        String quote = value.contains("'") ? "\"" : "'";
+        return value.contains(" ") ? quote + value + quote : value;
     }
 
     private static String rules(JsonNode rules, boolean isDetailed, ValidatedParameters presentation) {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.cli.command.ProxmoxSyntax;
 import org.quorate.management.OperationException;
@@ -42,10 +43,20 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
 
     // Proxmox VE does not have the commands from here on.
     CONFIRM_OFF("confirm-off", "<node> [OPTIONS]", HaRequest.CONFIRM_OFF),
-    EXPLAIN("explain", "<sid> [OPTIONS]", HaRequest.EXPLAIN);
+    EXPLAIN("explain", "<sid> [OPTIONS]", HaRequest.EXPLAIN),
+    FENCE_DEVICE_LIST("fence-device list", " [OPTIONS]", HaRequest.LIST_FENCE_DEVICES),
+    FENCE_DEVICE_REMOVE("fence-device remove", "<node> [OPTIONS]", HaRequest.REMOVE_FENCE_DEVICE),
+    FENCE_DEVICE_SET("fence-device set", "<node> [OPTIONS]", HaRequest.SET_FENCE_DEVICE),
+    FENCE_TEST("fence-test", "<node> [OPTIONS]", HaRequest.TEST_FENCE_DEVICE),
+    OPTIONS("options", " [OPTIONS]", HaRequest.SET_OPTIONS),
+    SHUTDOWN("shutdown", " [OPTIONS]", HaRequest.SHUTDOWN);
 
-    /** The options that Quorate has added. They take a value only after an equals sign, so they may precede a number. */
-    private static final Set<String> OWN_OPTIONS = Set.of("dry-run", "json", "yes");
+    /** The flags that Quorate has added. They take a value only after an equals sign, so they may precede a number. */
+    private static final Set<String> OWN_FLAGS = Set.of("dry-run", "json", "yes");
+
+    /** The options that must not make an abbreviation of Proxmox's ambiguous. */
+    private static final Set<String> OWN_OPTIONS = Stream.concat(OWN_FLAGS.stream(), HaRequest.SERVICE_OPTIONS.stream())
+            .collect(Collectors.toUnmodifiableSet());
 
     /**
      * A parsed command line.
@@ -53,7 +64,7 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
      * @param parameters those of the operation, which are valid
      * @param presentation the options that only the command line has
      */
-    record Call(Map<String, String> parameters, ValidatedParameters presentation) {}
+    record Call(HaRequest request, Map<String, String> parameters, ValidatedParameters presentation) {}
 
     private final String words;
     private final String arguments;
@@ -96,7 +107,7 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
                 : ParameterSchema.NONE.flag("json");
         return switch (this) {
             case STATUS -> common.flag("verbose");
-            case CONFIRM_OFF -> common.flag("yes");
+            case CONFIRM_OFF, SHUTDOWN -> common.flag("yes");
             case RULES_CONFIG, RULES_LIST ->
                 common.optional("output-format", ParameterFormat.oneOf(List.of("text", "json", "json-pretty", "yaml")))
                         .flag("human-readable")
@@ -128,7 +139,7 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
     /** Parses a command line that begins with this command's name. */
     Call read(List<String> line, OperatorConsole operator) throws OperationException {
         ProxmoxSyntax.Arguments given = new ProxmoxSyntax(
-                        options(), formats(), OWN_OPTIONS, name -> !OWN_OPTIONS.contains(name))
+                        options(), formats(), OWN_OPTIONS, name -> !OWN_FLAGS.contains(name))
                 .read(this, line, operator);
         if (given.plain().size() != positional().size()) {
             throw new OperationException(
@@ -145,6 +156,9 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
         ValidatedParameters _ = this == CONFIG
                 ? request.schema().optional("type", HaRequest.RESOURCE_TYPE).check(parameters)
                 : request.check(parameters);
-        return new Call(parameters, presentation().check(shown));
+        return new Call(
+                this == OPTIONS && parameters.isEmpty() ? HaRequest.READ_OPTIONS : request,
+                parameters,
+                presentation().check(shown));
     }
 }

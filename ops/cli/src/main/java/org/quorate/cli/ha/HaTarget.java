@@ -24,6 +24,7 @@ import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.management.OperationException;
 import org.quorate.management.ha.HaHost;
+import org.quorate.management.linux.LinuxHaAgents;
 import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.management.linux.PmxcfsClusterLogWriter;
 import org.quorate.posix.process.UnixAccounts;
@@ -112,7 +113,8 @@ public final class HaTarget {
                 ZoneId.systemDefault(),
                 new PmxcfsClusterLogWriter(daemon.clientSockets().toString()),
                 Optional::empty,
-                () -> ringOf(daemon));
+                () -> ringOf(daemon),
+                new LinuxHaAgents());
     }
 
     private static List<Integer> ringOf(LocalClusterDaemon daemon) throws OperationException {

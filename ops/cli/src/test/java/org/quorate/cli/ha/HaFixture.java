@@ -1,5 +1,7 @@
 package org.quorate.cli.ha;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.FenceWait;
@@ -30,6 +34,7 @@ import org.quorate.management.OperatorConsole;
 import org.quorate.management.ha.HaHost;
 import org.quorate.management.ha.MountedFileSystem;
 import org.quorate.management.linux.LinuxManagedHost;
+import org.quorate.management.spi.HaAgents;
 import org.quorate.management.spi.HostClock;
 
 /** Runs ha-manager on node1 of three, with a directory as /etc/pve. The guests and the time are those of the recording. */
@@ -47,6 +52,11 @@ public final class HaFixture {
     Runnable duringPause = () -> {};
     boolean isTerminal;
     boolean answersYes;
+    String typedPassword = "";
+    final List<FenceDevice> askedDevices = new ArrayList<>();
+
+    /** What every fence device answers, or nothing if none does. */
+    Optional<Boolean> power = Optional.of(true);
 
     private final Path mount;
     private long nanos;
@@ -80,7 +90,7 @@ public final class HaFixture {
         write("ha/quorate-resources.cfg", "systemd: web.service\n\nsystemd: db.service\n");
         for (String node : List.of("node1", "node2", "node3")) {
             write("nodes/" + node + "/lrm_status", """
-                    {"state": "active", "mode": "active", "timestamp": %d, "quorate": {"guard": "armed", "watchdog": 1}}""".formatted(NOW));
+                    {"state": "active", "mode": "active", "timestamp": %d, "quorate": {"guard": "armed", "watchdog": 1, "boot": "boot-%s"}}""".formatted(NOW, node));
         }
         ManagerStatus status = new ManagerStatus();
         status.masterNode = "node1";
@@ -141,6 +151,11 @@ public final class HaFixture {
             public boolean confirms(String question) {
                 return answersYes;
             }
+
+            @Override
+            public String password(String question) {
+                return typedPassword;
+            }
         };
         List<String> words = Pattern.compile("'([^']*)'|[^ ]+")
                 .matcher(line)
@@ -150,6 +165,20 @@ public final class HaFixture {
         int status = new HaCommandLine(() -> new HaCommandLine.Node(host(), _ -> LoadFigures.NONE), console, isTerminal)
                 .run(words);
         return new Result(out.toString(), err.toString(), status);
+    }
+
+    /** Runs a command that must succeed, and returns what it prints. */
+    String output(String line) {
+        Result result = run(line);
+        assertThat(result.status()).as(line + ": " + result.err()).isZero();
+        return result.out();
+    }
+
+    /** Runs a command that must fail, and returns its error. */
+    String refusal(String line) {
+        Result result = run(line);
+        assertThat(result.status()).as(line + ": " + result.out()).isEqualTo(HaCommandLine.FAILED);
+        return result.err();
     }
 
     private HaHost host() {
@@ -176,6 +205,23 @@ public final class HaFixture {
                 ZoneOffset.UTC,
                 clusterLog::add,
                 () -> watchdogProblem,
-                () -> ring);
+                () -> ring,
+                agents());
+    }
+
+    private HaAgents agents() {
+        return new HaAgents() {
+            @Override
+            public boolean isExecutable(Path program) {
+                return Set.of("/usr/lib/ocf/resource.d/heartbeat/Filesystem", "/usr/sbin/fence_ipmilan")
+                        .contains(program.toString());
+            }
+
+            @Override
+            public boolean isOn(FenceDevice device) throws IOException {
+                askedDevices.add(device);
+                return power.orElseThrow(() -> new IOException("no route to host"));
+            }
+        };
     }
 }

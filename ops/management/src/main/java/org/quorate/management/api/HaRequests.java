@@ -33,7 +33,7 @@ final class HaRequests {
             HaOperations operations = new HaOperations(HaHost.of(managedHost), request.isChange() ? log : _ -> {});
             table.add(
                     request.route(),
-                    request.isChange() ? AccessLevel.ROOT : AccessLevel.AUDITOR,
+                    request.isOpenToAuditors() ? AccessLevel.AUDITOR : AccessLevel.ROOT,
                     request.schema(),
                     (parameters, _) -> operations.run(request, parameters.matching(".*")));
         }

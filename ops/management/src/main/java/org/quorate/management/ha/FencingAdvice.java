@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
+import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.QuorumRelaxation;
 
 /** Says what keeps Quorate's master from recovering or starting services, and what the operator can do about it. */
@@ -18,24 +19,56 @@ public final class FencingAdvice {
         if (report == null) {
             return warnings;
         }
-        if (report.relaxation() != QuorumRelaxation.NONE) {
-            warnings.add("There is no takeover by watchdog, because "
-                    + report.relaxation().reason()
-                    + " and so two partitions can have quorum. After a node fails, power it off and run"
-                    + " 'ha-manager confirm-off NODE'.");
-        }
+        withoutTakeover(snapshot, report.relaxation()).ifPresent(warnings::add);
         report.waiting().forEach((node, wait) -> warnings.add(waiting(node, wait)));
         report.unprobed().forEach(node -> warnings.add(unprobed(snapshot, node)));
         snapshot.lrms().keySet().forEach(node -> withoutWatchdog(snapshot, node).ifPresent(warnings::add));
+        snapshot.lrms().keySet().forEach(node -> detached(snapshot, node).ifPresent(warnings::add));
         return warnings;
     }
 
+    private static Optional<String> withoutTakeover(HaSnapshot snapshot, QuorumRelaxation relaxation) {
+        List<String> withoutDevice = snapshot.members().presence().keySet().stream()
+                .filter(node -> !snapshot.nodesWithFenceDevice().contains(node))
+                .toList();
+        boolean isTwoNode = relaxation == QuorumRelaxation.TWO_NODE;
+        if (relaxation == QuorumRelaxation.NONE || (isTwoNode && withoutDevice.isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of("There is no takeover by watchdog, because " + relaxation.reason()
+                + " and so two partitions can have quorum. After a node fails, power it off and run"
+                + " 'ha-manager confirm-off NODE'."
+                + (isTwoNode
+                        ? " For an automatic takeover, run 'ha-manager fence-device set' for "
+                                + String.join(", ", withoutDevice) + '.'
+                        : ""));
+    }
+
     static String waiting(String node, FenceWait wait) {
-        return wait.needsProof()
-                ? "The services of " + node + " wait for proof that the node is off, because " + wait.reason()
-                        + ". Bring the node back, or " + confirmation(node)
-                : "The services of " + node + " are not recovered yet, because " + wait.reason()
-                        + ". No action is needed.";
+        String advice = switch (wait) {
+            case TIMEOUT, POWER -> "No action is needed.";
+            case LEASE -> "No action is needed, unless the node is running and its guard still reaches others.";
+            case POWER_FAILED ->
+                "The master keeps trying, and 'ha-manager fence-test " + node
+                        + "' shows the error. Repair the device, bring the node" + " back, or " + confirmation(node);
+            case LEASE_UNPROVEN ->
+                "Check that watchdog-mux runs on the other nodes and that their lease port is open, bring the node back, or "
+                        + confirmation(node);
+            case NO_RESET, UNGUARDED, NO_TAKEOVER, NO_MAJORITY -> "Bring the node back, or " + confirmation(node);
+        };
+        return "The services of " + node
+                + (wait.needsProof() ? " wait for proof that the node is off" : " are not recovered yet") + ", because "
+                + wait.reason() + ". " + advice;
+    }
+
+    static Optional<String> detached(HaSnapshot snapshot, String node) {
+        return Optional.ofNullable(snapshot.lrm(node).guard())
+                .map(GuardReport::lease)
+                .filter(lease ->
+                        lease.isDetached() && snapshot.members().presence().getOrDefault(node, false))
+                .map(_ -> "The HA manager of " + node
+                        + " is stopped and has left its services to the guard, so nothing checks, restarts"
+                        + " or moves them. Run 'systemctl start quorate-ha' on that node.");
     }
 
     static String unprobed(HaSnapshot snapshot, String node) {
@@ -47,7 +80,7 @@ public final class FencingAdvice {
 
     static Optional<String> withoutWatchdog(HaSnapshot snapshot, String node) {
         return Optional.ofNullable(snapshot.lrm(node).guard())
-                .filter(guard -> !guard.hasWatchdog())
+                .filter(guard -> !guard.canRunServices())
                 .map(_ -> "The node " + node + " cannot open a watchdog, so it cannot run services. See"
                         + " 'journalctl -u watchdog-mux' on that node.");
     }

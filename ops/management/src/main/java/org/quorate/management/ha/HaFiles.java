@@ -12,7 +12,9 @@ import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.config.StartOrder;
 import org.quorate.ha.placement.CompiledRules;
+import org.quorate.ha.placement.RuleChecks;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ServiceEntry;
@@ -88,7 +90,22 @@ final class HaFiles {
     }
 
     CompiledRules compiledRules() {
-        return CompiledRules.of(Rule.enabledIn(effectiveRules()), nodeCount());
+        return CompiledRules.of(
+                store.readResources().order().withImpliedRules(Rule.enabledIn(effectiveRules())), nodeCount());
+    }
+
+    /** Returns the reasons against each rule that the master would drop, including those that the start order implies. */
+    SortedMap<String, List<String>> ruleFindings(SectionFile rules, StartOrder order) {
+        return RuleChecks.findings(order.withImpliedRules(Rule.enabledIn(rules)), nodeCount());
+    }
+
+    /** Returns a node's status, or {@link LrmStatus#MISSING} if there is none, for a check that a damaged file must not pass. */
+    LrmStatus requiredLrmStatus(String node) {
+        try {
+            return store.readLrmStatus(node);
+        } catch (HaException e) {
+            throw new HaException(unreadable(node) + ": " + e.getMessage(), e);
+        }
     }
 
     HaSnapshot snapshot() {
@@ -109,7 +126,8 @@ final class HaFiles {
                 lrms,
                 store.readResources(),
                 comments,
-                scheduler());
+                scheduler(),
+                store.readFenceDevices().keySet());
     }
 
     /** One node's damaged file must not hide the state of the others. */

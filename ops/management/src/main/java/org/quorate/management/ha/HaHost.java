@@ -13,7 +13,9 @@ import org.quorate.host.WatchdogAvailability;
 import org.quorate.management.OperationException;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.linux.LinuxHaAgents;
 import org.quorate.management.spi.ClusterLogWriter;
+import org.quorate.management.spi.HaAgents;
 import org.quorate.management.spi.HostClock;
 
 /**
@@ -28,7 +30,8 @@ public record HaHost(
         ZoneId zone,
         ClusterLogWriter clusterLog,
         Supplier<Optional<String>> watchdogProblem,
-        Ring ring) {
+        Ring ring,
+        HaAgents agents) {
     /** Asks corosync for the ids of the nodes in its ring. */
     @FunctionalInterface
     public interface Ring {
@@ -42,7 +45,8 @@ public record HaHost(
                 ZoneId.systemDefault(),
                 machine.clusterLog(),
                 WatchdogAvailability::problem,
-                machine.ring()::members);
+                machine.ring()::members,
+                new LinuxHaAgents());
     }
 
     HaClock clock() {

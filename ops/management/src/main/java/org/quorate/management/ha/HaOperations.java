@@ -49,7 +49,8 @@ public final class HaOperations {
     /** Runs an operation with all its checks, but writes nothing and takes no lock. */
     public DryRun dryRun(HaRequest request, Map<String, String> parameters) throws OperationException {
         DryRunFileSystem files = new DryRunFileSystem(host.files());
-        HaHost inMemory = new HaHost(files, host.time(), host.zone(), _ -> {}, host.watchdogProblem(), host.ring());
+        HaHost inMemory = new HaHost(
+                files, host.time(), host.zone(), _ -> {}, host.watchdogProblem(), host.ring(), host.agents());
         return new DryRun(new HaOperations(inMemory, console).run(request, parameters), files.written());
     }
 
@@ -82,6 +83,9 @@ public final class HaOperations {
             case READ_RULE -> new RuleOperations(files).read(parameters.text("rule"));
             case LIST_GROUPS -> new GroupOperations(files).list();
             case READ_GROUP -> new GroupOperations(files).read(parameters.text("group"));
+            case READ_OPTIONS -> new OptionOperations(files).read();
+            case LIST_FENCE_DEVICES -> new FenceDeviceOperations(files, host).list();
+            case TEST_FENCE_DEVICE -> new FenceDeviceOperations(files, host).test(parameters.text("node"));
             case EXPLAIN -> ServiceExplanation.of(files, files.sid(parameters));
             default -> throw new IllegalArgumentException(request + " is a change");
         };
@@ -93,6 +97,12 @@ public final class HaOperations {
             case MIGRATE, RELOCATE -> {
                 return commands.move(request == HaRequest.MIGRATE ? "migrate" : "relocate", parameters);
             }
+            case SHUTDOWN -> {
+                return new ShutdownOperation(files, host, console).order(parameters);
+            }
+            case SET_OPTIONS -> new OptionOperations(files).set(parameters);
+            case SET_FENCE_DEVICE -> new FenceDeviceOperations(files, host).set(parameters);
+            case REMOVE_FENCE_DEVICE -> new FenceDeviceOperations(files, host).remove(parameters.text("node"));
             case STOP -> commands.stop(parameters);
             case ARM -> commands.queue("arm-ha");
             case DISARM -> commands.queue("disarm-ha " + parameters.text("resource-mode"));

@@ -4,8 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.quorate.ha.HaException;
+import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.PropertyValues;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.config.ServiceOptions;
 import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
 
@@ -37,7 +40,27 @@ final class HaParameters {
     private static final ParameterFormat ONE_LINE =
             (_, value) -> value.contains("\n") || value.contains("\r") ? "property contains a line feed" : null;
 
-    static final ParameterFormat RESOURCE_TYPE = ParameterFormat.oneOf(List.of("ct", "vm", "systemd"));
+    /** The file cannot hold white space at the ends of a value. No message may quote a password. */
+    private static final ParameterFormat PASSWORD = (_, value) ->
+            value.isEmpty() || !value.equals(value.strip()) || value.chars().anyMatch(Character::isISOControl)
+                    ? "a password cannot be empty, contain control characters, or begin or end with white space"
+                    : null;
+
+    private static final int MAX_SHUTDOWN_SECONDS = 3600;
+
+    /** The properties of a resource that only Quorate has. */
+    static final List<String> SERVICE_OPTIONS = List.of(
+            "after",
+            "agent",
+            "check",
+            "check-failures",
+            "check-timeout",
+            "interface",
+            ServiceOptions.ON_ISOLATION,
+            "params",
+            "ready-timeout");
+
+    static final ParameterFormat RESOURCE_TYPE = ParameterFormat.oneOf(List.of("ct", "vm", "systemd", "ip", "ocf"));
     static final ParameterFormat RULE_TYPE = ParameterFormat.oneOf(SectionFormat.RULES.types());
 
     static final ParameterSchema OF_SID = ParameterSchema.NONE.required("sid", SID.upTo(MAX_SID_CHARACTERS));
@@ -49,7 +72,8 @@ final class HaParameters {
     static final ParameterSchema RULE_FILTER =
             ParameterSchema.NONE.optional("type", RULE_TYPE).optional("resource", SID);
 
-    static final ParameterSchema RESOURCE = OF_SID.optional("comment", ONE_LINE.upTo(PropertyValues.MAX_COMMENT_LENGTH))
+    static final ParameterSchema RESOURCE = withServiceOptions(OF_SID)
+            .optional("comment", ONE_LINE.upTo(PropertyValues.MAX_COMMENT_LENGTH))
             .flag("failback")
             .optional("group", ID)
             .optional("max_relocate", ParameterFormat.atLeast(0))
@@ -73,7 +97,45 @@ final class HaParameters {
 
     static final ParameterSchema NEW_GROUP = GROUP.required("nodes", NODES);
 
+    static final ParameterSchema OPTIONS = ParameterSchema.NONE
+            .optional("failover-time", propertyOf("cluster"))
+            .flag("lease-in-vms")
+            .optional("lease-port", propertyOf("cluster"));
+
+    static final ParameterSchema FENCE_DEVICE = OF_NODE.optional("agent", propertyOf("node"))
+            .optional("delay", propertyOf("node"))
+            .optional("delete", ParameterFormat.TEXT.upTo(PropertyValues.MAX_COMMENT_LENGTH))
+            .optional("params", propertyOf("node"))
+            .optional("password", PASSWORD.upTo(PropertyValues.MAX_COMMENT_LENGTH));
+
+    static final ParameterSchema SHUTDOWN =
+            ParameterSchema.NONE.optional("timeout", ParameterFormat.integer(1, MAX_SHUTDOWN_SECONDS));
+
     private HaParameters() {}
+
+    /** Only what holds for all types is checked here. {@link ServiceChecks} knows the type of the resource. */
+    private static ParameterSchema withServiceOptions(ParameterSchema schema) {
+        ParameterSchema more = schema;
+        for (String key : SERVICE_OPTIONS) {
+            more = more.optional(key, propertyOf(key.equals("agent") ? ServiceIds.OCF_TYPE : ServiceIds.UNIT_TYPE));
+        }
+        return more;
+    }
+
+    /** Returns the format that accepts what the reader of a section of this type accepts. */
+    private static ParameterFormat propertyOf(String type) {
+        return (key, value) -> {
+            if (value.chars().anyMatch(Character::isISOControl)) {
+                return "value cannot contain control characters";
+            }
+            try {
+                String _ = PropertyValues.check(type, key, value.strip());
+                return null;
+            } catch (HaException e) {
+                return String.valueOf(e.getMessage());
+            }
+        };
+    }
 
     private static String invalid(String what) {
         return "invalid format - value does not look like a valid " + what + '\n';

@@ -41,7 +41,17 @@ public enum HaRequest {
     STOP("POST /quorate/ha/resources/{sid}/stop", HaParameters.OF_SID.required("timeout", ParameterFormat.atLeast(0))),
     ENABLE_MAINTENANCE("POST /quorate/ha/nodes/{node}/maintenance", HaParameters.OF_NODE),
     DISABLE_MAINTENANCE("DELETE /quorate/ha/nodes/{node}/maintenance", HaParameters.OF_NODE),
-    CONFIRM_OFF("POST /quorate/ha/nodes/{node}/confirm-off", HaParameters.OF_NODE);
+    CONFIRM_OFF("POST /quorate/ha/nodes/{node}/confirm-off", HaParameters.OF_NODE),
+    READ_OPTIONS("GET /quorate/ha/options", ParameterSchema.NONE),
+    SET_OPTIONS("PUT /quorate/ha/options", HaParameters.OPTIONS),
+    LIST_FENCE_DEVICES("GET /quorate/ha/fence-devices", ParameterSchema.NONE),
+    SET_FENCE_DEVICE("PUT /quorate/ha/fence-devices/{node}", HaParameters.FENCE_DEVICE),
+    REMOVE_FENCE_DEVICE("DELETE /quorate/ha/fence-devices/{node}", HaParameters.OF_NODE),
+    TEST_FENCE_DEVICE("POST /quorate/ha/fence-devices/{node}/test", HaParameters.OF_NODE),
+    SHUTDOWN("POST /quorate/ha/shutdown", HaParameters.SHUTDOWN);
+
+    /** The names of the properties of a resource that only Quorate has. */
+    public static final List<String> SERVICE_OPTIONS = HaParameters.SERVICE_OPTIONS;
 
     /** The format of a resource's type. */
     public static final ParameterFormat RESOURCE_TYPE = HaParameters.RESOURCE_TYPE;
@@ -65,7 +75,12 @@ public enum HaRequest {
 
     /** Returns whether the operation writes a file. */
     public boolean isChange() {
-        return !route.startsWith("GET ");
+        return !route.startsWith("GET ") && this != TEST_FENCE_DEVICE;
+    }
+
+    /** Returns whether an auditor may run the operation. The fence devices are in a file that only root can read. */
+    public boolean isOpenToAuditors() {
+        return route.startsWith("GET ") && this != LIST_FENCE_DEVICES;
     }
 
     /** Returns what Proxmox's ha-manager prints before the error for an invalid rule. */

@@ -3,9 +3,11 @@ package org.quorate.management.ha;
 import java.time.ZonedDateTime;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Resources;
+import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ServiceEntry;
@@ -16,6 +18,7 @@ import org.quorate.ha.status.ServiceEntry;
  * @param lrms the status of each node that the master knows; {@link LrmStatus#MISSING} if it could not be read
  * @param comments the comments of the resources, by service id
  * @param scheduler the scheduler that datacenter.cfg names
+ * @param nodesWithFenceDevice the nodes that the master can switch off
  */
 public record HaSnapshot(
         ClusterMembers members,
@@ -24,9 +27,16 @@ public record HaSnapshot(
         SortedMap<String, LrmStatus> lrms,
         Resources resources,
         Map<String, String> comments,
-        String scheduler) {
+        String scheduler,
+        Set<String> nodesWithFenceDevice) {
     public LrmStatus lrm(String node) {
         return lrms.getOrDefault(node, LrmStatus.MISSING);
+    }
+
+    /** Returns whether the node has last reported that a lease guards its services. */
+    public boolean isLeased(String node) {
+        GuardReport guard = lrm(node).guard();
+        return guard != null && guard.state().isLeased();
     }
 
     public Optional<Resource> resource(String sid) {

@@ -14,6 +14,7 @@ import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.status.Disarm;
+import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.LrmState;
 import org.quorate.ha.status.LrmStatus;
@@ -23,7 +24,7 @@ import org.quorate.management.peer.ApiJson;
 
 /** Computes the entries of {@code /cluster/ha/status/current}, and the states that they show (spec 75 §14.2). */
 public record HaStatusEntries(HaSnapshot snapshot) {
-    private static final long MAX_AGE_SECONDS = 30;
+    static final long MAX_AGE_SECONDS = 30;
     private static final long MAX_DRIFT_SECONDS = 2;
     private static final String ACTIVE = "active";
     private static final DateTimeFormatter CTIME =
@@ -104,10 +105,11 @@ public record HaStatusEntries(HaSnapshot snapshot) {
 
     private ObjectNode fencingEntry() {
         Disarm disarm = snapshot.status().disarm;
+        FencingReport report = snapshot.status().fencing;
         String watchdog = switch (fencingState()) {
             case "standby" -> "standby";
             case "disarmed" -> "released";
-            default -> ACTIVE;
+            default -> report != null && report.isReplaceable() ? "not needed" : ACTIVE;
         };
         ObjectNode entry = entry(
                         "fencing",
@@ -148,7 +150,14 @@ public record HaStatusEntries(HaSnapshot snapshot) {
         return Optional.of(lrm.state() == null ? "unknown" : lrm.state().word());
     }
 
-    /** Returns {@code active}, {@code released} or {@code standby}. */
+    /** Returns {@code active}, or {@code unknown} if the node's status is old, or nothing if the node does not use a lease. */
+    public Optional<String> leaseState(String node) {
+        return snapshot.isLeased(node)
+                ? Optional.of(freshness(snapshot.lrm(node).timestamp()).equals(ACTIVE) ? ACTIVE : "unknown")
+                : Optional.empty();
+    }
+
+    /** Returns {@code active}, {@code released} or {@code standby} for a node that does not use a lease. */
     public String watchdogState(String node) {
         LrmStatus lrm = snapshot.lrm(node);
         boolean isWorking = lrm.state() == LrmState.ACTIVE || lrm.state() == LrmState.MAINTENANCE;
@@ -160,8 +169,10 @@ public record HaStatusEntries(HaSnapshot snapshot) {
 
     private ObjectNode lrmEntry(String node) {
         long timestamp = snapshot.lrm(node).timestamp();
+        String protection =
+                leaseState(node).map(state -> "lease " + state).orElseGet(() -> "watchdog " + watchdogState(node));
         return lrmState(node)
-                .map(state -> node + " (" + state + ", watchdog " + watchdogState(node) + ", " + time(timestamp) + ')')
+                .map(state -> node + " (" + state + ", " + protection + ", " + time(timestamp) + ')')
                 .map(text -> entry("lrm:" + node, "lrm", node, text).put("timestamp", timestamp))
                 .orElseGet(() -> entry("lrm:" + node, "lrm", node, node + " (unable to read lrm status)"));
     }

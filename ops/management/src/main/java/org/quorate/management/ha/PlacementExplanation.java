@@ -12,6 +12,7 @@ import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
+import org.quorate.ha.config.StartOrder;
 import org.quorate.ha.placement.CompiledRules;
 import org.quorate.ha.placement.HostFitness;
 import org.quorate.ha.placement.NodeSelector;
@@ -67,6 +68,16 @@ final class PlacementExplanation {
             } else {
                 sentences.add(subject + effect(rule) + '.');
             }
+        }
+        StartOrder order = snapshot.resources().order();
+        if (order.group(sid).size() > 1) {
+            List<String> conflicts = rules.dropped().get(order.ruleOf(sid));
+            String effect = effect(new Rule.ResourceAffinity(order.ruleOf(sid), order.group(sid), true));
+            sentences.add(
+                    conflicts == null
+                            ? "The start order " + effect + '.'
+                            : "The start order cannot keep its services on one node: "
+                                    + String.join("; ", new LinkedHashSet<>(conflicts)) + '.');
         }
         return sentences.isEmpty() ? List.of("No rule names it.") : sentences;
     }

@@ -2,12 +2,17 @@ package org.quorate.management.ha;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.PropertyValues;
+import org.quorate.ha.config.Resources;
 import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
@@ -18,31 +23,47 @@ import org.quorate.management.ValidatedParameters;
 
 /** Reads and changes the resources. The checks are in Proxmox's order, and have its messages (spec 75 §13). */
 record ResourceOperations(HaFiles files, HaHost host) {
+    /** The type of the section of quorate.cfg that has what Proxmox would delete from a guest's own section. */
+    private static final String GUEST = "guest";
+
     /** Returns the resources of a type, or all if the type is empty. */
     List<ObjectNode> list(String type) {
         return Stream.of(SectionFormat.RESOURCES, SectionFormat.UNITS)
                 .map(files.store::read)
                 .flatMap(file -> {
                     SectionFile groups = files.store.readGroups().file();
+                    Map<String, Section> options = guestOptions();
                     return file.sections().stream()
                             .filter(section -> type.isEmpty() || section.type().equals(type))
-                            .map(section -> json(file, section, groups));
+                            .map(section -> json(file, section, groups, options));
                 })
                 .toList();
     }
 
     ObjectNode read(String sid) {
         SectionFile file = files.store.read(SectionFormat.ofService(sid));
-        return json(file, find(file, sid), files.store.readGroups().file());
+        return json(file, find(file, sid), files.store.readGroups().file(), guestOptions());
+    }
+
+    private Map<String, Section> guestOptions() {
+        return files.store.read(SectionFormat.OPTIONS).sections().stream()
+                .collect(Collectors.toMap(Section::id, section -> section));
     }
 
     private static Section find(SectionFile file, String sid) {
         return file.get(sid).orElseThrow(() -> new HaException("no such resource '" + sid + "'"));
     }
 
-    private static ObjectNode json(SectionFile file, Section section, SectionFile groups) {
+    private static ObjectNode json(
+            SectionFile file, Section section, SectionFile groups, Map<String, Section> guestOptions) {
         Section shown = groups.sections().isEmpty() ? section.without("group") : section;
         ObjectNode json = Sections.json(file, shown, "sid");
+        if (file.format() == SectionFormat.RESOURCES) {
+            guestOptions
+                    .getOrDefault(section.id(), Section.of(GUEST, section.id()))
+                    .properties()
+                    .forEach(json::put);
+        }
         shown.get("group")
                 .filter(group -> groups.get(group).isEmpty())
                 .ifPresent(group -> json.putObject("errors").put("group", "group '" + group + "' does not exist"));
@@ -55,12 +76,17 @@ record ResourceOperations(HaFiles files, HaHost host) {
             throw new HaException("cluster not ready - no quorum?");
         }
         checkTypeAndGroup(sid, parameters);
-        if (ServiceIds.isHostService(sid) && ServiceIds.name(sid).contains(".")) {
+        ServiceChecks checks = new ServiceChecks(files, host);
+        if (ServiceIds.isUnit(sid) && ServiceIds.name(sid).contains(".")) {
             checkUnit(ServiceIds.name(sid));
+        } else if (ServiceIds.isAddress(sid) || ServiceIds.isOcf(sid)) {
+            checks.checkNew(sid, parameters);
         } else {
             checkGuest(sid);
         }
-        if (files.store.readResources().bySid().isEmpty()) {
+        checks.checkProperties(sid, parameters);
+        if (files.store.readResources().bySid().isEmpty()
+                && !files.store.readFenceDevices().containsKey(files.members.localNode())) {
             host.watchdogProblem().get().ifPresent(problem -> {
                 throw new HaException(
                         "cannot add the first HA resource, because this node has no usable watchdog: " + problem);
@@ -74,9 +100,47 @@ record ResourceOperations(HaFiles files, HaHost host) {
             files.store
                     .readResources()
                     .requireRoomFor(sid, files.members.presence().keySet());
-            files.store.write(
-                    file.with(Sections.updated(Section.of(ServiceIds.type(sid), ServiceIds.name(sid)), parameters)));
+            write(file, Section.of(ServiceIds.type(sid), ServiceIds.name(sid)), parameters);
         });
+    }
+
+    private void write(SectionFile file, Section former, ValidatedParameters parameters) {
+        if (file.format() == SectionFormat.RESOURCES) {
+            writeGuest(file, former, parameters);
+            return;
+        }
+        String sid = file.format().key(former);
+        Section section = Sections.updated(former, parameters);
+        new ServiceChecks(files, host).requireStoppedToRedefine(sid, former, section);
+        SectionFile changed = file.with(section);
+        Resources after = Resources.of(
+                files.store.read(SectionFormat.RESOURCES),
+                changed,
+                files.store.read(SectionFormat.OPTIONS),
+                files.members.guestHomes());
+        new StartOrderChecks(files, files.store.readResources(), after).check(sid);
+        files.store.write(changed);
+    }
+
+    private void writeGuest(SectionFile file, Section former, ValidatedParameters parameters) {
+        List<String> deleted = PropertyValues.list(parameters.text("delete"));
+        Predicate<String> isOption = Sections.keys(GUEST)::contains;
+        SectionFile changed = file.with(Sections.updated(
+                former, parameters, deleted.stream().filter(isOption.negate()).toList()));
+        SectionFile options = files.store.read(SectionFormat.OPTIONS);
+        // Proxmox's ha-manager leaves the options behind when it removes a guest. A new resource must not inherit them.
+        boolean isNew = file.get(file.format().key(former)).isEmpty();
+        Section own = Sections.updated(
+                options.get(former.id()).filter(_ -> !isNew).orElse(Section.of(GUEST, former.id())),
+                parameters,
+                deleted.stream().filter(isOption).toList());
+        SectionFile changedOptions = own.properties().isEmpty() ? options.without(own.id()) : options.with(own);
+        PveStore.requireWritable(changed);
+        // The options go first, so that a new guest never runs without them.
+        if (!changedOptions.equals(options)) {
+            files.store.write(changedOptions);
+        }
+        files.store.write(changed);
     }
 
     private void checkTypeAndGroup(String sid, ValidatedParameters parameters) {
@@ -87,8 +151,9 @@ record ResourceOperations(HaFiles files, HaHost host) {
             throw new HaException("invalid parameter 'group': ha groups have been migrated to rules");
         }
         if (parameters.has("group") && ServiceIds.isHostService(sid)) {
-            throw new HaException(
-                    "invalid parameter 'group': a systemd unit cannot be in a group; use a node-affinity rule");
+            throw new HaException("invalid parameter 'group': "
+                    + (ServiceIds.isUnit(sid) ? "a systemd unit" : "an " + ServiceIds.type(sid) + " resource")
+                    + " cannot be in a group; use a node-affinity rule");
         }
     }
 
@@ -125,13 +190,14 @@ record ResourceOperations(HaFiles files, HaHost host) {
                 && files.store.readGroups().file().get(parameters.text("group")).isEmpty()) {
             throw new HaException("HA group '" + parameters.text("group") + "' does not exist");
         }
+        new ServiceChecks(files, host).checkProperties(sid, parameters);
         if (!parameters.text("state").equals("disabled")) {
             files.requireNotInError(sid);
         }
         files.change("update resources config failed: ", () -> {
             SectionFile file = files.store.read(SectionFormat.ofService(sid));
             Sections.requireUnchanged(file, parameters);
-            files.store.write(file.with(Sections.updated(find(file, sid), parameters)));
+            write(file, find(file, sid), parameters);
         });
     }
 
@@ -142,12 +208,18 @@ record ResourceOperations(HaFiles files, HaHost host) {
             throw new HaException("cannot delete service '" + sid + "', not HA managed!");
         }
         files.change("delete resource failed: ", () -> {
+            StartOrderChecks.requireNoDependents(files.store.readResources(), sid);
             Optional<SectionFile> rules =
                     !parameters.has("purge") || parameters.isOn("purge") ? rulesWithout(sid) : Optional.empty();
             rules.ifPresent(PveStore::requireWritable);
             // The resource goes first, because the master could move a service that has already lost its rules.
             files.store.write(files.store.read(format).without(sid));
             rules.ifPresent(files.store::write);
+            SectionFile options = files.store.read(SectionFormat.OPTIONS);
+            if (format == SectionFormat.RESOURCES
+                    && options.get(ServiceIds.name(sid)).isPresent()) {
+                files.store.write(options.without(ServiceIds.name(sid)));
+            }
         });
     }
 

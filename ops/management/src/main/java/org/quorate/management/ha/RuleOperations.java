@@ -16,7 +16,7 @@ import org.quorate.ha.config.PropertyValues;
 import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
-import org.quorate.ha.placement.RuleChecks;
+import org.quorate.ha.config.StartOrder;
 import org.quorate.management.OperationException;
 import org.quorate.management.ValidatedParameters;
 
@@ -29,7 +29,8 @@ record RuleOperations(HaFiles files) {
     List<ObjectNode> list(String type, String resource) {
         List<Section> stored = files.store.readRules().sections();
         SectionFile rules = files.effectiveRules();
-        SortedMap<String, List<String>> findings = RuleChecks.findings(Rule.enabledIn(rules), files.nodeCount());
+        SortedMap<String, List<String>> findings =
+                files.ruleFindings(rules, files.store.readResources().order());
         List<ObjectNode> list = new ArrayList<>();
         int position = 0;
         for (Section rule : rules.sections()) {
@@ -114,9 +115,16 @@ record RuleOperations(HaFiles files) {
                     "non-existent");
         }
         SectionFile changed = rules.with(Sections.updated(former, parameters));
-        List<String> reasons =
-                RuleChecks.findings(Rule.enabledIn(changed), files.nodeCount()).get(former.id());
-        if (reasons != null) {
+        StartOrder order = files.store.readResources().order();
+        SortedMap<String, List<String>> findings = files.ruleFindings(changed, order);
+        Set<String> dropped = files.ruleFindings(rules, order).keySet();
+        List<String> reasons = new ArrayList<>(findings.getOrDefault(former.id(), List.of()));
+        // A rule that is in no file is one that the start order implies.
+        findings.keySet().stream()
+                .filter(rule -> changed.get(rule).isEmpty() && !dropped.contains(rule))
+                .forEach(rule ->
+                        reasons.add("it conflicts with the " + rule + ", which keeps its services on one node"));
+        if (!reasons.isEmpty()) {
             throw new UncheckedIOException(new OperationException(
                     OperationException.Kind.PARAMETER,
                     "Rule '" + former.id() + "' is invalid.",

@@ -14,20 +14,27 @@ import org.quorate.management.peer.ApiJson;
 
 /** Converts between the sections of the HA configuration files and the parameters and answers of requests. */
 final class Sections {
-    private static final Set<String> FLAGS = Set.of("disable", "failback", "nofailback", "restricted", "strict");
-    private static final Set<String> NUMBERS = Set.of("max_relocate", "max_restart");
+    private static final Set<String> FLAGS =
+            Set.of("disable", "failback", "lease-in-vms", "nofailback", "restricted", "strict");
+    private static final Set<String> NUMBERS =
+            Set.of("check-failures", "check-timeout", "max_relocate", "max_restart", "ready-timeout");
 
     private Sections() {}
 
-    private static List<String> keys(String type) {
+    static List<String> keys(String type) {
         return Stream.concat(SectionFormat.requiredKeys(type).stream(), SectionFormat.optionalKeys(type).stream())
                 .toList();
     }
 
     /** Returns the section with the properties that the parameters set, and without those in the parameter {@code delete}. */
     static Section updated(Section section, ValidatedParameters parameters) {
+        return updated(section, parameters, PropertyValues.list(parameters.text("delete")));
+    }
+
+    /** Returns the section with those of its properties that the parameters set, and without the deleted ones. */
+    static Section updated(Section section, ValidatedParameters parameters, List<String> deleted) {
         Section result = section;
-        for (String key : PropertyValues.list(parameters.text("delete"))) {
+        for (String key : deleted) {
             if (!keys(section.type()).contains(key)) {
                 throw new HaException("no such option '" + key + "'");
             }
@@ -53,7 +60,10 @@ final class Sections {
             return parameters.isOn(key) ? "1" : "0";
         }
         return NUMBERS.contains(key)
-                ? PropertyValues.check(type, key, Integer.toString(parameters.number(key, 0)))
+                ? PropertyValues.check(
+                        type,
+                        key,
+                        Integer.toString(Integer.parseInt(parameters.text(key).strip())))
                 : parameters.text(key).strip();
     }
 

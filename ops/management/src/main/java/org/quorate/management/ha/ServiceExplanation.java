@@ -50,6 +50,7 @@ final class ServiceExplanation {
                 .put("summary", sid + ' ' + summary(resource) + '.');
         ArrayNode nodes = ApiJson.MAPPER.createArrayNode();
         if (resource != null && resource.isManaged()) {
+            reasons.addAll(new OptionsExplanation(snapshot, resource).sentences());
             reasons.addAll(placement.rules());
             placement
                     .verdicts()
@@ -70,8 +71,9 @@ final class ServiceExplanation {
                     "No master is active, so no service is started, moved or recovered, and this state may be out of date. If that"
                             + " lasts more than three minutes, see 'journalctl -u quorate-ha' on the nodes.");
         } else if (ServiceIds.isHostService(sid) && snapshot.status().fencing == null) {
-            reasons.add("The master on " + snapshot.status().masterNode
-                    + " is that of Proxmox VE, which does not manage systemd units.");
+            reasons.add(
+                    "The master on " + snapshot.status().masterNode + " is that of Proxmox VE, which does not manage "
+                            + (ServiceIds.isUnit(sid) ? "systemd units." : ServiceIds.type(sid) + " resources."));
         }
         Disarm disarm = snapshot.status().disarm;
         if (disarm != null) {
@@ -168,6 +170,11 @@ final class ServiceExplanation {
         if (resource.state() != RequestedState.STARTED) {
             return afterNode(entry, "is about to be stopped on " + entry.node);
         }
+        List<String> waiting = new OptionsExplanation(snapshot, resource).waiting(entry);
+        if (!waiting.isEmpty()) {
+            reasons.addAll(waiting);
+            return afterNode(entry, "waits to start on " + entry.node);
+        }
         reasons.add(placement.whyOn(entry));
         return afterNode(entry, (entry.running ? "runs on " : "is starting on ") + entry.node);
     }
@@ -177,12 +184,14 @@ final class ServiceExplanation {
         NodeState state = snapshot.status().stateOf(entry.node);
         String lrm = entries.lrmState(entry.node).orElse("unable to read lrm status");
         if (state != NodeState.ONLINE && state != NodeState.MAINTENANCE) {
-            reasons.add(entry.node + " is not in the master's partition. The master fences it after 60 s of absence.");
+            reasons.add(entry.node + " is not in the master's partition. The master fences it "
+                    + (snapshot.isLeased(entry.node) ? "when its lease has expired." : "after 60 s of absence."));
         } else if (!lrm.equals("active") && !lrm.equals("maintenance mode")) {
             reasons.add("The LRM of " + entry.node + " is not active (" + lrm
                     + "). If that lasts more than three minutes, see 'journalctl -u quorate-ha' on that node.");
         }
         FencingAdvice.withoutWatchdog(snapshot, entry.node).ifPresent(reasons::add);
+        FencingAdvice.detached(snapshot, entry.node).ifPresent(reasons::add);
         return summary;
     }
 
@@ -190,6 +199,9 @@ final class ServiceExplanation {
         FenceWait wait = Optional.ofNullable(snapshot.status().fencing)
                 .map(report -> report.waiting().get(node))
                 .orElse(null);
+        if (wait == null && snapshot.isLeased(node)) {
+            return FencingAdvice.waiting(node, FenceWait.LEASE);
+        }
         return wait == null
                 ? "The master recovers the service when it gets the lock of " + node
                         + ", which expires 120 s after its last renewal."

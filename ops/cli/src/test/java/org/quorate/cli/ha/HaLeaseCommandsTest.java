@@ -1,0 +1,186 @@
+package org.quorate.cli.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.cli.ha.HaFixture.DB;
+import static org.quorate.cli.ha.HaFixture.NOW;
+import static org.quorate.cli.ha.HaFixture.WEB;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.ha.status.FenceWait;
+import org.quorate.ha.status.FencingReport;
+import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.status.ShutdownOrder;
+import org.quorate.ha.store.PveStore;
+
+/** Tests the options, the fence devices, the shutdown, and what the status says about leases. */
+class HaLeaseCommandsTest {
+    private static final String DEVICES = "priv/ha-fence-devices.cfg";
+
+    private final HaFixture cluster;
+
+    HaLeaseCommandsTest(@TempDir Path mount) throws IOException {
+        cluster = new HaFixture(mount);
+        cluster.runWebAndDatabase();
+    }
+
+    private void lease(String node, long timestamp, boolean isDetached) throws IOException {
+        cluster.write(PveStore.lrmStatusPath(node), """
+                {"state": "active", "timestamp": %d, "quorate": {"guard": "leased_without_reset", "watchdog": 0, "boot": "b",
+                "lease": {"obstacle": "none", "detached": %d}}}""".formatted(timestamp, isDetached ? 1 : 0));
+    }
+
+    @Test
+    void theOptionsAreShownAndChanged() {
+        assertThat(cluster.output("options")).isEqualTo("failover-time 20\nlease-in-vms 0\nlease-port 5413\n");
+        cluster.output("options --failover-time 30 --lease-in-vms yes --lease-port 5413");
+
+        assertThat(cluster.output("options --json"))
+                .contains("\"failover_time\":30,\"lease_in_vms\":true,\"lease_port\":5413");
+        assertThat(cluster.refusal("options --failover-time 14")).contains("from 15 to 60");
+    }
+
+    @Test
+    void thePortChangesOnlyWhileNoNodeHasALease() throws IOException {
+        assertThat(cluster.refusal("options --failover-time off --lease-port 6000"))
+                .contains("only while leases are off");
+        cluster.output("options --failover-time off");
+        lease("node2", NOW, false);
+        assertThat(cluster.refusal("options --lease-port 6000")).contains("node 'node2' still has a lease");
+
+        cluster.runWebAndDatabase();
+        cluster.output("options --lease-port 6000");
+        assertThat(cluster.output("options --json")).contains("\"failover_time\":null", "\"lease_port\":6000");
+    }
+
+    @Test
+    void aDeviceIsListedWithoutItsSecrets() throws IOException {
+        cluster.typedPassword = "sesame 1";
+        cluster.output(
+                "fence-device set node2 --agent fence_ipmilan --params 'ip=10.0.9.2 hexadecimal_kg=sesame2' --password -");
+        cluster.output("fence-device set node2 --delay 5");
+
+        assertThat(cluster.read(DEVICES)).contains("\tpassword sesame 1\n");
+        assertThat(cluster.output("fence-device list"))
+                .isEqualTo(
+                        "node2\n\tagent fence_ipmilan\n\tdelay 5\n\tparams ip=10.0.9.2 hexadecimal_kg=*** password=***\n");
+        assertThat(cluster.output("fence-device list --json"))
+                .contains("\"ip\":\"10.0.9.2\"")
+                .doesNotContain("sesame");
+        cluster.output("fence-device remove node2");
+        assertThat(cluster.output("fence-device list")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            fence-device set node9 --agent fence_ipmilan | no such cluster node
+            fence-device set node2 --password sesame | needs --agent
+            fence-device set node2 --agent fence_missing | install the package fence-agents
+            fence-device set node2 --agent /bin/sh | is not the name of an agent
+            fence-device set node2 --agent fence_ipmilan --params action=on | sets the action itself
+            fence-device set node2 --agent fence_ipmilan --params 'password=open sesame' | expected NAME=VALUE
+            fence-device set node2 --agent fence_ipmilan --password 'open\tsesame' | control characters
+            fence-device remove node2 | has no fence device
+            fence-test node2 | has no fence device
+            """)
+    void aRefusalQuotesNoSecret(String line, String reason) throws IOException {
+        assertThat(cluster.refusal(line)).contains(reason).doesNotContain("sesame");
+        assertThat(cluster.read(DEVICES)).isEmpty();
+    }
+
+    @Test
+    void theTestFailsForASilentDeviceAndForThatOfAnotherMachine() throws IOException {
+        cluster.output("fence-device set node3 --agent fence_ipmilan --password sesame");
+        assertThat(cluster.output("fence-test node3")).endsWith("the power is on.\n");
+        assertThat(cluster.askedDevices.getFirst().parameters()).isEqualTo(Map.of("password", "sesame"));
+
+        cluster.power = Optional.of(false);
+        assertThat(cluster.refusal("fence-test node3")).contains("controls another machine");
+        cluster.setMembers(true, false);
+        assertThat(cluster.output("fence-test node3 --json")).contains("\"power\":\"off\"");
+        cluster.power = Optional.empty();
+        assertThat(cluster.refusal("fence-test node3")).contains("does not answer: no route to host");
+    }
+
+    @Test
+    void aShutdownConcernsThePresentBootOfEachPresentNode() throws IOException {
+        cluster.setMembers(true, false);
+        cluster.isTerminal = true;
+        assertThat(cluster.refusal("shutdown")).endsWith("nothing was shut down\n");
+        assertThat(cluster.output("shutdown --dry-run --json")).contains(WEB).doesNotContain(DB);
+        assertThat(cluster.read(PveStore.SHUTDOWN)).isEmpty();
+        assertThat(cluster.clusterLog).isEmpty();
+
+        assertThat(cluster.output("shutdown --yes"))
+                .contains("power off: node1, node2.", "do not get the order: node3.");
+        assertThat(ShutdownOrder.parse(cluster.read(PveStore.SHUTDOWN)))
+                .isEqualTo(new ShutdownOrder(
+                        NOW, 120, new TreeMap<>(Map.of("node1", "boot-node1", "node2", "boot-node2"))));
+        assertThat(cluster.clusterLog).hasSize(1);
+    }
+
+    @Test
+    void aShutdownNeedsQuorumResourcesAndEveryManager() throws IOException {
+        lease("node2", NOW, true);
+        assertThat(cluster.refusal("shutdown")).contains("node 'node2' is stopping or stopped");
+        lease("node2", NOW - 31, false);
+        assertThat(cluster.refusal("shutdown")).contains("node 'node2' has not reported for 31 s");
+        cluster.write(PveStore.lrmStatusPath("node2"), "{\"timestamp\": " + NOW + '}');
+        assertThat(cluster.refusal("shutdown")).contains("node 'node2' is that of Proxmox VE or an older release");
+        cluster.write("ha/quorate-resources.cfg", "");
+        assertThat(cluster.refusal("shutdown")).contains("no HA resource");
+        cluster.setMembers(false, false);
+        assertThat(cluster.refusal("shutdown")).contains("no quorum");
+        assertThat(cluster.read(PveStore.SHUTDOWN)).isEmpty();
+    }
+
+    @Test
+    void theStatusClaimsNoWatchdogUnderLeases() throws IOException {
+        lease("node1", NOW, false);
+        lease("node2", NOW - 40, true);
+        cluster.changeStatus(status ->
+                status.fencing = new FencingReport(QuorumRelaxation.NONE, new TreeMap<>(), new TreeSet<>(), true));
+
+        assertThat(cluster.output("status"))
+                .contains(
+                        "fencing armed (CRM watchdog not needed)",
+                        "lrm node1 (active, lease active, ",
+                        "lrm node2 (old timestamp - dead?, lease unknown, ",
+                        "lrm node3 (active, watchdog active, ",
+                        "warning The HA manager of node2 is stopped")
+                .doesNotContain("cannot open a watchdog");
+        assertThat(cluster.output("status --json")).contains("\"watchdog\":null,\"lease\":\"active\"");
+    }
+
+    @Test
+    void twoNodeIsNoWarningOnceEveryNodeHasADevice() throws IOException {
+        cluster.changeStatus(status ->
+                status.fencing = new FencingReport(QuorumRelaxation.TWO_NODE, new TreeMap<>(), new TreeSet<>()));
+        List.of("node1", "node2")
+                .forEach(node -> cluster.output("fence-device set " + node + " --agent fence_ipmilan"));
+        assertThat(cluster.output("status")).contains("'ha-manager fence-device set' for node3.");
+
+        cluster.output("fence-device set node3 --agent fence_ipmilan");
+        assertThat(cluster.output("status")).doesNotContain("warning");
+    }
+
+    @Test
+    void aConfirmationIsForecastForLeasedNodesWithoutAWatchdog() throws IOException {
+        for (String node : List.of("node1", "node2", "node3")) {
+            lease(node, NOW, false);
+        }
+        cluster.loseNode3(FenceWait.POWER_FAILED);
+
+        assertThat(cluster.output("status")).contains("'ha-manager fence-test node3' shows the error");
+        assertThat(cluster.output("confirm-off node3 --dry-run")).contains(DB + ": move from node3 to node2");
+    }
+}

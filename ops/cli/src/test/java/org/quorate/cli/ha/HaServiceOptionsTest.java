@@ -1,0 +1,175 @@
+package org.quorate.cli.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.cli.ha.HaFixture.DB;
+import static org.quorate.cli.ha.HaFixture.WEB;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+
+/** Tests addresses, OCF resources, and the properties that only Quorate has. */
+class HaServiceOptionsTest {
+    private static final String UNITS = "ha/quorate-resources.cfg";
+    private static final String OPTIONS = "ha/quorate.cfg";
+    private static final String FILESYSTEM = "add ocf:data --agent heartbeat:Filesystem";
+
+    private final HaFixture cluster;
+
+    HaServiceOptionsTest(@TempDir Path mount) throws IOException {
+        cluster = new HaFixture(mount);
+        cluster.runWebAndDatabase();
+    }
+
+    @Test
+    void theNewTypesAreStoredAndListed() throws IOException {
+        cluster.output("add ip:fd00::5 --interface vmbr0");
+        cluster.output(FILESYSTEM + " --params 'device=/dev/sdb directory=\"/srv/a b\"'");
+        cluster.output("set " + WEB + " --after ip:fd00::5,ocf:data --check tcp:80 --check-timeout 2");
+
+        assertThat(cluster.read(UNITS))
+                .contains("ip: fd00::5\n\tinterface vmbr0\n", "\tafter ip:fd00::5,ocf:data\n\tcheck tcp:80\n");
+        assertThat(cluster.output("config --type ocf"))
+                .isEqualTo(
+                        "ocf:data\n\tagent heartbeat:Filesystem\n\tparams device=/dev/sdb directory=\"/srv/a b\"\n\n");
+        assertThat(cluster.output("config --type systemd --json"))
+                .contains("\"on_isolation\":\"kill\",\"check\":\"tcp:80\",\"check_timeout\":2,\"check_failures\":3")
+                .contains("\"after\":[\"ip:fd00::5\",\"ocf:data\"]");
+        assertThat(cluster.output("status")).contains("service ip:fd00::5 (---, queued)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            add ip:10.0.0.5/24 | without a prefix length
+            add ip:fd00:0::5 | write the address as fd00::5
+            add ip:10.0.0.5 --on-isolation freeze | only a unit or a guest can be frozen
+            add ip:10.0.0.5 --params a=b | only an ocf resource has it
+            add ocf:data | needs --agent
+            add ocf:data --agent heartbeat:Missing | /usr/lib/ocf/resource.d/heartbeat/Missing is not an executable file
+            add ocf:data --agent ../../bin:sh | is not the name of an agent
+            add vm:100 --check tcp:22 | a guest cannot have it
+            set systemd:web.service --interface eth0 | only an ip resource has it
+            set systemd:web.service --check ping | is not a check
+            set systemd:web.service --check-timeout 61 | from 1 to 60
+            set systemd:web.service --after vm:100 | a guest cannot be a prerequisite
+            set systemd:web.service --after ip:10.0.0.5 | is not an HA resource
+            set systemd:web.service --after systemd:web.service | after itself
+            set systemd:web.service --after systemd:db.service --on-isolation freeze | only if each of its prerequisites
+            """)
+    void aRefusalSaysWhyAndChangesNothing(String line, String reason) throws IOException {
+        String before = cluster.read(UNITS);
+
+        assertThat(cluster.refusal(line)).contains(reason);
+        assertThat(cluster.read(UNITS)).isEqualTo(before);
+    }
+
+    @Test
+    void theAddressOfANodeIsRefused() throws IOException {
+        cluster.write(
+                "corosync.conf",
+                "totem {\nversion: 2\n}\nnodelist {\nnode {\nname: node2\nring1_addr: 10.1.0.2\n}\n}\n");
+        cluster.write(".members", cluster.read(".members").replace("\"id\": 3", "\"ip\": \"10.0.0.3\", \"id\": 3"));
+
+        assertThat(cluster.refusal("add ip:10.1.0.2")).contains("is a ring address of node 'node2'");
+        assertThat(cluster.refusal("add ip:10.0.0.3")).contains("is the address of node 'node3'");
+        assertThat(cluster.output("add ip:10.0.0.4 --dry-run")).contains("ip:10.0.0.4: start on node2");
+    }
+
+    @Test
+    void aPrerequisiteCannotBeRemovedOrCloseACycleOrEndAFreeze() {
+        cluster.output("set " + DB + " --on-isolation freeze");
+        cluster.output("set " + WEB + " --after " + DB + " --on-isolation freeze");
+
+        assertThat(cluster.refusal("remove " + DB)).contains("is a prerequisite of " + WEB);
+        assertThat(cluster.refusal("set " + DB + " --after " + WEB)).contains("would have a cycle");
+        assertThat(cluster.refusal("set " + DB + " --delete on-isolation"))
+                .contains("'" + WEB + "' can have on-isolation freeze only");
+        cluster.output("set " + WEB + " --delete after");
+        cluster.output("remove " + DB);
+    }
+
+    @Test
+    void theStartOrderCountsAsAPositiveRule() {
+        String apart = "rules add resource-affinity apart --affinity negative --resources " + WEB + ',' + DB;
+        String after = "set " + WEB + " --after " + DB;
+        cluster.output(apart);
+        assertThat(cluster.refusal(after)).contains("conflicts with the rule 'apart'");
+
+        cluster.output("rules remove apart");
+        assertThat(cluster.output(after + " --dry-run")).contains("move from");
+        cluster.output(after);
+        assertThat(cluster.refusal(apart)).contains("conflicts with the start order of " + DB);
+        assertThat(cluster.output("migrate " + WEB + " node2")).contains("also migrate resource '" + DB);
+    }
+
+    @Test
+    void theOptionOfAGuestIsInQuoratesOwnFile() throws IOException {
+        cluster.write(OPTIONS, "guest: 101\n\ton-isolation freeze\n");
+        cluster.output("add vm:101");
+        cluster.output("add 100 --on-isolation freeze");
+        assertThat(cluster.read(OPTIONS)).isEqualTo("guest: 100\n\ton-isolation freeze\n\n");
+        assertThat(cluster.read("ha/resources.cfg")).doesNotContain("on-isolation");
+        assertThat(cluster.output("config --type vm")).isEqualTo("vm:100\n\ton-isolation freeze\n\nvm:101\n\n");
+
+        cluster.output("set 100 --delete on-isolation,comment");
+        assertThat(cluster.read(OPTIONS)).isEmpty();
+        cluster.output("set 100 --on-isolation reset");
+        cluster.output("remove 100");
+        assertThat(cluster.read(OPTIONS)).isEmpty();
+    }
+
+    @Test
+    void anOlderManagerPreventsOnlyWhatItDoesNotKnow() throws IOException {
+        cluster.write("nodes/node2/lrm_status", "{\"timestamp\": 1, \"quorate\": {\"guard\": \"armed\"}}");
+
+        assertThat(cluster.refusal("add ip:10.0.0.5")).contains("node 'node2' is an older release");
+        assertThat(cluster.refusal("set " + WEB + " --check tcp:80")).contains("does not know the property 'check'");
+        cluster.output("add systemd:mail.service --c 'the abbreviation still means comment'");
+    }
+
+    @Test
+    void whatIdentifiesAResourceChangesOnlyWhileItIsStopped() throws IOException {
+        cluster.output(FILESYSTEM + " --params directory=/a");
+        cluster.changeStatus(
+                status -> status.services.put("ocf:data", new ServiceEntry(ServiceState.STARTED, "node1", "uid")));
+        assertThat(cluster.refusal("set ocf:data --params directory=/b"))
+                .contains("cannot change 'params' while 'ocf:data' may run");
+
+        cluster.output("set ocf:data --params directory=/a --state stopped");
+        cluster.changeEntry("ocf:data", entry -> entry.state = ServiceState.STOPPED);
+        cluster.output("set ocf:data --params directory=/b");
+    }
+
+    @Test
+    void aFenceDeviceStandsInForTheWatchdogOfTheFirstResource() throws IOException {
+        cluster.write(UNITS, "");
+        cluster.watchdogProblem = Optional.of("none");
+        assertThat(cluster.refusal("add " + WEB)).contains("no usable watchdog");
+
+        cluster.output("fence-device set node1 --agent fence_ipmilan");
+        cluster.output("add " + WEB);
+    }
+
+    @Test
+    void explainNamesThePrerequisiteThatIsAwaitedAndTheOptions() throws IOException {
+        cluster.output("set " + WEB + " --after " + DB + " --check http://localhost/up --on-isolation reset");
+        cluster.changeEntry(WEB, entry -> entry.running = false);
+        cluster.write("nodes/node1/lrm_status", """
+                {"state": "active", "timestamp": %d, "results": {"uid-node1": {"sid": "%s", "state": "started", "exit_code": 100}},
+                "quorate": {"guard": "leased", "watchdog": 1}}""".formatted(HaFixture.NOW, WEB));
+
+        assertThat(cluster.output("explain " + WEB))
+                .contains(
+                        WEB + " waits to start on node1.",
+                        "It waits for its prerequisite " + DB + " (node3, started).",
+                        "Its check is that http://localhost/up answers within 5 s.",
+                        "If its node is isolated, the node is reset.\n",
+                        "The start order keeps it together with " + DB);
+    }
+}

@@ -1,0 +1,94 @@
+package org.quorate.management.ha;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.ha.OnIsolation;
+import org.quorate.ha.config.HealthCheck;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.ServiceOptions;
+import org.quorate.ha.config.StartOrder;
+import org.quorate.ha.status.JobResult;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+
+/** Says what its prerequisites, its check and {@code on-isolation} mean for one service. */
+record OptionsExplanation(HaSnapshot snapshot, Resource resource) {
+    /** Returns why the LRM does not start the service, or nothing if it has not reported that it waits. */
+    List<String> waiting(ServiceEntry entry) {
+        boolean isWaiting = !entry.running
+                && snapshot.lrm(entry.node).results().values().stream()
+                        .anyMatch(result ->
+                                result.sid().equals(resource.sid()) && result.exitCode() == JobResult.WAITING);
+        if (!isWaiting) {
+            return List.of();
+        }
+        if (snapshot.resources().order().isCyclic(resource.sid())) {
+            return List.of("Its start order has a cycle, so it never starts. Change the property 'after'.");
+        }
+        List<String> reasons = resource.options().after().stream()
+                .filter(sid -> snapshot.entry(sid)
+                        .filter(other ->
+                                other.state == ServiceState.STARTED && other.running && other.node.equals(entry.node))
+                        .isEmpty())
+                .map(this::missing)
+                .toList();
+        return reasons.isEmpty()
+                ? List.of("The LRM of " + entry.node + " has not yet seen all its prerequisites run.")
+                : reasons;
+    }
+
+    private String missing(String sid) {
+        HaStatusEntries entries = new HaStatusEntries(snapshot);
+        return snapshot.resource(sid).isEmpty()
+                ? "Its prerequisite " + sid + " is not an HA resource. Add it, or change the property 'after'."
+                : "It waits for its prerequisite " + sid + " ("
+                        + entries.serviceNode(sid).orElse("---") + ", " + entries.serviceState(sid)
+                        + "). See 'ha-manager explain " + sid + "'.";
+    }
+
+    /** Returns a sentence for each option that has an effect. */
+    List<String> sentences() {
+        ServiceOptions options = resource.options();
+        List<String> sentences = new ArrayList<>();
+        if (!options.after().isEmpty()) {
+            sentences.add("It starts after " + String.join(", ", options.after()) + '.');
+        }
+        HealthCheck check = options.check();
+        if (check != null) {
+            sentences.add("Its check is that " + condition(check) + " within " + options.checkSeconds() + " s. It has "
+                    + options.readySeconds() + " s to pass after a start, and has failed after "
+                    + options.checkFailures()
+                    + " missed in a row.");
+        }
+        boolean isLeased = snapshot.entry(resource.sid())
+                .filter(entry -> snapshot.isLeased(entry.node))
+                .isPresent();
+        if (isLeased
+                || options.onIsolation()
+                        != ServiceOptions.defaults(resource.sid()).onIsolation()) {
+            sentences.add(isolation() + (isLeased ? "" : " That applies only while its node has a lease."));
+        }
+        return sentences;
+    }
+
+    private static String condition(HealthCheck check) {
+        return switch (check) {
+            case HealthCheck.Command command -> "'" + command.line() + "' succeeds";
+            case HealthCheck.Tcp tcp -> "port " + tcp.port() + " of " + tcp.host() + " accepts a connection";
+            case HealthCheck.Http http -> http.uri() + " answers";
+        };
+    }
+
+    private String isolation() {
+        StartOrder order = snapshot.resources().order();
+        return "If its node is isolated, "
+                + switch (order.onIsolation(resource.sid())) {
+                    case FREEZE -> "it is frozen, and continues unless another node has taken it over.";
+                    case RESET -> "the node is reset.";
+                    case KILL ->
+                        resource.options().onIsolation() == OnIsolation.FREEZE
+                                ? "it is killed, because a prerequisite cannot be frozen."
+                                : "it is killed.";
+                };
+    }
+}

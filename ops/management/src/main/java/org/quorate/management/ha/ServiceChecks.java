@@ -1,0 +1,141 @@
+package org.quorate.management.ha;
+
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.base.IpAddress;
+import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.ha.HaException;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.PropertyValues;
+import org.quorate.ha.config.RequestedState;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.Section;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.config.ServiceOptions;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+import org.quorate.management.OperationException;
+import org.quorate.management.ValidatedParameters;
+import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.conf.NodelistEntry;
+
+/** Checks the types and the properties of a resource that only Quorate has. Each method throws {@link HaException} to refuse. */
+record ServiceChecks(HaFiles files, HaHost host) {
+    private static final Path OCF_AGENTS = Path.of("/usr/lib/ocf/resource.d");
+    private static final String COROSYNC_CONF = "corosync.conf";
+
+    /** Checks the id of a new {@code ip} or {@code ocf} resource. */
+    void checkNew(String sid, ValidatedParameters parameters) {
+        SectionFormat.refuseId(ServiceIds.type(sid), ServiceIds.name(sid)).ifPresent(problem -> {
+            throw new HaException(problem);
+        });
+        if (ServiceIds.isAddress(sid)) {
+            requireNoNodeAddress(IpAddress.of(ServiceIds.name(sid)));
+        } else if (!parameters.has("agent")) {
+            throw new HaException("an ocf resource needs --agent PROVIDER:NAME, such as heartbeat:Filesystem");
+        }
+        requireCurrentManagers("resources of the type " + ServiceIds.type(sid));
+    }
+
+    void checkProperties(String sid, ValidatedParameters parameters) {
+        List<String> given =
+                HaParameters.SERVICE_OPTIONS.stream().filter(parameters::has).toList();
+        for (String key : given) {
+            try {
+                requireApplicable(sid, key);
+                String _ = PropertyValues.check(
+                        ServiceIds.type(sid), key, parameters.text(key).strip());
+            } catch (HaException e) {
+                throw new HaException("invalid parameter '" + key + "': " + e.getMessage(), e);
+            }
+        }
+        if (parameters.has("agent")) {
+            Path agent = OCF_AGENTS.resolve(parameters.text("agent").strip().replace(':', '/'));
+            if (!host.agents().isExecutable(agent)) {
+                throw new HaException(
+                        "invalid parameter 'agent': " + agent
+                                + " is not an executable file on this node; install it, or the package resource-agents, on all nodes");
+            }
+        }
+        if (!given.isEmpty()) {
+            requireCurrentManagers("the property '" + given.getFirst() + "'");
+        }
+    }
+
+    private static void requireApplicable(String sid, String key) {
+        if (!key.equals(ServiceOptions.ON_ISOLATION)
+                && !Sections.keys(ServiceIds.type(sid)).contains(key)) {
+            throw new HaException(
+                    switch (key) {
+                        case "interface" -> "only an ip resource has it";
+                        case "agent", "params" -> "only an ocf resource has it";
+                        default -> "a guest cannot have it; only systemd, ip and ocf resources can";
+                    });
+        }
+    }
+
+    /** The driver finds what it has started by these properties, so it could neither stop nor contain that after a change. */
+    void requireStoppedToRedefine(String sid, Section former, Section changed) {
+        Optional<String> key = Stream.of("agent", "interface", "params")
+                .filter(each -> !former.get(each).equals(changed.get(each)))
+                .findFirst();
+        if (key.isEmpty()) {
+            return;
+        }
+        ServiceEntry entry = files.store.readManagerStatus().services.get(sid);
+        if (entry != null
+                && (entry.state != ServiceState.STOPPED
+                        || Resource.of(former, null).state() == RequestedState.STARTED)) {
+            throw new HaException("cannot change '" + key.get() + "' while '" + sid + "' may run; run 'ha-manager set "
+                    + sid + " --state stopped' and wait until it has stopped");
+        }
+    }
+
+    /** A manager drops what it does not know when it writes the file of the resources. */
+    private void requireCurrentManagers(String what) {
+        for (String node : files.members.presence().keySet()) {
+            LrmStatus lrm = files.requiredLrmStatus(node);
+            if (!lrm.equals(LrmStatus.MISSING)
+                    && (lrm.guard() == null || lrm.guard().boot().isEmpty())) {
+                throw new HaException("the HA manager that last ran on node '" + node + "' is "
+                        + (lrm.guard() == null ? "that of Proxmox VE" : "an older release") + ", and does not know "
+                        + what
+                        + "; install this release there and restart quorate-ha");
+            }
+        }
+    }
+
+    /** The guard takes a floating address away from an isolated node, which must not cut the node's own links. */
+    private void requireNoNodeAddress(IpAddress address) {
+        for (NodelistEntry node : ringNodes()) {
+            node.addresses().values().forEach(text -> requireOther(address, text, "a ring address", node.name()));
+        }
+        ClusterMembers.json(host.files(), ClusterMembers.FILE)
+                .path("nodelist")
+                .forEachEntry(
+                        (name, node) -> requireOther(address, node.path("ip").asText(), "the address", name));
+    }
+
+    private static void requireOther(IpAddress address, String text, String role, String node) {
+        if (address.equals(IpAddress.parseLikeLibc(text))) {
+            throw new HaException(
+                    address + " is " + role + " of node '" + node + "'; use an address that no machine has");
+        }
+    }
+
+    private List<NodelistEntry> ringNodes() {
+        Optional<String> text = host.files().read(COROSYNC_CONF);
+        try {
+            return text.isEmpty()
+                    ? List.of()
+                    : EditableCorosyncConf.parse("/etc/pve/" + COROSYNC_CONF, SurrogateEscape.encode(text.get()))
+                            .nodes();
+        } catch (OperationException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,13 @@
+package org.quorate.management.spi;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.quorate.ha.config.FenceDevice;
+
+/** The resource agents and fence agents of a machine. */
+public interface HaAgents {
+    boolean isExecutable(Path program);
+
+    /** Asks a fence device whether its node has power, and throws if the device does not say. */
+    boolean isOn(FenceDevice device) throws IOException;
+}
