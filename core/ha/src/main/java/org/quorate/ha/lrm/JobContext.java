@@ -1,6 +1,7 @@
 package org.quorate.ha.lrm;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Resources;
 import org.quorate.ha.config.StartOrder;
@@ -12,15 +13,24 @@ import org.quorate.ha.status.ServiceState;
  * What a worker needs to know about the other services, because it cannot look at the LRM's state.
  *
  * @param mayStart whether the master wants all prerequisites to run on this node
+ * @param prerequisites the configured services that this one needs
  * @param dependents the managed services that need this one, in the order in which they are stopped
  */
 record JobContext(
-        long token, boolean mayStart, List<String> prerequisites, List<String> dependents, HealthMonitor.Plan health) {
+        long token,
+        boolean mayStart,
+        List<Resource> prerequisites,
+        List<String> dependents,
+        HealthMonitor.Plan health) {
     static JobContext of(
             String sid, String node, ManagerStatus status, Resources resources, HealthMonitor.Plan health) {
         StartOrder order = resources.order();
         ServiceEntry own = status.services.get(sid);
+        List<Resource> prerequisites = order.prerequisites(sid).stream()
+                .flatMap(each -> Stream.ofNullable(resources.bySid().get(each)))
+                .toList();
         boolean mayStart = !order.isCyclic(sid)
+                && prerequisites.size() == order.prerequisites(sid).size()
                 && order.prerequisites(sid).stream()
                         .map(status.services::get)
                         .allMatch(entry ->
@@ -31,6 +41,6 @@ record JobContext(
                     return resource != null && resource.isManaged();
                 })
                 .toList();
-        return new JobContext(own == null ? 0 : own.token, mayStart, order.prerequisites(sid), dependents, health);
+        return new JobContext(own == null ? 0 : own.token, mayStart, prerequisites, dependents, health);
     }
 }

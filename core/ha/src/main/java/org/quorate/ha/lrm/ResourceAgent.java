@@ -108,9 +108,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
 
     private int start(Resource resource, JobContext context) {
         String sid = resource.sid();
-        List<String> prerequisites = context.prerequisites();
-        if (!context.mayStart()
-                || (!prerequisites.isEmpty() && !driver.running(prerequisites).containsAll(prerequisites))) {
+        if (!context.mayStart() || !context.prerequisites().stream().allMatch(this::isUsable)) {
             return JobResult.WAITING;
         }
         // What has lost its file system or its database starts again with it. An address can come and go.
@@ -132,6 +130,13 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         }
         log.info("service status " + sid + " started");
         return JobResult.SUCCESS;
+    }
+
+    /** An OCF resource counts as running until its stop has succeeded, so only its check shows that a file system is really there. */
+    private boolean isUsable(Resource prerequisite) {
+        return runs(prerequisite.sid())
+                && (!HealthMonitor.isChecked(prerequisite)
+                        || driver.check(prerequisite).isEmpty());
     }
 
     private boolean becomesReady(Resource resource) {

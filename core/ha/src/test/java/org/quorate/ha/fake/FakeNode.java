@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.management.ManagementFactory;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.quorate.base.log.Level;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaPolicy;
 import org.quorate.ha.HaTimes;
+import org.quorate.ha.config.Resource;
 import org.quorate.ha.crm.Crm;
 import org.quorate.ha.lrm.ExitReason;
 import org.quorate.ha.lrm.Lrm;
@@ -46,6 +48,13 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     private static final Pattern GUEST_FILE = Pattern.compile("nodes/([^/]+)/(qemu-server|lxc)/(\\d+)\\.conf");
 
     public final Set<String> running = new HashSet<>();
+
+    /** The services that fail their health check on this node. */
+    public final Set<String> unhealthy = new HashSet<>();
+
+    /** The fencing token of each service's last start. */
+    public final Map<String, Long> tokens = new HashMap<>();
+
     public Set<String> blocked = Set.of();
     public boolean connected = true;
     public boolean hasWatchdog = true;
@@ -356,6 +365,22 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
         if (cluster.runningOn(sid).size() > 1) {
             cluster.doubleRuns.add(sid);
         }
+    }
+
+    @Override
+    public void start(String sid, long token) {
+        tokens.put(sid, token);
+        start(sid);
+    }
+
+    /** A check that fails takes a second, so that a wait for readiness comes to an end. */
+    @Override
+    public Optional<String> check(Resource resource) {
+        if (!unhealthy.contains(resource.sid())) {
+            return Optional.empty();
+        }
+        cluster.nowMillis += 1000;
+        return Optional.of("no answer");
     }
 
     @Override
