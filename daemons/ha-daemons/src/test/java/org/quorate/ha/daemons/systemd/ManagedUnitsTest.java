@@ -100,6 +100,19 @@ class ManagedUnitsTest {
     }
 
     @Test
+    void theTokenIsInTheFileThatTheDropInNames() throws IOException {
+        Path token = root.resolve("tokens").resolve(WEB);
+        units.blockExactly(Set.of(WEB));
+        assertThat(BlockedUnits.dropIn(root.resolve("units"), WEB))
+                .content()
+                .contains("EnvironmentFile=-" + token + "\n");
+        units.start(WEB, 42);
+        assertThat(token).hasContent("QUORATE_FENCING_TOKEN=42");
+        units.start(WEB, 0);
+        assertThat(token).doesNotExist();
+    }
+
+    @Test
     void aSoftRebootIsAReboot() throws IOException {
         jobs = "6 soft-reboot.target start waiting\n7 shutdown.target start waiting\n";
         assertThat(SystemTransition.query(this::systemctl)).isEqualTo(SystemTransition.REBOOT);

@@ -1,0 +1,180 @@
+package org.quorate.ha.daemons.ocf;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.ha.HaException;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.Section;
+import org.quorate.ha.daemons.health.CommandOutcome;
+import org.quorate.ha.spi.ResourceDriver;
+
+/** Runs the shipped script with a small agent. This class stands in for systemd. */
+class OcfDriverTest implements ResourceDriver {
+    private static final String SID = "ocf:data";
+
+    @TempDir
+    Path root;
+
+    private final List<String> warnings = new ArrayList<>();
+    private OcfAgents agents;
+    private OcfDriver driver;
+    private boolean isActive;
+
+    @BeforeEach
+    void createAgent() throws IOException {
+        Path shipped =
+                Path.of("../../packaging/files/usr/lib/quorate/bin/ocf-agent").toAbsolutePath();
+        script(
+                "ocf-agent",
+                "OCF_ROOT='%s' QUORATE_OCF_DEFINITIONS='%<s/run' exec sh '%s' \"$@\"".formatted(root, shipped));
+        Files.createDirectories(root.resolve("resource.d/test"));
+        script("resource.d/test/Agent", """
+                cd "$OCF_ROOT"
+                echo "$1" >>calls
+                [ ! -e "$1.status" ] || exit "$(cat "$1.status")"
+                case $1 in
+                start) printf '%s\\n' "$OCF_RESOURCE_INSTANCE $QUORATE_FENCING_TOKEN $OCF_RESKEY_text" >up ;;
+                stop) rm -f up ;;
+                monitor) [ -e up ] || exit 7 ;;
+                esac""");
+        agents = new OcfAgents(root.resolve("ocf-agent"), root.resolve("run"));
+        driver = new OcfDriver(agents, this, warnings::add);
+    }
+
+    private void script(String name, String text) throws IOException {
+        Files.setPosixFilePermissions(
+                Files.writeString(root.resolve(name), "#!/bin/sh\n" + text + "\n"),
+                PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private Resource manage(String agent) {
+        Resource resource = Resource.of(
+                Section.of("ocf", "data")
+                        .with("agent", agent)
+                        .with("check-timeout", "60")
+                        .with("params", "text=' $(id) `a` \\n \"*\" '"),
+                null);
+        driver.define(List.of(resource));
+        return resource;
+    }
+
+    /** Asks again while the probe is under way, as the LRM does. */
+    private boolean runs() {
+        for (int attempt = 0; ; attempt++) {
+            try {
+                return driver.running(List.of(SID)).contains(SID);
+            } catch (HaException e) {
+                assertThat(attempt).as(e.getMessage()).isLessThan(15);
+            }
+        }
+    }
+
+    @Test
+    void theAgentGetsItsParametersAsTextAndTheDefinitionLastsUntilTheStop() throws IOException {
+        Resource resource = manage("test:Agent");
+        assertThat(runs()).isFalse();
+        driver.start(SID, 42);
+        assertThat(root.resolve("up")).hasContent("data 42  $(id) `a` \\n \"*\" ");
+        assertThat(Files.getPosixFilePermissions(root.resolve("run/data")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(driver.check(resource)).isEmpty();
+
+        Files.delete(root.resolve("up"));
+        assertThat(driver.check(resource)).contains("the agent's monitor has exited with status 7");
+        Files.writeString(root.resolve("stop.status"), "1");
+        assertThatThrownBy(() -> driver.stop(SID, OptionalInt.empty())).hasMessageContaining("status 1");
+        assertThat(runs()).isTrue();
+
+        Files.delete(root.resolve("stop.status"));
+        driver.stop(SID, OptionalInt.empty());
+        assertThat(runs()).isFalse();
+    }
+
+    @Test
+    void aResourceThatHasFailedIsAdoptedWithoutAStart() throws IOException {
+        Files.writeString(root.resolve("monitor.status"), "1");
+        manage("test:Agent");
+        assertThat(runs()).isTrue();
+        manage("test:Agent");
+        driver.stop(SID, OptionalInt.empty());
+        assertThat(Files.readAllLines(root.resolve("calls"))).containsExactly("monitor", "stop");
+        assertThat(warnings).singleElement().asString().contains("counts as running");
+    }
+
+    @Test
+    void aFailedStartIsCleanedUp() throws IOException {
+        Files.writeString(root.resolve("start.status"), "1");
+        manage("test:Agent");
+        assertThatThrownBy(() -> driver.start(SID, 1)).hasMessageContaining("journalctl -u quorate-ocf@data.service");
+        assertThat(Files.readAllLines(root.resolve("calls"))).endsWith("start", "stop");
+        assertThat(runs()).isFalse();
+    }
+
+    @Test
+    void aMissingAgentNeverCountsAsRunning() {
+        manage("test:Absent");
+        assertThatThrownBy(() -> driver.start(SID, 1)).hasMessageContaining("install the package resource-agents");
+        assertThat(runs()).isFalse();
+    }
+
+    private boolean call(String action) {
+        try {
+            return CommandOutcome.of(
+                            List.of(agents.script().toString(), "data", action), new byte[0], Duration.ofSeconds(60))
+                    .hasSucceeded();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void start(String sid) {
+        isActive = isActive || call("start");
+        if (!isActive) {
+            throw new HaException("the unit has failed");
+        }
+    }
+
+    @Override
+    public void stop(String sid, OptionalInt timeoutSeconds) {
+        if (isActive) {
+            isActive = false;
+            boolean _ = call("stop");
+        }
+    }
+
+    @Override
+    public boolean supports(String type) {
+        return true;
+    }
+
+    @Override
+    public Set<String> running(Collection<String> sids) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public boolean move(String sid, String target, boolean live) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void block(Set<String> unitSids) {
+        throw new UnsupportedOperationException();
+    }
+}
