@@ -277,6 +277,10 @@ public final class Lrm {
             if (filesAreCurrent && env.view().isQuorate()) {
                 needed = services.confine(status);
                 gate.update();
+                // Old files have old fencing tokens too, and they stay old if they win the next merge.
+                if (gate.mayHaveOldFiles() && lease.isContained() && protection.abandon()) {
+                    log.notice("no frozen service continues, because another node may have run it meanwhile");
+                }
             }
         } catch (HaException failure) {
             log.error("unable to check the managed services - " + failure.getMessage());

@@ -56,6 +56,11 @@ final class RejoinGate {
         return isOpen() && !strays.containsKey(sid);
     }
 
+    /** Returns whether the last {@link #update} found that the files may lack what another partition has done. */
+    boolean mayHaveOldFiles() {
+        return !known;
+    }
+
     /** Returns whether it is known which services run elsewhere. */
     boolean isOpen() {
         return known && awaited.isEmpty();
