@@ -1,6 +1,6 @@
 package org.quorate.ha.fencing;
 
-import java.util.List;
+import java.util.Set;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.lease.GuardRequest;
 import org.quorate.ha.lease.GuardStatus;
@@ -20,7 +20,8 @@ public final class Pace {
     private final HaEnvironment env;
     private final LeaseMode leases;
     private final long hurriedRoundMillis;
-    private List<?> peers = List.of();
+    private Set<Integer> heard = Set.of();
+    private Set<Integer> renewing = Set.of();
     private long hurriedUntil;
     private long roundBeganAt;
 
@@ -53,9 +54,13 @@ public final class Pace {
     public boolean isRoundDue() {
         GuardStatus guard = leases.send(new GuardRequest.Query()).orElse(null);
         long now = env.clock().monotonicMillis();
-        if (guard != null && !peers.equals(List.of(guard.heard(), guard.renewing()))) {
-            peers = List.of(guard.heard(), guard.renewing());
-            hurriedUntil = Math.max(hurriedUntil, now + guard.leaseMillis() + AFTERMATH_MILLIS);
+        if (guard != null && !(heard.equals(guard.heard()) && renewing.equals(guard.renewing()))) {
+            // Only a node that falls silent has a lease that must run out first.
+            boolean isLoss =
+                    !guard.heard().containsAll(heard) || !guard.renewing().containsAll(renewing);
+            hurriedUntil = Math.max(hurriedUntil, now + (isLoss ? guard.leaseMillis() : 0) + AFTERMATH_MILLIS);
+            heard = guard.heard();
+            renewing = guard.renewing();
         }
         return now < hurriedUntil && hasRested();
     }
