@@ -83,6 +83,10 @@ final class RandomLeaseActions {
 
     /** Adds a fault or a command that mostly concerns this node, and its cure after this time if it has one. */
     void add(int node, int millis) {
+        if (setup.quorum().contains(DEVICE) && random.nextInt(3) == 0) {
+            moveVote(millis);
+            return;
+        }
         switch (random.nextInt(12)) {
             case 0, 1 -> add(on(MachineVerb.GUARD_UPGRADED, node));
             case 2 -> add(on(MachineVerb.GUARD_RESTARTED, node));
@@ -100,6 +104,15 @@ final class RandomLeaseActions {
             case 10 -> swapGuard(node);
             default -> addFaultOfDevice(node, millis);
         }
+    }
+
+    /** The first node gets the vote after a cut, and then loses it to the second, which has missed its changes. */
+    private void moveVote(int millis) {
+        add(
+                new ScenarioAction.Partition(List.of(List.of(1), List.of(2))),
+                60_000 + 2 * millis,
+                new ScenarioAction.Heal());
+        steps.addAfter(random.nextInt(40_000), new QdeviceScenarioActions.CutOff(1, List.of(1)));
     }
 
     private void shutDownCluster(int millis) {

@@ -16,8 +16,17 @@ final class HaScripts {
 
     /** Parses a script, for a ring that is as idle as in the random runs. */
     static Scenario parse(String script) {
+        return parseAsItIs("totem seqno_unchanged_const: 1\n" + script);
+    }
+
+    /** Runs a script on a ring with the default settings. The idle ring costs less, but delays many writes by the hold time. */
+    static HaSimulation runTimed(String script) {
+        return run(parseAsItIs(script));
+    }
+
+    private static Scenario parseAsItIs(String script) {
         try {
-            return ScenarioParser.parse("totem seqno_unchanged_const: 1\ntraffic none\n" + script);
+            return ScenarioParser.parse("traffic none\n" + script);
         } catch (ScenarioSyntaxException wrong) {
             throw new IllegalArgumentException("line " + wrong.line() + ": " + wrong.getMessage(), wrong);
         }

@@ -2,6 +2,7 @@ package org.quorate.simulation.ha;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LeaseFailoverTest {
     private static final String GUEST = "vm:100";
     private static final String UNIT = "systemd:web.service";
+    private static final String MANAGER_PAUSED = "lrm N paused\nat 40s crm N paused";
 
     private static final String QDEVICE = """
             nodes 2
@@ -53,13 +55,14 @@ final class LeaseFailoverTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void servicesStartWithin20SecondsOfAPowerLoss(int node) {
-        assertRunElsewhereBy(HaScripts.run(servicesOn(node) + "at 40s kill " + node + "\nduration 60s\n"), node, 60);
+        assertRunElsewhereBy(
+                HaScripts.runTimed(servicesOn(node) + "at 40s kill " + node + "\nduration 60s\n"), node, 60);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void anIsolatedNodeLosesItsServicesWithoutAResetAndRejoins(int node) {
-        HaSimulation ha = HaScripts.run(servicesOn(node) + """
+        HaSimulation ha = HaScripts.runTimed(servicesOn(node) + """
                 at 40s cut from N
                 at 40s cut to N
                 at 65s heal
@@ -91,24 +94,18 @@ final class LeaseFailoverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3", "123"})
-    void aClusterDaemonThatIsKilledOrStoppedInterruptsNothing(String nodes) {
-        assertOutageInterruptsNothing("crash N", nodes);
-        assertOutageInterruptsNothing("pause N", nodes);
+    @ValueSource(strings = {"crash N", "pause N", "files N killed", "files N paused", "ha N killed", MANAGER_PAUSED})
+    void aDaemonThatFailsOnAllNodesForFiveMinutesInterruptsNothing(String fault) {
+        assertOutageInterruptsNothing(fault, "123");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3", "123"})
-    void aFileSystemThatIsKilledOrStoppedInterruptsNothing(String nodes) {
-        assertOutageInterruptsNothing("files N killed", nodes);
-        assertOutageInterruptsNothing("files N paused", nodes);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"3", "123"})
-    void aManagerThatIsKilledOrStoppedInterruptsNothing(String nodes) {
-        assertOutageInterruptsNothing("ha N killed", nodes);
-        assertOutageInterruptsNothing("lrm N paused\nat 40s crm N paused", nodes);
+    @ValueSource(strings = {"crash N", "pause N", "files N killed", "files N paused", "ha N killed", MANAGER_PAUSED})
+    @Tag("soak")
+    void aDaemonThatFailsOnOneNodeForFiveMinutesInterruptsNothing(String fault) {
+        assertOutageInterruptsNothing(fault, "1");
+        assertOutageInterruptsNothing(fault, "2");
+        assertOutageInterruptsNothing(fault, "3");
     }
 
     private static void assertOutageInterruptsNothing(String fault, String nodes) {
@@ -138,7 +135,7 @@ final class LeaseFailoverTest {
 
     @Test
     void aServiceThatCannotBeContainedResetsItsNode() {
-        HaSimulation ha = HaScripts.run("""
+        HaSimulation ha = HaScripts.runTimed("""
                 ha leases
                 service vm:100 on 3 on-isolation reset
                 at 40s partition 1,2 | 3
@@ -173,14 +170,14 @@ final class LeaseFailoverTest {
     @ValueSource(ints = {1, 2})
     void twoNodesWithAQdeviceFailOverByLease(int node) {
         assertRunElsewhereBy(
-                HaScripts.run(QDEVICE + servicesOn(node) + "at 40s kill " + node + "\nduration 72s\n"), node, 72);
+                HaScripts.runTimed(QDEVICE + servicesOn(node) + "at 40s kill " + node + "\nduration 72s\n"), node, 72);
     }
 
     @Test
     void afterACutTheNodeWithTheVoteRunsTheServices() {
-        assertUndisturbed(HaScripts.run(QDEVICE + servicesOn(1) + "at 40s partition 1 | 2\nduration 100s\n"));
+        assertUndisturbed(HaScripts.runTimed(QDEVICE + servicesOn(1) + "at 40s partition 1 | 2\nduration 100s\n"));
 
-        HaSimulation ha = HaScripts.run(QDEVICE + servicesOn(2) + "at 40s partition 1 | 2\nduration 72s\n");
+        HaSimulation ha = HaScripts.runTimed(QDEVICE + servicesOn(2) + "at 40s partition 1 | 2\nduration 72s\n");
         assertRunElsewhereBy(ha, 2, 72);
         assertThat(ha.resets()).isZero();
     }
@@ -188,10 +185,7 @@ final class LeaseFailoverTest {
     /** Node 2 gets the vote with files in which the services are still its own, while node 1 runs them. */
     @Test
     void aVoteThatMovesToANodeWithOldFilesStartsNoSecondInstance() {
-        HaSimulation ha = HaScripts.run(QDEVICE + """
-                ha leases
-                service vm:100 on 2
-                service systemd:web.service on 2
+        HaSimulation ha = HaScripts.run(QDEVICE + servicesOn(2) + """
                 at 40s partition 1 | 2
                 at 80s check service vm:100 on 1
                 at 80s qnetd 1 cut from 1
@@ -200,6 +194,7 @@ final class LeaseFailoverTest {
                 """);
 
         assertRunElsewhereBy(ha, 1, 230);
+        assertThat(ha.service(UNIT).instances()).isEqualTo(3);
     }
 
     @ParameterizedTest
