@@ -1,7 +1,5 @@
 package org.quorate.ha.config;
 
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.ha.HaException;
@@ -18,7 +16,11 @@ public sealed interface HealthCheck {
     }
 
     /** Passes if a GET request gets a status from 200 to 399. */
-    record Http(URI uri) implements HealthCheck {}
+    record Http(String url) implements HealthCheck {
+        private static final Pattern SYNTAX =
+                Pattern.compile("https?://(?:\\[[0-9A-Fa-f:.]++]|[A-Za-z0-9.-]++)(?::([0-9]{1,5}))?"
+                        + "(?:[/?](?:[\\w.~!$&'()*+,;=:@/?-]|%\\p{XDigit}{2})*+)?");
+    }
 
     /**
      * Reads the property.
@@ -34,16 +36,10 @@ public sealed interface HealthCheck {
             String host = tcp.group(1) != null ? tcp.group(1) : tcp.group(2) != null ? tcp.group(2) : "localhost";
             return new Tcp(host, requirePort(Integer.parseInt(tcp.group(3))));
         }
-        if (value.startsWith("http://") || value.startsWith("https://")) {
-            try {
-                URI uri = new URI(value);
-                if (uri.getHost() != null && uri.getUserInfo() == null) {
-                    requirePort(uri.getPort() < 0 ? 80 : uri.getPort());
-                    return new Http(uri);
-                }
-            } catch (URISyntaxException e) {
-                throw new HaException("'" + value + "' is not a valid URL: " + e.getReason(), e);
-            }
+        Matcher http = Http.SYNTAX.matcher(value);
+        if (http.matches()) {
+            requirePort(http.group(1) == null ? 80 : Integer.parseInt(http.group(1)));
+            return new Http(value);
         }
         throw new HaException(
                 "'" + value + "' is not a check; use tcp:PORT, tcp:HOST:PORT, http://HOST/PATH or exec:COMMAND");

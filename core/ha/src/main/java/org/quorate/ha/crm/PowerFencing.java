@@ -3,7 +3,7 @@ package org.quorate.ha.crm;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.FenceDevice;
@@ -11,6 +11,7 @@ import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
+import org.quorate.ha.spi.Machine;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.QuorumRelaxation;
@@ -29,7 +30,7 @@ final class PowerFencing {
         long notBefore;
 
         @Nullable
-        Future<Optional<String>> outcome;
+        Supplier<Optional<Machine.PowerOutcome>> outcome;
 
         /** The timestamp of the node's lrm_status before the agent ran. Another one shows that the node has been back. */
         long lrmTimestamp;
@@ -51,7 +52,9 @@ final class PowerFencing {
     /** Returns whether an agent runs for the node, which must not be given its services back meanwhile. */
     boolean isBusyWith(String node) {
         Attempt attempt = attempts.get(node);
-        return attempt != null && attempt.outcome != null && !attempt.outcome.isDone();
+        return attempt != null
+                && attempt.outcome != null
+                && attempt.outcome.get().isEmpty();
     }
 
     void forget(String node) {
@@ -67,7 +70,7 @@ final class PowerFencing {
     FenceWait advance(String node, FenceWait wait) {
         Attempt attempt = attempts.get(node);
         if (attempt != null && attempt.outcome != null) {
-            return collect(node, attempt, attempt.outcome);
+            return collect(node, attempt, attempt.outcome.get());
         }
         FenceDevice device = env.store().readFenceDevices().get(node);
         if (device == null || env.view().members().getOrDefault(node, false) || leases.isHeard(node)) {
@@ -94,18 +97,18 @@ final class PowerFencing {
         return attempt.hasFailed ? FenceWait.POWER_FAILED : FenceWait.POWER;
     }
 
-    private FenceWait collect(String node, Attempt attempt, Future<Optional<String>> outcome) {
-        if (outcome.isDone()) {
-            Optional<String> failure = outcome.resultNow();
+    private FenceWait collect(String node, Attempt attempt, Optional<Machine.PowerOutcome> outcome) {
+        if (outcome.isPresent()) {
+            String failure = outcome.get().failure();
             if (failure.isEmpty()) {
                 env.store().confirmOff(node, "fence device", attempt.lrmTimestamp);
                 env.log().notice("the fence device reports that node '" + node + "' is off");
                 env.event(
                         HaEvent.Kind.POWERED_OFF, "", node, "Node " + node + " was switched off by its fence device.");
             } else {
-                env.log().error("unable to switch node '" + node + "' off - " + failure.get());
+                env.log().error("unable to switch node '" + node + "' off - " + failure);
             }
-            attempt.hasFailed = failure.isPresent();
+            attempt.hasFailed = !failure.isEmpty();
             attempt.outcome = null;
             attempt.notBefore = env.clock().monotonicMillis() + RETRY_MILLIS;
         }

@@ -17,16 +17,16 @@ final class ExpiryTally {
     /** The number of requests whose answers are still awaited. */
     private static final int OPEN_REQUESTS = 8;
 
-    /** The witnesses for each node, by the time of the request. */
-    private final NavigableMap<Long, Map<Integer, Set<Integer>>> witnesses = new TreeMap<>();
+    /** The voters for each node, by the time of the request. */
+    private final NavigableMap<Long, Map<Integer, Set<Integer>>> voters = new TreeMap<>();
 
     private final SortedMap<Integer, Long> expiredAt = new TreeMap<>();
 
     /** Opens the tally for a request, with the nodes that have no lease from this guard itself. */
     void open(long sentAt, int self, Set<Integer> expired, Roster roster) {
-        witnesses.putIfAbsent(sentAt, new HashMap<>());
-        if (witnesses.size() > OPEN_REQUESTS) {
-            witnesses.pollFirstEntry();
+        voters.putIfAbsent(sentAt, new HashMap<>());
+        if (voters.size() > OPEN_REQUESTS) {
+            voters.pollFirstEntry();
         }
         expired.forEach(node -> add(sentAt, self, node, roster));
     }
@@ -42,11 +42,11 @@ final class ExpiryTally {
         });
     }
 
-    private void add(long sentAt, int witness, int node, Roster roster) {
-        Map<Integer, Set<Integer>> ofRequest = witnesses.get(sentAt);
-        if (ofRequest != null && witness != node) {
+    private void add(long sentAt, int voter, int node, Roster roster) {
+        Map<Integer, Set<Integer>> ofRequest = voters.get(sentAt);
+        if (ofRequest != null && voter != node) {
             Set<Integer> ofNode = ofRequest.computeIfAbsent(node, _ -> new HashSet<>());
-            if (ofNode.add(witness) && roster.isMajority(ofNode)) {
+            if (ofNode.add(voter) && roster.isMajority(ofNode)) {
                 expiredAt.merge(node, sentAt, Math::max);
             }
         }
@@ -54,7 +54,7 @@ final class ExpiryTally {
 
     /** Drops what was counted under other votes. */
     void forgetRoster() {
-        witnesses.clear();
+        voters.clear();
         expiredAt.clear();
     }
 

@@ -290,7 +290,7 @@ public final class Guard {
                 return false;
             }
             host.thaw(services);
-            host.report(Event.RESUMED, "The node is back in the cluster, and may run services again.");
+            host.report(Event.RESUMED, "The containment has ended.");
         }
         phase = next;
         services = next == Phase.IDLE ? List.of() : List.copyOf(allowed);

@@ -4,9 +4,9 @@ import org.quorate.ha.Keyword;
 
 /** Why an LRM is asked to end. */
 public enum ExitReason implements Keyword {
-    /** Only the manager ends. Services under a lease stay with the guard; otherwise this is the same as {@link #RESTART}. */
+    /** The manager is restarted or upgraded. Services under a lease stay with the guard; otherwise this is the same as {@link #RESTART}. */
     DETACH,
-    /** The manager and the guard end, and the node stays up. */
+    /** The manager ends, and releases its lease or its watchdog. The node stays up. */
     RESTART,
     REBOOT,
     SHUTDOWN

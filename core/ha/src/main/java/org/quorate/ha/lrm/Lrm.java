@@ -47,6 +47,7 @@ public final class Lrm {
     private LrmState state = LrmState.WAIT_FOR_AGENT_LOCK;
     private LrmMode mode = LrmMode.ACTIVE;
     private long stateSinceMillis;
+    private long exitRequestedAtMillis;
     private int idleRounds;
     private boolean hasWritten;
     private boolean needed = true;
@@ -117,6 +118,7 @@ public final class Lrm {
     }
 
     private void exit(ExitPlan plan) {
+        exitRequestedAtMillis = env.clock().monotonicMillis();
         exitRequested = true;
         stopsServices = plan.stopsServices();
         if (stopsServices) {
@@ -417,17 +419,29 @@ public final class Lrm {
             queue.fill(status, entry -> entry.state == ServiceState.STOPPED && entry.custody == Custody.LRM);
             // Stops need no lock. The write tells the master what they achieved, and a failed renewal may have left the
             // watchdog open.
-            boolean keepsLease = lease.answersForServices() && mode != LrmMode.DISARM && activeServices() > 0;
+            boolean keepsLease =
+                    lease.answersForServices() && !stopsServices && mode != LrmMode.DISARM && activeServices() > 0;
             boolean done = runQueue() && !keepsLease && protection.letGo();
             write();
             // Without the files there is nobody to tell, and the last report covers whatever still runs.
             ended = exitRequested
-                    && (done || (!hasStatus && queue.busyServices().isEmpty() && protection.abandon()));
+                    && (done
+                            || (!hasStatus && queue.busyServices().isEmpty() && protection.abandon())
+                            || mustLeaveLease());
         } else if (exitRequested) {
             ended = true;
         } else {
             write();
         }
+    }
+
+    /** Without quorum a lease cannot be ended. The manager may exit all the same, because the guard keeps the promise. */
+    private boolean mustLeaveLease() {
+        return restarts
+                && lease.answersForServices()
+                && !protection.hasOpenWatchdog()
+                && queue.busyServices().isEmpty()
+                && env.clock().monotonicMillis() - exitRequestedAtMillis > RESTART_PATIENCE_MILLIS;
     }
 
     private void workActive(boolean refreshed) {

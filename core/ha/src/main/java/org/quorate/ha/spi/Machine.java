@@ -4,14 +4,22 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.FenceDevice;
 
 /** What the daemons need from their machine apart from services. The defaults describe a physical machine that can do nothing. */
 public interface Machine {
     Machine PLAIN = new Machine() {};
+
+    /**
+     * How the work of a fence agent has ended.
+     *
+     * @param failure empty if the device has confirmed that the node is off
+     */
+    record PowerOutcome(String failure) {
+        public static final PowerOutcome OFF = new PowerOutcome("");
+    }
 
     /** Returns an id that differs from boot to boot, or an empty text if the machine takes no part in a shutdown of the cluster. */
     default String bootId() {
@@ -38,9 +46,9 @@ public interface Machine {
         return Collections.emptySortedMap();
     }
 
-    /** Begins to switch another node off. The result is empty if the device has confirmed that the node is off, and else the reason. */
-    default Future<Optional<String>> switchOff(FenceDevice device) {
-        return CompletableFuture.completedFuture(Optional.of("this machine cannot run fence agents"));
+    /** Begins to switch another node off. The outcome is empty until the agent has ended. */
+    default Supplier<Optional<PowerOutcome>> switchOff(FenceDevice device) {
+        return () -> Optional.of(new PowerOutcome("this machine cannot run fence agents"));
     }
 
     /**

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
-import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -50,7 +49,7 @@ class ServiceOptionValuesTest {
         assertThat(HealthCheck.parse("tcp:db.example:65535")).isEqualTo(new HealthCheck.Tcp("db.example", 65_535));
         assertThat(HealthCheck.parse("tcp:[2001:db8::1]:1")).isEqualTo(new HealthCheck.Tcp("2001:db8::1", 1));
         assertThat(HealthCheck.parse("https://[::1]:8443/a?b"))
-                .isEqualTo(new HealthCheck.Http(URI.create("https://[::1]:8443/a?b")));
+                .isEqualTo(new HealthCheck.Http("https://[::1]:8443/a?b"));
         assertThat(HealthCheck.parse("exec:test -e 'a b'")).isEqualTo(new HealthCheck.Command("test -e 'a b'"));
     }
 

@@ -1,8 +1,9 @@
 package org.quorate.simulation.ha;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.spi.Machine;
 
@@ -21,15 +22,15 @@ record SimulatedPower(HaSimulation all, HaMachine machine) implements Machine {
 
     /** The agent dies with its own machine. Its target can be started again before the agent has reported. */
     @Override
-    public Future<Optional<String>> switchOff(FenceDevice device) {
-        CompletableFuture<Optional<String>> outcome = new CompletableFuture<>();
+    public Supplier<Optional<PowerOutcome>> switchOff(FenceDevice device) {
+        List<PowerOutcome> outcome = new ArrayList<>();
         HaMachine target = all.machine(device.node());
         machine.later(machine.between(200, 2_000), () -> {
-            Optional<String> failure =
-                    target.switchOffByDevice() ? Optional.empty() : Optional.of("the device does not answer");
-            machine.later(machine.between(100, 1_000), () -> outcome.complete(failure));
+            PowerOutcome result =
+                    target.switchOffByDevice() ? PowerOutcome.OFF : new PowerOutcome("the device does not answer");
+            machine.later(machine.between(100, 1_000), () -> outcome.add(result));
         });
-        return outcome;
+        return () -> outcome.stream().findFirst();
     }
 
     @Override

@@ -28,7 +28,7 @@ import org.quorate.ha.daemons.linux.SystemHaClock;
 import org.quorate.ha.daemons.log.DaemonLog;
 import org.quorate.ha.daemons.log.FencingNotifier;
 import org.quorate.ha.daemons.log.JournalWriter;
-import org.quorate.ha.daemons.systemd.GuardJobs;
+import org.quorate.ha.daemons.systemd.ManagerJobs;
 import org.quorate.ha.daemons.systemd.SystemTransition;
 import org.quorate.ha.daemons.systemd.Systemctl;
 import org.quorate.ha.daemons.systemd.SystemdDriver;
@@ -66,6 +66,9 @@ public final class HaMain {
 
     /** The package creates this file before it stops the manager for good. */
     private static final Path LEAVING = RUN.resolve("leaving");
+
+    /** The package creates this file before it stops the manager for an upgrade. */
+    private static final Path UPGRADING = Path.of("/run/quorate/ha-paused");
 
     private final JournalWriter journal = new JournalWriter(System.out, _ -> {});
     private final MountedFileSystem files = new MountedFileSystem(ETC_PVE);
@@ -206,7 +209,10 @@ public final class HaMain {
             SystemTransition transition = SystemTransition.query(Systemctl.LOCAL);
             isMachineGoingDown = transition != SystemTransition.NONE;
             return switch (transition) {
-                case NONE -> GuardJobs.endsGuard(Systemctl.LOCAL) ? ExitReason.RESTART : ExitReason.DETACH;
+                case NONE ->
+                    ManagerJobs.comesBackToGuard(Systemctl.LOCAL, Files.exists(UPGRADING))
+                            ? ExitReason.DETACH
+                            : ExitReason.RESTART;
                 case SHUTDOWN -> ExitReason.SHUTDOWN;
                 case REBOOT -> ExitReason.REBOOT;
             };

@@ -75,7 +75,7 @@ record OptionsExplanation(HaSnapshot snapshot, Resource resource) {
         return switch (check) {
             case HealthCheck.Command command -> "'" + command.line() + "' succeeds";
             case HealthCheck.Tcp tcp -> "port " + tcp.port() + " of " + tcp.host() + " accepts a connection";
-            case HealthCheck.Http http -> http.uri() + " answers";
+            case HealthCheck.Http http -> http.url() + " answers";
         };
     }
 

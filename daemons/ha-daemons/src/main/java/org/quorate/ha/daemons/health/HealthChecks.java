@@ -1,6 +1,8 @@
 package org.quorate.ha.daemons.health;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +20,18 @@ public final class HealthChecks {
             case HealthCheck.Command command -> runCommand(command.line(), timeout);
             case HealthCheck.Tcp tcp -> new SocketCheck(tcp.host(), tcp.port()).run(_ -> {}, timeout);
             case HealthCheck.Http http -> {
-                HttpGet get = new HttpGet(http.uri());
+                HttpGet get = new HttpGet(uriOf(http));
                 yield new SocketCheck(get.host(), get.port()).run(get::exchange, timeout);
             }
         };
+    }
+
+    private static URI uriOf(HealthCheck.Http http) {
+        try {
+            return new URI(http.url()).parseServerAuthority();
+        } catch (URISyntaxException e) {
+            throw new HaException("cannot run a health check - " + e.getMessage(), e);
+        }
     }
 
     private static Optional<String> runCommand(String line, Duration timeout) {

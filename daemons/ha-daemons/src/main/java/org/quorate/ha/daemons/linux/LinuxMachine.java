@@ -8,12 +8,13 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.daemons.systemd.Systemctl;
@@ -87,22 +88,22 @@ public final class LinuxMachine implements Machine {
     }
 
     @Override
-    public Future<Optional<String>> switchOff(FenceDevice device) {
-        CompletableFuture<Optional<String>> result = new CompletableFuture<>();
+    public Supplier<Optional<PowerOutcome>> switchOff(FenceDevice device) {
+        CompletableFuture<PowerOutcome> result = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("fence " + device.node()).start(() -> {
             try {
                 new FenceAgent(FenceAgent.DIRECTORY.resolve(device.agent()), device.parameters()).switchOff();
-                result.complete(Optional.empty());
+                result.complete(PowerOutcome.OFF);
             } catch (IOException e) {
-                result.complete(Optional.of(String.valueOf(e.getMessage())));
+                result.complete(new PowerOutcome(Objects.requireNonNullElse(e.getMessage(), e.toString())));
             } finally {
                 // The master must get an answer even if this thread dies of an error.
-                if (result.complete(Optional.of("the manager has failed to run the agent; see its log"))) {
+                if (result.complete(new PowerOutcome("the manager has failed to run the agent; see its log"))) {
                     warnings.accept("an internal error has ended the call of " + device);
                 }
             }
         });
-        return result;
+        return () -> result.isDone() ? Optional.of(result.resultNow()) : Optional.empty();
     }
 
     @Override

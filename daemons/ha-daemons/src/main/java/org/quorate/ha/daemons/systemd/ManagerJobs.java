@@ -1,0 +1,27 @@
+package org.quorate.ha.daemons.systemd;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+
+/** Finds out why systemd stops the manager. */
+public final class ManagerJobs {
+    private static final Set<String> MANAGER_UNITS = Set.of("quorate-ha.service", "pve-ha-lrm.service");
+    private static final Set<String> RESTARTS = Set.of("restart", "try-restart");
+
+    private ManagerJobs() {}
+
+    /**
+     * Returns whether the manager will be back soon, and the guard stays. A plain stop ends the lease instead, because operators of
+     * Proxmox VE stop the LRM in order to work on the network.
+     */
+    public static boolean comesBackToGuard(Systemctl systemctl, boolean isUpgrade) throws IOException {
+        List<SystemdJob> jobs = SystemdJob.list(systemctl);
+        boolean restarts =
+                jobs.stream().anyMatch(job -> MANAGER_UNITS.contains(job.unit()) && RESTARTS.contains(job.type()));
+        return (restarts || isUpgrade)
+                && jobs.stream()
+                        .noneMatch(job -> job.unit().equals("watchdog-mux.service")
+                                && (job.type().equals("stop") || RESTARTS.contains(job.type())));
+    }
+}
