@@ -84,6 +84,9 @@ public final class Guard {
         services = handover.services();
         if (exchange != null) {
             exchange.holder.inherit(handover.leaseUntil(), handover.askedUntil());
+            // The lease may rest on the file system. A new LRM must go on announcing it, or the master would not wait
+            // for it.
+            boolean _ = extend(Math.min(handover.leaseUntil(), now + LeaseTimes.MAX_LEASE));
         }
         checkLease(now);
     }
