@@ -22,7 +22,7 @@ public final class LeaseTimes {
     static final long FRESHNESS = 2_000;
 
     /** Containment begins this long before the last feed, and may last until the device expires. */
-    private static final long CONTAINMENT_HEAD_START = 1_100;
+    private static final long CONTAINMENT_HEAD_START = 1_000;
 
     private LeaseTimes() {}
 
@@ -44,10 +44,11 @@ public final class LeaseTimes {
 
     /**
      * Returns the longest time from the decision to feed the device until the reset. The timeout counts three times: for a pause
-     * before the feed, for closing the device, which Linux takes for a feed, and for the expiry. The device may be 10 % slow.
+     * before the feed, for closing the device, which Linux takes for a feed, and for the expiry. The device may be 10 % slow,
+     * and the clock that measures the result 1 % fast.
      */
     static long reset(int watchdogSeconds) {
-        return 3 * watchdogSeconds * 1_100L;
+        return 3 * watchdogSeconds * 1_111L;
     }
 
     /** Returns how long before the end of its lease a node contains its services. */
