@@ -4,7 +4,7 @@
 packages=(
     corosync libcpg-dev libcmap-dev libcfg-dev libquorum-dev libvotequorum-dev libsam-dev corosync-notifyd corosync-qdevice corosync-qnetd
     iproute2 nftables tcpdump gcc libc6-dev fuse3 libfuse3-3 vim git rsync rrdcached rrdtool debootstrap systemd-container openssh-client
-    dbus-daemon dbus-bin prometheus chromium chromium-driver curl qemu-user shellcheck lintian
+    dbus-daemon dbus-bin prometheus chromium chromium-driver curl qemu-user shellcheck lintian spin
 )
 
 is_privileged() {

@@ -21,12 +21,10 @@ import java.util.List;
  * &gt;&gt;&gt;&gt;
  * </pre>
  *
- * <p>With a line {@code runs: files}, the random runs have file systems. If random faults find the bug too rarely, a line
- * {@code scenario:} and {@linkplain MutationScenarioScripts scripts} follow.
+ * <p>With a line {@code runs: files}, the random runs have file systems, and with {@code runs: leases}, they are those of the HA
+ * guards. If random faults find the bug too rarely, a line {@code scenario:} and {@linkplain MutationScenarioScripts scripts} follow.
  */
-record Mutation(String name, String bug, Path source, List<Change> changes, boolean isOfFiles, List<String> scripts) {
-    private static final String OF_FILES = "runs: files";
-
+record Mutation(String name, String bug, Path source, List<Change> changes, Runs runs, List<String> scripts) {
     record Change(String original, String mutated) {}
 
     static Mutation read(Path file) {
@@ -68,7 +66,7 @@ record Mutation(String name, String bug, Path source, List<Change> changes, bool
                 bug,
                 Path.of(source),
                 List.copyOf(changes),
-                lines.contains(OF_FILES),
+                Runs.of(lines),
                 MutationScenarioScripts.of(file, lines));
     }
 

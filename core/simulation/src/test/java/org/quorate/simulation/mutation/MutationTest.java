@@ -23,9 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class MutationTest {
     private static final long FIRST_SEED = 1;
-    private static final int SEEDS = 40;
-    /** Runs with file systems take longer, but need fewer seeds to find a bug. */
-    private static final int FILES_SEEDS = 12;
 
     private static final Path MUTATIONS = Path.of("src/test/resources/mutations");
 
@@ -39,7 +36,9 @@ class MutationTest {
     }
 
     static Stream<Mutation> sample() throws IOException {
-        return MutantSample.of(mutations(), "quorate.mutation");
+        // Some mutants of the guard need hundreds of seeds, so they are left to the soak.
+        boolean isChosen = System.getProperty("quorate.mutation") != null;
+        return MutantSample.of(mutations().filter(each -> isChosen || each.runs() != Runs.LEASES), "quorate.mutation");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -72,9 +71,9 @@ class MutationTest {
             System.out.printf("| %s | %s | scenario | %s |%n", mutation.name(), mutation.bug(), found);
             return;
         }
-        LongFunction<String> core = mutation.isOfFiles() ? new MutantFilesRun() : new MutantRun();
-        LongFunction<String> mutant = load(mutated, mutation.isOfFiles() ? MutantFilesRun.class : MutantRun.class);
-        int seeds = mutation.isOfFiles() ? FILES_SEEDS : SEEDS;
+        LongFunction<String> core = mutation.runs().unmodified();
+        LongFunction<String> mutant = load(mutated, mutation.runs().type);
+        int seeds = mutation.runs().seeds;
         for (int i = 0; i < seeds; i++) {
             String found = mutant.apply(FIRST_SEED + i);
             if (!found.isEmpty()) {
@@ -99,14 +98,14 @@ class MutationTest {
     /** The unmodified core passes all seeds of the search. */
     @Tag("soak")
     @Test
-    void theCoreItselfPasses() {
-        LongFunction<String> core = new MutantRun();
-        for (int i = 0; i < SEEDS; i++) {
-            assertThat(core.apply(FIRST_SEED + i)).isEmpty();
-        }
-        LongFunction<String> files = new MutantFilesRun();
-        for (int i = 0; i < FILES_SEEDS; i++) {
-            assertThat(files.apply(FIRST_SEED + i)).isEmpty();
+    void theCoreItselfPasses() throws Exception {
+        for (Runs runs : Runs.values()) {
+            LongFunction<String> core = runs.unmodified();
+            for (int i = 0; i < runs.seeds; i++) {
+                assertThat(core.apply(FIRST_SEED + i))
+                        .as("%s, seed %d", runs, FIRST_SEED + i)
+                        .isEmpty();
+            }
         }
     }
 

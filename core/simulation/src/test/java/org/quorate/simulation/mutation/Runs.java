@@ -1,0 +1,34 @@
+package org.quorate.simulation.mutation;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.quorate.simulation.lease.LeaseRun;
+
+/** The kinds of random runs that search for a mutation's bug. The shorter a run is, the more seeds it gets. */
+enum Runs {
+    RING(MutantRun.class, 40),
+    FILES(MutantFilesRun.class, 12),
+    LEASES(LeaseRun.class, 600);
+
+    final Class<? extends LongFunction<String>> type;
+    final int seeds;
+
+    Runs(Class<? extends LongFunction<String>> type, int seeds) {
+        this.type = type;
+        this.seeds = seeds;
+    }
+
+    /** Returns the kind that the lines of a mutation's file ask for. */
+    static Runs of(List<String> lines) {
+        return Stream.of(values())
+                .filter(each -> lines.contains("runs: " + each.name().toLowerCase(Locale.ROOT)))
+                .findFirst()
+                .orElse(RING);
+    }
+
+    LongFunction<String> unmodified() throws ReflectiveOperationException {
+        return type.getConstructor().newInstance();
+    }
+}
