@@ -31,6 +31,8 @@ abstract class HaLeaseTestBase extends HaMachinesTestBase {
         running().stream()
                 .filter(node -> !unitsOn(node).isEmpty())
                 .forEach(node -> node.await(HaTestService.isLeased(node)));
+        // A manager that has only just started waits for the last word of a node that fails now.
+        running().forEach(node -> node.await("[ $(ps -o etimes= -p $(" + mainPid("quorate-ha") + ")) -ge 30 ]"));
     }
 
     /** Moves a service to the node unless it has one, and returns the node when it is ready for a fault. */

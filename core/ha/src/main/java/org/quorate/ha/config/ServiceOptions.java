@@ -45,7 +45,7 @@ public record ServiceOptions(
                         .orElse(usual),
                 section.get("after").map(PropertyValues::list).orElse(List.of()),
                 section.get("check").map(HealthCheck::parse).orElse(null),
-                section.number("check-timeout", 5),
+                section.number("check-timeout", type.equals(ServiceIds.OCF_TYPE) ? 20 : 5),
                 section.number("check-failures", type.equals(ServiceIds.OCF_TYPE) ? 1 : 3),
                 section.number("ready-timeout", 60),
                 section.get("agent").orElse(""),
