@@ -155,7 +155,7 @@ public final class LeaseMode {
      *
      * @param votes the votes by which the node counts its lease
      */
-    boolean hasExpired(String node, String votes, long since) {
+    public boolean hasExpired(String node, String votes, long since) {
         OptionalInt id = idOf(node);
         if (guard == null || roster == null || id.isEmpty() || !guard.votes().equals(votes)) {
             return false;

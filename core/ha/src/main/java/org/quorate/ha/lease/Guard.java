@@ -156,7 +156,7 @@ public final class Guard {
         if (now >= nextHeartbeat) {
             nextHeartbeat = now + (exchange == null ? SLOW_FEED_MILLIS : LeaseTimes.HEARTBEAT);
             if (exchange != null) {
-                exchange.request(wantsLease(now) ? leaseMillis(exchange.config()) : 0, now);
+                exchange.request(wantsLease(now) ? leaseMillis(exchange.config()) : 0, phase == Phase.RUNNING, now);
             }
         }
         return phase == Phase.RUNNING

@@ -20,7 +20,7 @@ public sealed interface Heartbeat {
      * Asks for a lease, and for the leases that have expired.
      *
      * @param until the end of the longest lease that the sender has ever asked for; it may be in the past
-     * @param isRenewal whether the sender wants a lease now
+     * @param isRenewal whether the sender runs services under its lease
      * @param heard the stamp of the receiver's last reply
      */
     record Request(int from, Stamp sent, long until, boolean isRenewal, Stamp heard) implements Heartbeat {}

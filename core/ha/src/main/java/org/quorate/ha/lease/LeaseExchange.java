@@ -48,7 +48,7 @@ final class LeaseExchange {
      *
      * @param leaseMillis the length of the lease to ask for, or 0 for none
      */
-    void request(long leaseMillis, long now) {
+    void request(long leaseMillis, boolean hasServices, long now) {
         boolean reached = reachesMajority;
         SortedSet<Integer> reachable = heard(now);
         reachable.add(config.self());
@@ -67,8 +67,7 @@ final class LeaseExchange {
                 Contact contact = contacts.get(peer.id());
                 Heartbeat.Stamp heard = contact == null ? Heartbeat.Stamp.NONE : contact.stamp();
                 network.accept(
-                        peer.id(),
-                        new Heartbeat.Request(config.self(), sent, holder.askedUntil(), leaseMillis > 0, heard));
+                        peer.id(), new Heartbeat.Request(config.self(), sent, holder.askedUntil(), hasServices, heard));
             }
         }
     }

@@ -9,9 +9,11 @@ import java.util.TreeSet;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.StrayReport;
 
 /**
@@ -28,6 +30,12 @@ final class RejoinGate {
         long lastCheck;
         int checks;
         boolean isReported;
+
+        /** Whether its guard was seen to answer for its services. Unlike its lrm_status, that cannot have been rolled back. */
+        boolean hadLease;
+
+        /** The time on this node's guard from which an expiry of the peer's lease counts. */
+        long leaseSince = Long.MAX_VALUE;
 
         Peer(long sinceMillis, long lastCheck) {
             this.sinceMillis = sinceMillis;
@@ -96,6 +104,25 @@ final class RejoinGate {
         return Optional.ofNullable(env.store().readLrmStatus(node).guard()).map(GuardReport::strays);
     }
 
+    /** A node with a lease keeps its services when its LRM is silent, but has contained them as soon as the lease has expired. */
+    private boolean runsNothing(String node, Peer peer, boolean isSilent) {
+        if (!leases.isPossible()) {
+            return isSilent;
+        }
+        peer.hadLease |= leases.isRenewing(node);
+        if (leases.isRenewing(node) || peer.leaseSince == Long.MAX_VALUE) {
+            peer.leaseSince = leases.guard().map(GuardStatus::now).orElse(Long.MAX_VALUE);
+        }
+        GuardReport guard = env.store().readLrmStatus(node).guard();
+        if (guard == null
+                || guard.lease() == null
+                || !(peer.hadLease || guard.state().isLeased())) {
+            return isSilent && !leases.isRenewing(node);
+        }
+        boolean isLost = peer.hadLease && guard.state() == GuardState.LEASED && !present.contains(node);
+        return (isSilent || isLost) && leases.hasExpired(node, guard.lease().votes(), peer.leaseSince);
+    }
+
     private void watch(String node) {
         boolean off = !env.view().members().containsKey(node) || authority.isConfirmedOff(node);
         StrayReport report = off ? StrayReport.NONE : report(node).orElse(StrayReport.NONE);
@@ -114,9 +141,7 @@ final class RejoinGate {
             // An LRM that ran services and has been silent for this long was reset, unless it does without a majority.
             boolean silent = env.clock().monotonicMillis() - peer.sinceMillis > HaTimes.RESET_BOUND
                     && (present.contains(node) || env.view().votes().isExclusive());
-            // A node with a lease keeps its services when its LRM is silent.
-            boolean keepsServices = leases.isRenewing(node) || (leases.guard().isEmpty() && leases.hasGuard(node));
-            if (off || peer.checks >= CHECKS || (silent && !keepsServices)) {
+            if (off || peer.checks >= CHECKS || runsNothing(node, peer, silent)) {
                 awaited.remove(node);
             } else if (silent && !peer.isReported) {
                 peer.isReported = true;

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 class ResetReasonTest {
     private static ResetReason after(String... kinds) {
         return ResetReason.of(Stream.of(kinds)
-                .map(kind -> new HaHistoryEntry(0, "boot", HaHistoryEntry.MULTIPLEXER, kind, HaHistoryEntry.ERROR, "It was " + kind + "."))
+                .map(kind -> new HaHistoryEntry(
+                        0, "boot", HaHistoryEntry.MULTIPLEXER, kind, HaHistoryEntry.ERROR, "It was " + kind + "."))
                 .toList());
     }
 
@@ -21,6 +22,8 @@ class ResetReasonTest {
 
     @Test
     void aContainmentAtTheLastMomentIsNoReset() {
-        assertThat(after(HaHistoryEntry.LEASE_LOST, HaHistoryEntry.FEEDING_STOPPED, HaHistoryEntry.CONTAINED).isReset()).isFalse();
+        assertThat(after(HaHistoryEntry.LEASE_LOST, HaHistoryEntry.FEEDING_STOPPED, HaHistoryEntry.CONTAINED)
+                        .isReset())
+                .isFalse();
     }
 }

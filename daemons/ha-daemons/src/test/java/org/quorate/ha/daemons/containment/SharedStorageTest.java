@@ -27,7 +27,8 @@ class SharedStorageTest {
 
     private Path disk(String device, String path) throws IOException {
         Path real = Files.createDirectories(root.resolve("sys/devices/" + path));
-        Files.createSymbolicLink(Files.createDirectories(root.resolve("sys/dev/block")).resolve(device), real);
+        Files.createSymbolicLink(
+                Files.createDirectories(root.resolve("sys/dev/block")).resolve(device), real);
         return real;
     }
 
@@ -39,7 +40,8 @@ class SharedStorageTest {
     @Test
     void aWritableMountOfARemoteDiskIsNotContained() throws IOException {
         disk("8:16", ISCSI);
-        assertThat(suspect("30 20 8:16 / /srv/my\\040data rw shared:5 - xfs /dev/sdb rw,attr2\n")).contains("/srv/my data");
+        assertThat(suspect("30 20 8:16 / /srv/my\\040data rw shared:5 - xfs /dev/sdb rw,attr2\n"))
+                .contains("/srv/my data");
         assertThatIOException()
                 .isThrownBy(new SharedStorage(root)::settle)
                 .withMessageStartingWith("/dev/sdb is still mounted on /srv/my data");
@@ -75,6 +77,7 @@ class SharedStorageTest {
 
     @Test
     void theClusterFileSystemIsNoDisk() throws IOException {
-        assertThat(suspect("31 20 0:45 / /etc/pve rw - fuse /dev/fuse rw,user_id=0\n")).isEmpty();
+        assertThat(suspect("31 20 0:45 / /etc/pve rw - fuse /dev/fuse rw,user_id=0\n"))
+                .isEmpty();
     }
 }

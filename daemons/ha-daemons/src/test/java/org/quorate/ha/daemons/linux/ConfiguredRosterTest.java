@@ -43,7 +43,8 @@ class ConfiguredRosterTest {
 
     @Test
     void aQdeviceAddsItsVoteAndItsTimeout() {
-        Roster roster = rosters.of(NODES + "quorum {\n device {\n model: net\n timeout: 20000\n }\n}\n").orElseThrow();
+        Roster roster = rosters.of(NODES + "quorum {\n device {\n model: net\n timeout: 20000\n }\n}\n")
+                .orElseThrow();
         assertThat(roster.votes()).isEqualTo("1=1,2=2+1");
         assertThat(roster.deviceMillis()).isEqualTo(24_000);
     }
@@ -58,7 +59,9 @@ class ConfiguredRosterTest {
     @Test
     void optionsThatLetAMinorityTakeOverRuleLeasesOut() {
         for (String option : List.of("last_man_standing", "allow_downscale", "auto_tie_breaker")) {
-            assertThat(rosters.of(NODES + "quorum {\n " + option + ": 1\n}\n")).as(option).isEmpty();
+            assertThat(rosters.of(NODES + "quorum {\n " + option + ": 1\n}\n"))
+                    .as(option)
+                    .isEmpty();
         }
         assertThat(rosters.of(NODES + "quorum {\n two_node: 1\n}\n")).isPresent();
     }

@@ -16,7 +16,8 @@ class HeartbeatSealTest {
     void onlyTheReceiverWithTheSameKeyAcceptsAHeartbeat() {
         assertThat(seal.open(2, datagram, datagram.length)).contains(REQUEST);
         assertThat(seal.open(3, datagram, datagram.length)).isEmpty();
-        assertThat(new HeartbeatSocket.Seal("another key").open(2, datagram, datagram.length)).isEmpty();
+        assertThat(new HeartbeatSocket.Seal("another key").open(2, datagram, datagram.length))
+                .isEmpty();
     }
 
     @Test

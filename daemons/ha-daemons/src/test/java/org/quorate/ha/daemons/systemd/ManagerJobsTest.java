@@ -21,7 +21,9 @@ class ManagerJobsTest {
     @Test
     void aStopOfEitherUnitEndsTheLease() throws IOException {
         assertThat(comesBack("7 quorate-ha.service stop running\n", false)).isFalse();
-        assertThat(comesBack("7 quorate-ha.service restart running\n8 watchdog-mux.service restart waiting\n", false)).isFalse();
-        assertThat(comesBack("7 quorate-ha.service stop running\n8 watchdog-mux.service stop waiting\n", true)).isFalse();
+        assertThat(comesBack("7 quorate-ha.service restart running\n8 watchdog-mux.service restart waiting\n", false))
+                .isFalse();
+        assertThat(comesBack("7 quorate-ha.service stop running\n8 watchdog-mux.service stop waiting\n", true))
+                .isFalse();
     }
 }
