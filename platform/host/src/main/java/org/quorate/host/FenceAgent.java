@@ -73,10 +73,10 @@ public final class FenceAgent {
         parameters.forEach(
                 (name, value) -> input.append(name).append('=').append(value).append('\n'));
         input.append("action=").append(action).append('\n');
-        return Subprocess.run(
-                Subprocess.builder(List.of(program.toString())),
-                input.toString().getBytes(UTF_8),
-                TIMEOUT);
+        ProcessBuilder builder = Subprocess.builder(List.of(program.toString()));
+        // Debian's agents would begin each error with a warning about a deprecated module.
+        builder.environment().put("PYTHONWARNINGS", "ignore");
+        return Subprocess.run(builder, input.toString().getBytes(UTF_8), TIMEOUT);
     }
 
     private IOException failure(String action, Subprocess.ProcessResult result) {

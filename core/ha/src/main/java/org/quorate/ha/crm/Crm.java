@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.Keyword;
-import org.quorate.ha.ServiceIds;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.LockWatch;
 import org.quorate.ha.fencing.Pace;
@@ -197,7 +196,8 @@ public final class Crm {
         demand = readDemand(refreshed);
         if (demand != Demand.WORK && demand != Demand.CLEANUP) {
             enter(State.WAIT_FOR_QUORUM);
-        } else if (env.isSafe() && (exitRequested || !canBeMaster())) {
+        } else if (env.isSafe()
+                && (exitRequested || !(leases.isOn() || env.watchdog().isAvailable()))) {
             enter(State.SLAVE);
         } else {
             succession.removeLockOfLostMaster();
@@ -206,18 +206,6 @@ public final class Crm {
             } else {
                 enter(State.SLAVE);
             }
-        }
-    }
-
-    private boolean canBeMaster() {
-        try {
-            return env.watchdog().isAvailable()
-                    || (leases.isOn()
-                            && env.store().readResources().bySid().keySet().stream()
-                                    .allMatch(ServiceIds::isHostService));
-        } catch (HaException failure) {
-            log.error("could not read service config: " + failure.getMessage());
-            return false;
         }
     }
 

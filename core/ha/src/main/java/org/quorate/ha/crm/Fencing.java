@@ -136,10 +136,7 @@ final class Fencing {
             return false;
         }
         FenceWait wait = obstacle.orElse(FenceWait.TIMEOUT);
-        if (!isLeased
-                && wait.needsProof()
-                && env.view().members().getOrDefault(node, false)
-                && !power.isBusyWith(node)) {
+        if (!isLeased && wait.needsProof() && round.nodes.isWorking(node) && !power.isBusyWith(node)) {
             withdraw(round, node, services);
         } else if (waiting.put(node, wait) != wait && wait.needsProof()) {
             String text = "The services of node " + node + " are not recovered, because " + wait.reason()

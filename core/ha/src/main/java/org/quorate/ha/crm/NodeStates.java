@@ -65,8 +65,17 @@ final class NodeStates {
         }
     }
 
-    /** A node can be in the ring while its services stay contained, because its manager has not come back. */
+    /** A node can be in the ring while its services stay contained, because its manager has not come back or cannot protect them. */
     private boolean hasAbandonedServices(String node) {
+        GuardReport guard = reports.of(node).guard();
+        boolean hasGivenUp = guard != null
+                && guard.lease() != null
+                && guard.state() == GuardState.RELEASED
+                && guard.running().isEmpty()
+                && !guard.canRunServices();
+        if (hasGivenUp && status.activeServicesOf(node) > 0 && !node.equals(env.node())) {
+            return true;
+        }
         if (!reports.isLeased(node) || node.equals(env.node())) {
             lastActive.remove(node);
             return false;
@@ -76,6 +85,11 @@ final class NodeStates {
             lastActive.put(node, now);
         }
         return Math.min(now - lastActive.computeIfAbsent(node, _ -> now), reports.silenceOf(node)) >= RESUME_MILLIS;
+    }
+
+    /** Returns whether the node is in the ring, and has not abandoned its services. */
+    boolean isWorking(String node) {
+        return working.getOrDefault(node, false);
     }
 
     private void updateAbsent(String node, boolean member, LrmMode mode) {
@@ -113,7 +127,7 @@ final class NodeStates {
     /** Returns whether the node has been away for so long that its services are to be fenced. */
     boolean isLost(String node) {
         if (reports.isLeased(node) && leases.guard().isPresent()) {
-            return !working.getOrDefault(node, false) && !leases.isRenewing(node);
+            return !isWorking(node) && !leases.isRenewing(node);
         }
         // A request to fence a node with a watchdog resets it, so that node gets Proxmox's minute.
         GuardReport guard = reports.of(node).guard();

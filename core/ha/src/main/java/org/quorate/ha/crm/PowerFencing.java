@@ -73,7 +73,7 @@ final class PowerFencing {
             return collect(node, attempt, attempt.outcome.get());
         }
         FenceDevice device = env.store().readFenceDevices().get(node);
-        if (device == null || env.view().members().getOrDefault(node, false) || leases.isHeard(node)) {
+        if (device == null || env.view().members().getOrDefault(node, false) || mayBeHeard(node)) {
             return wait;
         }
         VoteStatus votes = env.view().votes();
@@ -95,6 +95,10 @@ final class PowerFencing {
             attempt.outcome = env.machine().switchOff(device);
         }
         return attempt.hasFailed ? FenceWait.POWER_FAILED : FenceWait.POWER;
+    }
+
+    private boolean mayBeHeard(String node) {
+        return leases.guard().isEmpty() ? leases.isOn() : leases.isHeard(node);
     }
 
     private FenceWait collect(String node, Attempt attempt, Optional<Machine.PowerOutcome> outcome) {

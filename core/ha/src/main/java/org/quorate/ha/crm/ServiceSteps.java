@@ -384,7 +384,10 @@ final class ServiceSteps {
             return;
         }
         if (!ServiceIds.isHostService(sid) && !round.mayMoveGuests) {
-            round.wantsToMoveGuests = true;
+            round.wantsToMoveGuests = round.env.watchdog().isAvailable();
+            if (!round.wantsToMoveGuests) {
+                log.error("recovering service '" + sid + "' failed, the master needs a watchdog to move a guest");
+            }
             return;
         }
         String from = entry.node;

@@ -163,6 +163,6 @@ public final class LeaseMode {
         Extension extension = extensions.get(node);
         long extendedUntil = roster.deviceVotes() == 0 ? 0 : extension == null ? Long.MAX_VALUE : extension.end();
         return roster.votes().equals(votes)
-                && guard.expiredAt().getOrDefault(id.getAsInt(), -1L) >= Math.max(since, extendedUntil);
+                && guard.expiredAt().getOrDefault(id.getAsInt(), -1L) > Math.max(since, extendedUntil);
     }
 }

@@ -137,7 +137,7 @@ public final class TakeoverJudge {
         LeaseAtRequest lease = leaseAtRequest.get(node);
         GuardStatus own = leases.guard().orElse(null);
         if (own == null) {
-            return Optional.of(FenceWait.LEASE_UNPROVEN);
+            return Optional.of(FenceWait.LEASE);
         }
         if (lease == null || lease.state() != guard.state() || !lease.votes().equals(votesOf(guard))) {
             // An expiry from before this promise says nothing about it.

@@ -250,6 +250,9 @@ public final class Guard {
                 || request.config().hasVotesOf(exchange.config())) {
             exchange.configure(request.config());
         } else {
+            // Above all, the guard must still learn that it is to grant no more leases.
+            exchange.configure(request.config()
+                    .withRoster(exchange.config().self(), exchange.config().roster()));
             return false;
         }
         return true;

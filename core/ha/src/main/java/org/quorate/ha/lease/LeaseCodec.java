@@ -187,6 +187,7 @@ public final class LeaseCodec {
         out.writeShort(config.port());
         out.writeUTF(config.key());
         out.writeBoolean(config.grantsLeases());
+        writeList(out, config.refused(), DataOutputStream::writeInt);
     }
 
     private static GuardConfig readConfig(DataInputStream in) throws IOException {
@@ -199,7 +200,8 @@ public final class LeaseCodec {
                 in.readInt(),
                 in.readUnsignedShort(),
                 in.readUTF(),
-                in.readBoolean());
+                in.readBoolean(),
+                readList(in, DataInputStream::readInt));
     }
 
     private static void writeStatus(DataOutputStream out, GuardStatus status) throws IOException {

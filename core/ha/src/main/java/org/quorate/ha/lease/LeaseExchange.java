@@ -91,7 +91,8 @@ final class LeaseExchange {
         if (request.sent().equals(answered.put(request.from(), request.sent()))) {
             return;
         }
-        boolean isGranted = config.grantsLeases() && grantor.grant(request, now);
+        boolean isGranted =
+                config.grantsLeases() && !config.refused().contains(request.from()) && grantor.grant(request, now);
         network.accept(
                 request.from(),
                 new Heartbeat.Reply(

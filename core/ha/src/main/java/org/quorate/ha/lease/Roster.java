@@ -35,6 +35,19 @@ public record Roster(List<Member> members, long deviceVotes, long deviceMillis) 
         return members.stream().filter(member -> member.name().equals(name)).findFirst();
     }
 
+    /** Returns a copy in which each node without an address has those that it has in the other roster. */
+    public Roster withAddressesOf(Roster other) {
+        return new Roster(
+                members.stream()
+                        .map(member -> other.find(member.name())
+                                .filter(_ -> member.addresses().isEmpty())
+                                .map(known -> new Member(member.id(), member.name(), member.votes(), known.addresses()))
+                                .orElse(member))
+                        .toList(),
+                deviceVotes,
+                deviceMillis);
+    }
+
     boolean has(int id) {
         return members.stream().anyMatch(member -> member.id() == id);
     }

@@ -29,7 +29,7 @@ import org.quorate.ha.status.ManagerStatus;
 
 /** The LRM's side of its node's guard: it configures the guard, has it get a lease, and tells it which services to answer for. */
 final class LeaseHold {
-    /** A master of Proxmox VE fences after 60 s at the earliest. The other LRMs get this long to go back to their locks. */
+    /** A master of Proxmox VE fences no node that is in the ring. The LRMs of those get this long to go back to their locks. */
     private static final long MIXED_GRACE_MILLIS = 30_000;
 
     private static final long ACQUIRE_MILLIS = 1500;
@@ -118,9 +118,18 @@ final class LeaseHold {
                     options.failoverSeconds(),
                     options.port(),
                     env.store().leaseKey(env.machine()::newSecret),
-                    now - mixedSince < MIXED_GRACE_MILLIS);
+                    now - mixedSince < MIXED_GRACE_MILLIS,
+                    isMixed ? absentFrom(roster) : List.of());
             boolean _ = isAccepted(new GuardRequest.Configure(config, mayChangeVotes));
         }
+    }
+
+    /** A master of Proxmox VE may be about to fence these, and they cannot change to a lock. */
+    private List<Integer> absentFrom(Roster roster) {
+        return roster.members().stream()
+                .filter(member -> !env.view().members().getOrDefault(member.name(), false))
+                .map(Roster.Member::id)
+                .toList();
     }
 
     private LeaseObstacle findObstacle() {
@@ -178,6 +187,13 @@ final class LeaseHold {
         return guard != null && guard.phase() == GuardStatus.Phase.RUNNING && lacksGrants(guard);
     }
 
+    /** Returns whether the services are contained, and the node can get neither a lease nor a watchdog for them. */
+    boolean isStranded() {
+        return isContained()
+                && (isUnreachable || obstacle != LeaseObstacle.NONE)
+                && !env.watchdog().isAvailable();
+    }
+
     private boolean lacksGrants(GuardStatus guard) {
         return leases.roster().filter(roster -> roster.deviceVotes() > 0).isPresent()
                 && guard.grantedUntil() < guard.now() + guard.leaseMillis() - EXTEND_AFTER_MILLIS;
@@ -221,6 +237,10 @@ final class LeaseHold {
      * @throws HaException if the guard refuses
      */
     void run(ManagerStatus status, long since) {
+        if (status.masterNode == null) {
+            // The master still knows the services of a deleted file, and relies on the guard for them.
+            throw new HaException("no master has written its status");
+        }
         List<GuardedService> list = servicesToResume(status);
         if (!insist(new GuardRequest.Run(list, since))) {
             throw new HaException("the guard has lost its lease, or is still killing a frozen service");
@@ -230,6 +250,9 @@ final class LeaseHold {
 
     /** Returns whether the guard answers for every service that may run here by this status. */
     boolean register(ManagerStatus status) {
+        if (status.masterNode == null) {
+            return false;
+        }
         List<GuardedService> list = services(status, _ -> false);
         registered = list;
         return isAccepted(new GuardRequest.Update(list));

@@ -106,7 +106,10 @@ public final class Lrm {
         if (exitRequested) {
             return;
         }
-        if (reason == ExitReason.DETACH && lease.answersForServices() && !protection.hasOpenWatchdog()) {
+        if (reason == ExitReason.DETACH
+                && lease.answersForServices()
+                && !lease.needsExtension()
+                && !protection.hasOpenWatchdog()) {
             log.info("the services stay with the guard, which keeps its lease");
             exitRequested = true;
             detaches = true;
@@ -209,6 +212,9 @@ public final class Lrm {
     /** Ends the LRM when its last jobs are done, or when the other nodes are ready to power off. */
     private void finishWaiting() {
         if (detaches) {
+            if (lease.needsExtension() && !protection.renew()) {
+                log.warn("unable to extend the lease while the last jobs end");
+            }
             try {
                 ended = queue.run(status, _ -> false, null);
             } catch (HaException unmounted) {

@@ -111,6 +111,9 @@ final class SafeProtection implements Protection {
         if (!open && lease.isWanted() && renewLease()) {
             return;
         }
+        if (lease.isStranded() && env.view().isQuorate() && abandonLease()) {
+            env.log().warn("the node can get neither a lease nor a watchdog, so it gives up its services");
+        }
         renewLock();
         if (!env.guard().equals(GuardLink.NONE)) {
             changeProtection();

@@ -44,7 +44,7 @@ class LeaseCodecTest {
                 new Golden(
                         new GuardRequest.Configure(new GuardConfig(1, roster, 20, 5413, "k", true), false),
                         "01 0b 00000001 00000001 00000001 0001 61 0000000000000002 00000001 0003 3a3a31"
-                                + "0000000000000003 0000000000000020 00000014 1525 0001 6b 01 00"),
+                                + "0000000000000003 0000000000000020 00000014 1525 0001 6b 01 00000000 00"),
                 new Golden(new GuardRequest.Acquire(), "01 0c"),
                 new Golden(new GuardRequest.Extend(0x21), "01 0d 0000000000000021"),
                 new Golden(new GuardRequest.Run(SERVICES, 0x21), "01 0e" + SERVICE_BYTES + "0000000000000021"),

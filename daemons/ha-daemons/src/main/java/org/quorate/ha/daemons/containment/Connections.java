@@ -24,25 +24,39 @@ final class Connections {
      */
     static void abort(List<ControlGroup> groups) throws IOException {
         for (int from = 0; from < groups.size(); from += GROUPS_PER_CALL) {
-            List<ControlGroup> some = groups.subList(from, Math.min(groups.size(), from + GROUPS_PER_CALL));
-            List<String> _ = list(some, "--kill");
-            for (String connection : list(some)) {
-                // The columns are the state, the receive queue and the send queue.
-                if (!connection.matches("\\S+\\s+\\d+\\s+0\\s.*")) {
-                    throw new IOException("the kernel does not abort the connection " + connection);
-                }
+            List<String> filter = new ArrayList<>(List.of("state", "connected"));
+            for (ControlGroup group : groups.subList(from, Math.min(groups.size(), from + GROUPS_PER_CALL))) {
+                filter.addAll(List.of("cgroup", group.directory().toString(), "or"));
+            }
+            filter.removeLast();
+            abortMatching(filter);
+        }
+    }
+
+    /**
+     * Aborts all connections of the node that were closed with data left to send. Those of a service belong to no cgroup of its own if
+     * systemd has opened the socket, or if the service has exited by itself.
+     *
+     * @throws IOException if one remains
+     */
+    static void abortClosing() throws IOException {
+        abortMatching(List.of("state", "fin-wait-1", "state", "closing", "state", "last-ack"));
+    }
+
+    private static void abortMatching(List<String> filter) throws IOException {
+        List<String> _ = list(List.of("--kill"), filter);
+        for (String connection : list(List.of(), filter)) {
+            // The columns are the state, the receive queue and the send queue. The end of the stream counts as a byte.
+            if (!connection.matches("(\\S+\\s+\\d+\\s+0|(FIN-WAIT-1|CLOSING|LAST-ACK)\\s+\\d+\\s+1)\\s.*")) {
+                throw new IOException("the kernel does not abort the connection " + connection);
             }
         }
     }
 
-    private static List<String> list(List<ControlGroup> groups, String... options) throws IOException {
+    private static List<String> list(List<String> options, List<String> filter) throws IOException {
         List<String> words = new ArrayList<>(List.of("ss", "--tcp", "--numeric", "--no-header"));
-        words.addAll(List.of(options));
-        words.addAll(List.of("state", "connected"));
-        for (ControlGroup group : groups) {
-            words.addAll(List.of("cgroup", group.directory().toString(), "or"));
-        }
-        words.removeLast();
+        words.addAll(options);
+        words.addAll(filter);
         Subprocess.ProcessResult result = Subprocess.run(Subprocess.builder(words), new byte[0], TIMEOUT);
         if (result.status() != 0) {
             throw new IOException(

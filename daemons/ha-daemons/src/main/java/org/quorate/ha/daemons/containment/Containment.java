@@ -32,8 +32,8 @@ final class Containment {
     private final Systemctl systemctl = Systemctl.LOCAL;
     private final SharedStorage storage = new SharedStorage(Path.of("/"));
     private final Consumer<String> progress;
+    private final boolean isIsolation;
     private boolean mustKillManager;
-    private boolean mustSettleStorage;
     private String needsReset = "";
 
     /**
@@ -47,6 +47,7 @@ final class Containment {
         this.services = services;
         this.canReset = canReset;
         this.progress = progress;
+        this.isIsolation = isIsolation;
         mustKillManager = isIsolation;
     }
 
@@ -56,10 +57,10 @@ final class Containment {
      * @throws IOException with the reason, unless the containment is verified
      */
     void attempt() throws IOException {
-        boolean isIsolation = mustKillManager || mustSettleStorage;
         if (mustKillManager) {
             progress.accept("systemd does not answer");
             killManager();
+            mustKillManager = false;
         }
         for (GuardedService service : services) {
             if (ServiceIds.isAddress(service.sid()) && FloatingAddresses.isPresent(ServiceIds.name(service.sid()))) {
@@ -79,12 +80,20 @@ final class Containment {
             }
         }
         doomed.forEach(each -> noteKilled(each.service()));
-        mustSettleStorage |= isIsolation && !doomed.isEmpty();
-        mustKillManager = false;
-        kill(doomed);
+        disconnect(doomed);
         park(frozen);
         stop(doomed);
         verify(doomed);
+        // A service that has just died by itself may have left mounts and writes behind as well.
+        long others = services.stream()
+                        .filter(each -> !ServiceIds.isAddress(each.sid()))
+                        .count()
+                - frozen.size();
+        if (isIsolation && others > 0) {
+            Connections.abortClosing();
+            progress.accept("writes to shared storage have not ended");
+            storage.settle();
+        }
     }
 
     private void noteKilled(GuardedService service) {
@@ -113,7 +122,7 @@ final class Containment {
         return some.stream().flatMap(each -> each.groups().stream()).toList();
     }
 
-    private void kill(List<ServiceProcesses> doomed) throws IOException {
+    private void disconnect(List<ServiceProcesses> doomed) throws IOException {
         List<ControlGroup> groups = groupsOf(doomed);
         // A process that hangs in the kernel is killed all the same. It keeps its cgroup from becoming empty.
         boolean _ = awaitFrozen(groups);
@@ -124,11 +133,6 @@ final class Containment {
         }
         progress.accept("the connections of the services are being aborted");
         Connections.abort(all);
-        for (ControlGroup group : groups) {
-            group.kill();
-            // The unit's stop commands run in the same cgroup.
-            group.thaw();
-        }
     }
 
     private void park(List<ServiceProcesses> frozen) throws IOException {
@@ -153,7 +157,7 @@ final class Containment {
         return true;
     }
 
-    /** Runs the stop commands, which unmount file systems, in the reverse of the start order. */
+    /** Kills the services in the reverse of the start order, because systemd then runs their stop commands, which unmount file systems. */
     private void stop(List<ServiceProcesses> doomed) throws IOException {
         List<Integer> depths = doomed.stream()
                 .map(each -> each.service().depth())
@@ -161,6 +165,13 @@ final class Containment {
                 .sorted(Comparator.reverseOrder())
                 .toList();
         for (int depth : depths) {
+            for (ControlGroup group : groupsOf(doomed.stream()
+                    .filter(each -> each.service().depth() == depth)
+                    .toList())) {
+                group.kill();
+                // The unit's stop commands run in the same cgroup.
+                group.thaw();
+            }
             List<ServiceProcesses> level = doomed.stream()
                     .filter(each ->
                             each.service().depth() == depth && !each.unit().isEmpty())
@@ -206,10 +217,6 @@ final class Containment {
         }
         if (!needsReset.isEmpty()) {
             throw new IOException(needsReset + " has on-isolation reset");
-        }
-        if (mustSettleStorage) {
-            progress.accept("writes to shared storage have not ended");
-            storage.settle();
         }
     }
 

@@ -1,8 +1,6 @@
 package org.quorate.ha.daemons.containment;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.DirectoryIteratorException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -97,8 +95,9 @@ public final class ContainmentWorker {
         try {
             work.attempt();
             return true;
-        } catch (IOException | UncheckedIOException | DirectoryIteratorException e) {
-            obstacle = String.valueOf(e.getMessage());
+        } catch (IOException | RuntimeException e) {
+            // Even a bug must not end the attempts, because the guard waits for them.
+            obstacle = e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString();
             return false;
         }
     }

@@ -5,10 +5,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,13 +29,19 @@ final class SharedStorage {
     private static final Duration SYNC_TIME = Duration.ofSeconds(60);
 
     /** A line of mountinfo. */
-    record Mount(String device, String root, String point, boolean isWritable, String type, String source) {
+    record Mount(String id, String device, String root, String point, boolean isWritable, String type, String source) {
         static Mount parse(String line) {
             String[] halves = line.split(" - ", 2);
             String[] own = halves[0].split(" ", -1);
             String[] filesystem = halves[1].split(" ", -1);
             return new Mount(
-                    own[2], own[3], unescape(own[4]), filesystem[2].startsWith("rw"), filesystem[0], filesystem[1]);
+                    own[0],
+                    own[2],
+                    own[3],
+                    unescape(own[4]),
+                    filesystem[2].startsWith("rw"),
+                    filesystem[0],
+                    filesystem[1]);
         }
 
         boolean isShared() {
@@ -46,7 +50,7 @@ final class SharedStorage {
     }
 
     private final Path root;
-    private final Set<String> used = new HashSet<>();
+    private final Set<String> usedDevices = new HashSet<>();
 
     /** Examines the machine whose /proc, /sys and /etc are below this directory. */
     SharedStorage(Path root) {
@@ -58,24 +62,29 @@ final class SharedStorage {
                 .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8))));
     }
 
-    private List<Mount> mounts() throws IOException {
-        return Files.readAllLines(root.resolve("proc/self/mountinfo"), ISO_8859_1).stream()
+    private List<Mount> mounts(String process) throws IOException {
+        return Files.readAllLines(root.resolve("proc/" + process + "/mountinfo"), ISO_8859_1).stream()
                 .map(Mount::parse)
                 .toList();
     }
 
     /** Notes the shared file systems in which these frozen processes have files open. It touches none of the file systems. */
     void noteOpenFiles(List<String> pids) throws IOException {
-        List<Mount> shared = mounts().stream().filter(Mount::isShared).toList();
+        List<Mount> shared = mounts("self").stream().filter(Mount::isShared).toList();
         for (String pid : shared.isEmpty() ? List.<String>of() : pids) {
-            try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(root.resolve("proc/" + pid + "/fd"))) {
+            try (DirectoryStream<Path> descriptors =
+                    Files.newDirectoryStream(root.resolve("proc/" + pid + "/fdinfo"))) {
+                Set<String> lines = new HashSet<>();
                 for (Path descriptor : descriptors) {
-                    Path file = Files.readSymbolicLink(descriptor);
-                    shared.stream().map(Mount::point).filter(file::startsWith).forEach(used::add);
+                    lines.addAll(Files.readAllLines(descriptor, ISO_8859_1));
                 }
-            } catch (NoSuchFileException exited) {
+                // A process with a mount namespace of its own has other ids for the same file systems.
+                mounts(pid).stream()
+                        .filter(mount -> lines.contains("mnt_id:\t" + mount.id()))
+                        .forEach(mount -> usedDevices.add(mount.device()));
+            } catch (IOException exited) {
                 // Its writes may still be under way, on any of them.
-                shared.forEach(mount -> used.add(mount.point()));
+                shared.forEach(mount -> usedDevices.add(mount.device()));
             }
         }
     }
@@ -92,23 +101,26 @@ final class SharedStorage {
             throw new IOException(left.get().source() + " is still mounted on "
                     + left.get().point() + ", may be a shared disk, and is not in /etc/fstab");
         }
-        List<String> shared =
-                mounts().stream().filter(Mount::isShared).map(Mount::point).toList();
+        List<Mount> shared = mounts("self").stream().filter(Mount::isShared).toList();
         if (!shared.isEmpty()) {
             // This form opens no path, and so does not wait for a server for which there is nothing to write.
             sync(List.of());
         }
-        List<String> open = shared.stream().filter(used::contains).toList();
+        List<String> open = shared.stream()
+                .filter(mount -> usedDevices.contains(mount.device()))
+                .map(Mount::point)
+                .toList();
         if (!open.isEmpty()) {
             sync(open);
         }
     }
 
     private static void sync(List<String> points) throws IOException {
+        // The paths go through a pipe, because the JVM would encode an argument by its locale.
         List<String> words =
-                new ArrayList<>(points.isEmpty() ? List.of("sync") : List.of("sync", "--file-system", "--"));
-        words.addAll(points);
-        Subprocess.ProcessResult result = Subprocess.run(Subprocess.builder(words), new byte[0], SYNC_TIME);
+                points.isEmpty() ? List.of("sync") : List.of("xargs", "--null", "sync", "--file-system", "--");
+        Subprocess.ProcessResult result = Subprocess.run(
+                Subprocess.builder(words), String.join("\0", points).getBytes(ISO_8859_1), SYNC_TIME);
         if (result.status() != 0) {
             throw new IOException("the writes to shared storage have not ended: " + result.errors());
         }
@@ -117,7 +129,7 @@ final class SharedStorage {
     /** A file system that every boot mounts is not one that moves with a service. Neither is one of which only a part is mounted. */
     Optional<Mount> mountThatMayBeShared() throws IOException {
         Set<String> atBoot = mountPointsAtBoot();
-        List<Mount> mounts = mounts();
+        List<Mount> mounts = mounts("self");
         Set<String> permanent = mounts.stream()
                 .filter(mount -> atBoot.contains(mount.point()))
                 .map(Mount::device)

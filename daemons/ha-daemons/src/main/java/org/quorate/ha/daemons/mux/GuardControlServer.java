@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.quorate.ha.daemons.linux.GuardFrames;
 import org.quorate.ha.lease.GuardRequest;
 import org.quorate.ha.lease.GuardStatus;
@@ -22,11 +21,17 @@ final class GuardControlServer {
     /** The CRM and the LRM have one each. */
     private static final int MAX_CONNECTIONS = 8;
 
-    private final Function<GuardRequest, GuardStatus> handler;
+    /** Handles a request on its connection's thread. Later connections have greater numbers. */
+    @FunctionalInterface
+    interface Handler {
+        GuardStatus handle(long connection, GuardRequest request);
+    }
+
+    private final Handler handler;
     private final Consumer<String> warnings;
     private final Semaphore free = new Semaphore(MAX_CONNECTIONS);
 
-    private GuardControlServer(Function<GuardRequest, GuardStatus> handler, Consumer<String> warnings) {
+    private GuardControlServer(Handler handler, Consumer<String> warnings) {
         this.handler = handler;
         this.warnings = warnings;
     }
@@ -34,10 +39,9 @@ final class GuardControlServer {
     /**
      * Listens until the process ends.
      *
-     * @param handler is called on the connections' threads
+     * @throws IOException if the socket cannot be created
      */
-    static void start(Path socket, Function<GuardRequest, GuardStatus> handler, Consumer<String> warnings)
-            throws IOException {
+    static void start(Path socket, Handler handler, Consumer<String> warnings) throws IOException {
         // A client takes a missing socket for a node without a guard, so that of a predecessor is replaced in one step.
         Path draft = Path.of(socket + ".new");
         Files.deleteIfExists(draft);
@@ -50,22 +54,23 @@ final class GuardControlServer {
 
     private void accept(ServerSocketChannel listener) {
         try (listener) {
-            while (true) {
+            for (long count = 0; ; count++) {
+                long number = count;
                 free.acquireUninterruptibly();
                 SocketChannel connection = listener.accept();
-                Thread.ofPlatform().daemon().name("control-client").start(() -> serve(connection));
+                Thread.ofPlatform().daemon().name("control-client").start(() -> serve(number, connection));
             }
         } catch (IOException e) {
             warnings.accept("cannot accept the manager's connections any more: " + e.getMessage());
         }
     }
 
-    private void serve(SocketChannel connection) {
+    private void serve(long number, SocketChannel connection) {
         try (connection) {
             while (true) {
                 GuardRequest request = LeaseCodec.request(GuardFrames.read(connection))
                         .orElseThrow(() -> new IOException("a request is malformed"));
-                GuardFrames.write(connection, LeaseCodec.encode(handler.apply(request)));
+                GuardFrames.write(connection, LeaseCodec.encode(handler.handle(number, request)));
             }
         } catch (IOException e) {
             if (!(e instanceof EOFException)) {

@@ -48,6 +48,15 @@ record GuardFiles(Path directory) {
         replace("handover", LeaseCodec.encode(handover));
     }
 
+    /** Tells the unit's reload command, which waits for this, how the upgrade has ended. */
+    void endUpgrade(boolean hasSucceeded) throws IOException {
+        Files.deleteIfExists(directory.resolve("handover"));
+        if (!hasSucceeded) {
+            Files.write(directory.resolve("not-upgraded"), new byte[0]);
+        }
+        Files.deleteIfExists(directory.resolve("upgrading"));
+    }
+
     /** Returns whether a guard has promised a reset. If it has died, its successor must not feed the device. */
     boolean isLeased() {
         return Files.exists(directory.resolve("leased"));

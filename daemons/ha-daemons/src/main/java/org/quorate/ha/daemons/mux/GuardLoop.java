@@ -55,6 +55,7 @@ final class GuardLoop implements Guard.Host {
     private @Nullable GuardConfig saved;
     private String socketFailure = "";
     private boolean isMarked;
+    private long newestWriter;
 
     GuardLoop(Surroundings around) {
         this.around = around;
@@ -79,10 +80,22 @@ final class GuardLoop implements Guard.Host {
     }
 
     /** Has the owner handle a request, and waits for it. Any other thread may call this. */
-    GuardStatus ask(GuardRequest request) {
+    GuardStatus ask(long connection, GuardRequest request) {
         CompletableFuture<GuardStatus> answer = new CompletableFuture<>();
-        post(() -> answer.complete(handle(request)));
+        post(() -> {
+            if (!(request instanceof GuardRequest.Query)) {
+                newestWriter = Math.max(newestWriter, connection);
+            }
+            // The last request of an LRM that has died must not overtake those of its successor.
+            answer.complete(
+                    connection >= newestWriter || request instanceof GuardRequest.Query ? handle(request) : refusal());
+        });
         return answer.join();
+    }
+
+    /** No lease has been held since before the boot, so the guard refuses this and changes nothing. */
+    private GuardStatus refusal() {
+        return guard.handle(new GuardRequest.Run(List.of(), -1), now());
     }
 
     private void post(Runnable task) {
@@ -123,14 +136,25 @@ final class GuardLoop implements Guard.Host {
 
     private GuardStatus handle(GuardRequest request) {
         if (request instanceof GuardRequest.Run && !mark(true)) {
-            return guard.handle(new GuardRequest.Run(List.of(), -1), now());
+            return refusal();
         }
-        GuardStatus status = guard.handle(request, now());
+        GuardStatus status = guard.handle(
+                request instanceof GuardRequest.Configure configure
+                        ? new GuardRequest.Configure(withKnownAddresses(configure.config()), configure.mayChangeVotes())
+                        : request,
+                now());
         mark(guard.phase() != GuardStatus.Phase.IDLE);
         if (request instanceof GuardRequest.Configure) {
             guard.config().ifPresent(this::apply);
         }
         return status;
+    }
+
+    /** A manager that starts while the name service is down knows no addresses. */
+    private GuardConfig withKnownAddresses(GuardConfig config) {
+        return guard.config()
+                .map(former -> config.withRoster(config.self(), config.roster().withAddressesOf(former.roster())))
+                .orElse(config);
     }
 
     /** Returns false if the marker cannot be changed. No service may then come under the lease. */
@@ -204,6 +228,11 @@ final class GuardLoop implements Guard.Host {
 
     void cancelHandover() {
         guard.cancelHandover();
+        try {
+            around.files().endUpgrade(false);
+        } catch (IOException e) {
+            notice("cannot write to " + around.files().directory() + ": " + e);
+        }
     }
 
     @Override

@@ -74,6 +74,9 @@ final class HeartbeatSocket implements AutoCloseable {
     private final Consumer<String> warnings;
     private final Map<Integer, List<InetSocketAddress>> peers = new HashMap<>();
     private final Map<InetSocketAddress, String> failures = new HashMap<>();
+    /** Datagrams that wait for ARP fill a socket's buffer, so each address has a socket of its own. */
+    private final Map<InetSocketAddress, DatagramChannel> senders = new HashMap<>();
+
     private final DatagramChannel channel;
     private final Selector selector;
     private final Seal outgoing;
@@ -92,9 +95,7 @@ final class HeartbeatSocket implements AutoCloseable {
         outgoing = new Seal(config.key());
         channel = DatagramChannel.open();
         try {
-            channel.setOption(StandardSocketOptions.IP_TOS, LOW_DELAY)
-                    .bind(new InetSocketAddress(config.port()))
-                    .configureBlocking(false);
+            channel.bind(new InetSocketAddress(config.port())).configureBlocking(false);
             selector = Selector.open();
             channel.register(selector, SelectionKey.OP_READ);
         } catch (IOException e) {
@@ -130,7 +131,9 @@ final class HeartbeatSocket implements AutoCloseable {
         byte[] datagram = outgoing.close(node, heartbeat);
         for (InetSocketAddress address : peers.getOrDefault(node, List.of())) {
             try {
-                int _ = channel.send(ByteBuffer.wrap(datagram), address);
+                if (senderFor(address).send(ByteBuffer.wrap(datagram), address) == 0) {
+                    throw new IOException("the send buffer is full");
+                }
                 failures.remove(address);
             } catch (IOException | IllegalArgumentException e) {
                 if (failures.put(address, e.toString()) == null) {
@@ -138,6 +141,17 @@ final class HeartbeatSocket implements AutoCloseable {
                 }
             }
         }
+    }
+
+    private DatagramChannel senderFor(InetSocketAddress address) throws IOException {
+        DatagramChannel sender = senders.get(address);
+        if (sender == null) {
+            sender = DatagramChannel.open();
+            senders.put(address, sender);
+            sender.configureBlocking(false);
+            sender.setOption(StandardSocketOptions.IP_TOS, LOW_DELAY);
+        }
+        return sender;
     }
 
     private void receive(Consumer<Heartbeat> receiver) {
@@ -165,5 +179,8 @@ final class HeartbeatSocket implements AutoCloseable {
     public void close() throws IOException {
         channel.close();
         selector.close();
+        for (DatagramChannel sender : senders.values()) {
+            sender.close();
+        }
     }
 }

@@ -52,6 +52,7 @@ public final class WatchdogMuxMain {
     private static final String RESUME = "--resume=";
 
     private static final Duration RETIRE_TIME = Duration.ofSeconds(60);
+    private static final Duration HANDOVER_TIME = Duration.ofSeconds(10);
 
     private final JournalWriter journal = new JournalWriter(System.out, WatchdogMuxMain::syncBeforeReset);
     private final HaHistory history =
@@ -121,6 +122,7 @@ public final class WatchdogMuxMain {
                 protectFromLoad();
                 guard.resume(handover);
                 GuardControlServer.start(GuardFrames.SOCKET, guard::ask, line -> journal.log(Level.NOTICE, line));
+                files.endUpgrade(true);
             } catch (IOException e) {
                 if (!files.isLeased()) {
                     device.disarm();
@@ -153,14 +155,16 @@ public final class WatchdogMuxMain {
         boolean upgrades = false;
         boolean stops = false;
         long stopBegan = 0;
+        long upgradeBegan = 0;
         while (true) {
             wake.drain();
             clients.serve();
             long pause = guard.step();
             Set<ProcessSignal> received = signals.drain();
             if (received.remove(ProcessSignal.HANGUP)) {
-                journal.log(Level.INFO, "got SIGHUP - upgrading in place once no client is connected");
+                journal.log(Level.INFO, "got SIGHUP - upgrading in place");
                 upgrades = true;
+                upgradeBegan = System.nanoTime();
             }
             if (!received.isEmpty() && !stops) {
                 journal.log(Level.INFO, "got terminate request");
@@ -172,8 +176,9 @@ public final class WatchdogMuxMain {
                 if (isRetired || System.nanoTime() - stopBegan > RETIRE_TIME.toNanos()) {
                     return stop(clients, device, isRetired);
                 }
-            } else if (upgrades && !clients.isActive()) {
-                upgrades = !triesUpgrade(clients, guard, device);
+            } else if (upgrades) {
+                upgrades = !triesUpgrade(
+                        clients, guard, device, System.nanoTime() - upgradeBegan > HANDOVER_TIME.toNanos());
             }
             epoll.await(TimeUnit.MILLISECONDS.toNanos(pause));
         }
@@ -196,18 +201,21 @@ public final class WatchdogMuxMain {
     }
 
     /** Replaces this process, which keeps the device open. Returns false if it is too early, and true if it has failed. */
-    private boolean triesUpgrade(WatchdogMuxServer clients, GuardLoop guard, WatchdogDevice device) throws IOException {
+    private boolean triesUpgrade(WatchdogMuxServer clients, GuardLoop guard, WatchdogDevice device, boolean isOverdue)
+            throws IOException {
         try {
-            if (!guard.handOver()) {
+            if (isOverdue) {
+                throw new IOException("too few guards grant the longer lease that the new program needs for its start");
+            }
+            if (!clients.isActive() && !guard.handOver()) {
                 return false;
             }
-            if (clients.stopListening()) {
+            if (!clients.isActive() && clients.stopListening()) {
                 InheritedDescriptors.keepOnly(device.descriptor());
                 throw ProcessExec.exec(List.of(
                         System.getProperty("org.quorate.launcher"), "watchdog-mux", RESUME + device.descriptor()));
             }
-            clients.listen();
-            return false;
+            throw new IOException("a daemon has its watchdog open; stop the HA manager first");
         } catch (IOException e) {
             journal.log(Level.NOTICE, "the upgrade has failed, so this process goes on: " + e.getMessage());
             guard.cancelHandover();
