@@ -50,7 +50,7 @@ public final class StartOrder {
     private List<String> known(String sid) {
         return prerequisites(sid).stream()
                 .distinct()
-                .filter(resources::containsKey)
+                .filter(each -> resources.containsKey(each))
                 .toList();
     }
 

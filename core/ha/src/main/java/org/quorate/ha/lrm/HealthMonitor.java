@@ -27,7 +27,7 @@ final class HealthMonitor {
         GIVE_UP
     }
 
-    private static final class Record {
+    private static final class History {
         long checkedAt = Long.MIN_VALUE;
         int failures;
         int restarts;
@@ -35,7 +35,7 @@ final class HealthMonitor {
         long backoffMillis;
     }
 
-    private final Map<String, Record> records = new HashMap<>();
+    private final Map<String, History> histories = new HashMap<>();
 
     static boolean isChecked(Resource resource) {
         return resource.options().check() != null
@@ -43,41 +43,42 @@ final class HealthMonitor {
                 || ServiceIds.isAddress(resource.sid());
     }
 
-    /** The record of a service that has moved away stays, so that it does not go back and forth without a pause. */
+    /** The history of a service that has moved away stays, so that it does not go back and forth without a pause. */
     void retain(Set<String> sids) {
-        records.keySet().retainAll(sids);
+        histories.keySet().retainAll(sids);
     }
 
     Plan plan(Resource resource, long now) {
         if (!isChecked(resource)) {
             return Plan.NO_CHECK;
         }
-        Record record = records.computeIfAbsent(resource.sid(), _ -> new Record());
-        if (record.checkedAt > now - INTERVAL_MILLIS) {
+        History history = histories.computeIfAbsent(resource.sid(), _ -> new History());
+        if (history.checkedAt > now - INTERVAL_MILLIS) {
             return Plan.NO_CHECK;
         }
-        record.checkedAt = now;
-        if (now - record.treatedAt > MEMORY_MILLIS) {
-            record.restarts = 0;
-            record.backoffMillis = 0;
+        history.checkedAt = now;
+        if (now - history.treatedAt > MEMORY_MILLIS) {
+            history.restarts = 0;
+            history.backoffMillis = 0;
         }
-        if (record.failures + 1 < resource.options().checkFailures() || now - record.treatedAt < record.backoffMillis) {
+        if (history.failures + 1 < resource.options().checkFailures()
+                || now - history.treatedAt < history.backoffMillis) {
             return Plan.COUNT;
         }
-        return record.restarts < resource.maxRestart() ? Plan.RESTART : Plan.GIVE_UP;
+        return history.restarts < resource.maxRestart() ? Plan.RESTART : Plan.GIVE_UP;
     }
 
     /** Notes the outcome of a check that was made under this plan. */
     void note(String sid, Plan plan, boolean isHealthy, long now) {
-        Record record = records.get(sid);
-        if (record == null || plan == Plan.NO_CHECK) {
+        History history = histories.get(sid);
+        if (history == null || plan == Plan.NO_CHECK) {
             return;
         }
-        record.failures = isHealthy || plan != Plan.COUNT ? 0 : record.failures + 1;
+        history.failures = isHealthy || plan != Plan.COUNT ? 0 : history.failures + 1;
         if (!isHealthy && plan != Plan.COUNT) {
-            record.restarts = plan == Plan.RESTART ? record.restarts + 1 : 0;
-            record.treatedAt = now;
-            record.backoffMillis = Math.clamp(2 * record.backoffMillis, FIRST_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS);
+            history.restarts = plan == Plan.RESTART ? history.restarts + 1 : 0;
+            history.treatedAt = now;
+            history.backoffMillis = Math.clamp(2 * history.backoffMillis, FIRST_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS);
         }
     }
 }

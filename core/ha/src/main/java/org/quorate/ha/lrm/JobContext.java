@@ -32,7 +32,7 @@ record JobContext(
         boolean mayStart = !order.isCyclic(sid)
                 && prerequisites.size() == order.prerequisites(sid).size()
                 && order.prerequisites(sid).stream()
-                        .map(status.services::get)
+                        .map(each -> status.services.get(each))
                         .allMatch(entry ->
                                 entry != null && entry.node.equals(node) && entry.state == ServiceState.STARTED);
         List<String> dependents = order.dependents(sid).stream()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.fake.FakeCluster;
@@ -19,14 +20,20 @@ import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.OffConfirmationsJson;
 import org.quorate.ha.store.PveStore;
 
-/** Every release must read the HA files that 994c7edf wrote. Never regenerate them; add a folder for a new version instead. */
+/** Every release must read the HA files of 994c7edf (version 1) and of 0f16953c (version 2). Never regenerate them; add a folder for a new version instead. */
 final class StoredHaFilesTest {
     private static final Path VERSION_1 = Path.of("src/test/resources/version-1");
+
+    private static final Path VERSION_2 = Path.of("src/test/resources/version-2");
 
     private final FakeCluster cluster = FakeCluster.safe(3);
 
     private String install(String file) throws IOException {
-        String text = Files.readString(VERSION_1.resolve(file));
+        return install(VERSION_1, file);
+    }
+
+    private String install(Path version, String file) throws IOException {
+        String text = Files.readString(version.resolve(file));
         cluster.write(file, text);
         return text;
     }
@@ -54,6 +61,32 @@ final class StoredHaFilesTest {
         assertThat(guardOf("n1").state()).isEqualTo(GuardState.ARMED);
         assertThat(guardOf("n2").state()).isEqualTo(GuardState.RELEASED);
         assertThat(guardOf("n2").running()).containsExactly("systemd:web.service");
+    }
+
+    @Test
+    void leasesAndTokensAreReadWhole() throws IOException {
+        String master = install(VERSION_2, PveStore.MANAGER_STATUS);
+        String lrm = install(VERSION_2, PveStore.lrmStatusPath("n1"));
+
+        assertThat(cluster.store().readManagerStatus().isMasterReplaceable()).isTrue();
+        assertThat(guardOf("n1").state()).isEqualTo(GuardState.LEASED);
+        assertThat(ManagerStatusJson.format(cluster.store().readManagerStatus()))
+                .isEqualTo(master);
+        assertThat(LrmStatusJson.format(cluster.store().readLrmStatus("n1"))).isEqualTo(lrm);
+    }
+
+    @Test
+    void optionsAndFenceDevicesAreReadWhole() throws IOException {
+        for (SectionFormat format : List.of(SectionFormat.UNITS, SectionFormat.OPTIONS, SectionFormat.FENCE_DEVICES)) {
+            String text = install(VERSION_2, format.path());
+            assertThat(cluster.store().read(format).text()).isEqualTo(text);
+        }
+
+        assertThat(cluster.store().readOptions()).isEqualTo(new ClusterOptions(true, 30, 5413, true));
+        assertThat(cluster.store().readResources().order().depth("systemd:app1.service"))
+                .isEqualTo(2);
+        assertThat(requireNonNull(cluster.store().readFenceDevices().get("n2")).parameters())
+                .containsEntry("password", "a word");
     }
 
     private GuardReport guardOf(String node) {

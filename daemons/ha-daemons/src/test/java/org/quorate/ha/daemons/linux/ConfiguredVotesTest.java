@@ -64,7 +64,7 @@ class ConfiguredVotesTest {
     void aQdeviceIsPresentOnlyWhileItVotes() {
         ConfiguredVotes pair = cluster("device {\nmodel: net\nvotes: 1\n}", 1, 1);
         assertThat(pair.judge(List.of(1), reported(2, 2, VoteInfo.Flag.DEVICE_CAST_VOTE)))
-                .isEqualTo(new VoteStatus(3, 2, NONE));
+                .isEqualTo(new VoteStatus(3, 2, NONE, 1));
         assertThat(pair.judge(List.of(1), reported(1, 2))).isEqualTo(new VoteStatus(3, 1, NONE));
         assertThat(cluster("device {\nmodel: net\nnet {\nalgorithm: lms\n}\n}", 1, 1, 1)
                         .judge(List.of(1, 2, 3), reported(3, 3)))
