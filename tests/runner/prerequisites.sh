@@ -6,6 +6,8 @@ packages=(
     iproute2 nftables tcpdump gcc libc6-dev fuse3 libfuse3-3 vim git rsync rrdcached rrdtool debootstrap systemd-container openssh-client
     dbus-daemon dbus-bin prometheus chromium chromium-driver curl qemu-user shellcheck lintian spin
 )
+# Only the long tests boot a guest in qemu.
+[ -z "${soak:-}" ] || packages+=(qemu-system-x86 busybox-static cpio)
 
 is_privileged() {
     [ "$(id -u)" -eq 0 ]
