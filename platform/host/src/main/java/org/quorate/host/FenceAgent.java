@@ -80,15 +80,14 @@ public final class FenceAgent {
     }
 
     private IOException failure(String action, Subprocess.ProcessResult result) {
-        String text = (result.errors() + " " + new String(result.output(), UTF_8))
-                .replaceAll("\\s+", " ")
-                .strip();
+        String text = result.errors() + " " + new String(result.output(), UTF_8);
         // A verbose agent prints its command line.
         for (Map.Entry<String, String> parameter : parameters.entrySet()) {
             if (isSecret(parameter.getKey()) && !parameter.getValue().isEmpty()) {
                 text = text.replace(parameter.getValue(), "***");
             }
         }
+        text = text.replaceAll("\\s+", " ").strip();
         return new IOException(program.getFileName() + " failed for the action '" + action + "' with status "
                 + result.status() + ": " + text.substring(Math.max(0, text.length() - MAX_ERROR_CHARACTERS)));
     }

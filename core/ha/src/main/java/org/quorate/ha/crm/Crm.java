@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.Keyword;
+import org.quorate.ha.ServiceIds;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.LockWatch;
 import org.quorate.ha.fencing.Pace;
@@ -196,8 +197,7 @@ public final class Crm {
         demand = readDemand(refreshed);
         if (demand != Demand.WORK && demand != Demand.CLEANUP) {
             enter(State.WAIT_FOR_QUORUM);
-        } else if (env.isSafe()
-                && (exitRequested || !(leases.isOn() || env.watchdog().isAvailable()))) {
+        } else if (env.isSafe() && (exitRequested || !canBeMaster())) {
             enter(State.SLAVE);
         } else {
             succession.removeLockOfLostMaster();
@@ -207,6 +207,26 @@ public final class Crm {
                 enter(State.SLAVE);
             }
         }
+    }
+
+    /** With leases, a master needs a watchdog only to recover guests. It leaves those to a node that has one. */
+    private boolean canBeMaster() {
+        try {
+            return env.watchdog().isAvailable()
+                    || (leases.isOn()
+                            && (env.store().readResources().bySid().keySet().stream()
+                                            .allMatch(ServiceIds::isHostService)
+                                    || env.view().members().entrySet().stream()
+                                            .noneMatch(node -> node.getValue() && hasWatchdog(node.getKey()))));
+        } catch (HaException failure) {
+            log.error("could not read whether another node has a watchdog - " + failure.getMessage());
+            return leases.isOn();
+        }
+    }
+
+    private boolean hasWatchdog(String node) {
+        GuardReport guard = env.store().readLrmStatus(node).guard();
+        return !node.equals(env.node()) && guard != null && guard.hasWatchdog();
     }
 
     private void becomeMaster() {
@@ -240,6 +260,9 @@ public final class Crm {
         try {
             if (env.isSafe() && !env.store().holdsTerm()) {
                 throw new HaException("another CRM has ended its term");
+            }
+            if (leases.isOn() && !canBeMaster()) {
+                throw new HaException("only a node with a watchdog can recover guests");
             }
             guardIfNeeded();
         } catch (HaException failure) {

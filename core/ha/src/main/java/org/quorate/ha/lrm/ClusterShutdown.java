@@ -15,6 +15,8 @@ import org.quorate.ha.status.ShutdownOrder;
  * would otherwise lose quorum and have them killed.
  */
 final class ClusterShutdown {
+    private static final long HEAD_START_MILLIS = 25_000;
+
     private final HaEnvironment env;
     private @Nullable ShutdownOrder order;
     private long beganAtMillis;
@@ -49,6 +51,13 @@ final class ClusterShutdown {
         return order != null && env.clock().monotonicMillis() - beganAtMillis >= order.timeoutSeconds() * 1000L;
     }
 
+    /** Returns whether the other nodes, which may have begun a round earlier, are about to power off and to take the quorum with them. */
+    boolean isNearlyOverdue() {
+        return order != null
+                && env.clock().monotonicMillis() - beganAtMillis
+                        >= Math.max(order.timeoutSeconds() * 1000L - HEAD_START_MILLIS, order.timeoutSeconds() * 500L);
+    }
+
     /** Returns whether no other node needs this one any more. */
     boolean areOthersDone() {
         return order == null || order.boots().keySet().stream().allMatch(this::isDone);
@@ -73,7 +82,8 @@ final class ClusterShutdown {
         }
     }
 
-    void powerOff() {
+    /** Returns whether the machine has begun to power off. */
+    boolean powerOff() {
         env.log()
                 .notice(
                         isOverdue()
@@ -81,8 +91,10 @@ final class ClusterShutdown {
                                 : "all nodes are ready, powering off");
         try {
             env.machine().powerOff();
+            return true;
         } catch (HaException failure) {
             env.log().error("unable to power off - " + failure.getMessage());
+            return false;
         }
     }
 }

@@ -253,7 +253,7 @@ final class LeaseHold {
         if (status.masterNode == null) {
             return false;
         }
-        List<GuardedService> list = services(status, _ -> false);
+        List<GuardedService> list = services(status, _ -> true);
         registered = list;
         return isAccepted(new GuardRequest.Update(list));
     }
@@ -294,7 +294,7 @@ final class LeaseHold {
                 throw new HaException("the other nodes have not yet checked which services they run");
             }
         }
-        return services(status, gate::admits);
+        return services(status, sid -> !isContained() || gate.admits(sid));
     }
 
     private List<GuardedService> services(ManagerStatus status, Predicate<String> isAdmitted) {

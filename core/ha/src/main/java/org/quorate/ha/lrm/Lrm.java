@@ -195,7 +195,9 @@ public final class Lrm {
             case LOST_AGENT_LOCK -> workWithoutLock();
         }
         if (clusterShutdown.isUnderWay()) {
-            awaitsOtherNodes = ended || clusterShutdown.isOverdue();
+            // A stop that takes too long must not end in a reset, after which the node would stay on.
+            awaitsOtherNodes =
+                    ended || (clusterShutdown.isNearlyOverdue() && protection.letGo()) || clusterShutdown.isOverdue();
             ended = false;
         }
         if (exitRequested || lease.isContained()) {
@@ -228,8 +230,7 @@ public final class Lrm {
             if (!protection.abandon()) {
                 log.warn("some services have not stopped");
             }
-            clusterShutdown.powerOff();
-            ended = true;
+            ended = clusterShutdown.powerOff();
         }
     }
 
@@ -479,6 +480,10 @@ public final class Lrm {
                     queue.add(Job.of(sid, entry));
                 }
             });
+        }
+        if (clusterShutdown.isUnderWay() && queue.isEmpty()) {
+            // A guest may have migrated here since the stops were queued.
+            queueStops();
         }
         if (!runQueue()) {
             return;

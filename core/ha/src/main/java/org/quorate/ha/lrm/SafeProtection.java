@@ -226,6 +226,7 @@ final class SafeProtection implements Protection {
             intended = lease.promise();
         }
         GuardState state = intended;
+        require(state != GuardState.RELEASED || !hasUnlistedServices(), "no master has written its status");
         if (state != published) {
             published = GuardState.RELEASED;
         }
@@ -290,12 +291,18 @@ final class SafeProtection implements Protection {
         return true;
     }
 
+    /** Without manager_status, the LRM cannot say which of the guard's services run. */
+    private boolean hasUnlistedServices() {
+        return lease.answersForServices() && !lease.isContained() && env.store().readManagerStatus().masterNode == null;
+    }
+
     private boolean releaseLease() {
         try {
             if (lease.isContained()
                     && env.store().readManagerStatus().servicesOn(env.node()).isEmpty()) {
                 return abandonLease();
             }
+            require(!hasUnlistedServices(), "no master has written its status");
             intended = GuardState.RELEASED;
             ManagerStatus current = barrier();
             require(authority.isHeld(env.view().votes()), "the partition has no majority");
@@ -314,7 +321,8 @@ final class SafeProtection implements Protection {
     /** Ends the lease without telling the master, which is safe if no service runs. */
     private boolean abandonLease() {
         try {
-            if (!lease.isContained() && !services.mayRun().isEmpty()) {
+            if (!lease.isContained()
+                    && (hasUnlistedServices() || !services.mayRun().isEmpty())) {
                 return false;
             }
         } catch (HaException failure) {

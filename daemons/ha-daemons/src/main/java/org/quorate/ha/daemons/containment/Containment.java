@@ -62,6 +62,10 @@ final class Containment {
             killManager();
             mustKillManager = false;
         }
+        // What such a service has set going may outlive its processes.
+        services.stream()
+                .filter(service -> isIsolation && service.mayContinue())
+                .forEach(this::noteKilled);
         for (GuardedService service : services) {
             if (ServiceIds.isAddress(service.sid()) && FloatingAddresses.isPresent(ServiceIds.name(service.sid()))) {
                 noteKilled(service);
