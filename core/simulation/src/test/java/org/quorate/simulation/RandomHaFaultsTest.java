@@ -49,6 +49,22 @@ final class RandomHaFaultsTest {
         assertThatCode(run::run).doesNotThrowAnyException();
     }
 
+    /** A node dies after a probe but before any master has placed its unit, and a node shuts down just after a guest has arrived. */
+    @ParameterizedTest
+    @ValueSource(longs = {4559, 5082})
+    @Tag("soak")
+    void aServiceWithoutAResultFromItsNodeMayWait(long seed) {
+        assertThatCode(new ScenarioRun(RandomHaScenario.of(seed), new VirtualCoroutineThreads())::run)
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    @Tag("soak")
+    void aNodeStartsItsOwnServicesAlthoughNoMajorityCanConfirmAnExpiry() {
+        assertThatCode(new ScenarioRun(RandomHaScenario.of(7789), new VirtualCoroutineThreads())::run)
+                .doesNotThrowAnyException();
+    }
+
     @Test
     void threadsDoNotMakeARunDependOnChance() {
         Scenario scenario = RandomHaScenario.of(1);

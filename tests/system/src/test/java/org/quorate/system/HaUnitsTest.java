@@ -17,9 +17,10 @@ class HaUnitsTest extends BootedMachinesTestBase {
     private static final String PROXMOX_HA = "/usr/lib/quorate/bin/proxmox-ha";
     private static final String DROP_IN = "/etc/systemd/system/web.service.d/zz-quorate-ha.conf";
     private static final String INVOCATION = "systemctl is-active web && systemctl show -p InvocationID web";
-    private static final String GUARDED =
-            "test -d /run/watchdog-mux.active && grep -q '\"running\":1' /etc/pve/ha/manager_status"
-                    + " && ! grep -q '\"freeze\"' /etc/pve/ha/manager_status && grep -q '\"state\":\"active\"' /etc/pve/local/lrm_status";
+    private static final String GUARDED = "test -e MARKER && grep -q '\"running\":1' /etc/pve/ha/manager_status"
+            + " && ! grep -q '\"freeze\"' /etc/pve/ha/manager_status && grep -q '\"state\":\"active\"' /etc/pve/local/lrm_status";
+
+    private static final String LOCKED = GUARDED.replace("MARKER", "/run/watchdog-mux.active");
 
     /** The service leaves a child behind, and notes at each stop whether the watchdog is still armed. */
     private static final String UNITS = """
@@ -27,7 +28,7 @@ class HaUnitsTest extends BootedMachinesTestBase {
             cat >web.service <<'END'
             [Service]
             ExecStart=/bin/sh -c 'sleep 4711 & exec sleep infinity'
-            ExecStopPost=/bin/sh -c 'ls -d /run/watchdog-mux.active >>/root/stops 2>&1; sync /root/stops'
+            ExecStopPost=/bin/sh -c 'ls -d MARKER >>/root/stops 2>&1; sync /root/stops'
             KillMode=process
             Restart=always
             [Install]
@@ -38,23 +39,38 @@ class HaUnitsTest extends BootedMachinesTestBase {
             systemctl enable --now web
             """;
 
+    /** Returns the failover time, which is off for a test of locks. */
+    String failoverTime() {
+        return "off";
+    }
+
+    /** Returns the file that exists while the guard protects the services. */
+    String marker() {
+        return "/run/watchdog-mux.active";
+    }
+
+    private String guarded() {
+        return GUARDED.replace("MARKER", marker());
+    }
+
     void unmanagedService() {
         MachinePool.install(one);
         one.output("pvecm create testcluster" + links(one));
         assertOneCluster(one);
-        one.output(UNITS);
+        one.output(UNITS.replace("MARKER", marker()));
     }
 
     void managedService() {
         unmanagedService();
-        manage(one);
+        manage(one, guarded());
     }
 
     /** A running service is adopted without a restart. */
-    private static void manage(BootedMachine machine) {
+    private void manage(BootedMachine machine, String isGuarded) {
         String before = machine.output(INVOCATION);
+        machine.output("quorate ha-manager options --failover-time " + failoverTime());
         machine.output("quorate ha-manager add systemd:web.service");
-        machine.await(GUARDED);
+        machine.await(isGuarded);
         assertThat(machine.output(INVOCATION)).isEqualTo(before);
     }
 
@@ -64,7 +80,7 @@ class HaUnitsTest extends BootedMachinesTestBase {
     void nothingRunsOrIsArmedUntilTheFirstResource() {
         one.output("! pidof quorate-ha && ! pidof watchdog-mux");
         assertThat(one.watchdogEvents()).isEmpty();
-        manage(one);
+        manage(one, guarded());
         assertThat(one.watchdogEvents()).containsExactly("armed");
     }
 
@@ -82,20 +98,21 @@ class HaUnitsTest extends BootedMachinesTestBase {
         assertThat(one.output("systemctl show -p Restart web")).isEqualTo("Restart=no\n");
 
         one.output("ha-manager set systemd:web.service --state started");
-        one.await(INVOCATION + " && " + GUARDED);
+        one.await(INVOCATION + " && " + guarded());
     }
 
     @Test
     @MachineTestStep(from = "managedService", to = "managedService")
     @Order(3)
-    void aStoppedManagerDisarmsTheDeviceAndStaysStopped() {
+    void aStoppedManagerEndsTheProtectionAndStaysStopped() {
         String before = one.output(INVOCATION);
         one.output("systemctl stop quorate-ha");
-        one.await("! pidof watchdog-mux");
+        one.await("! test -e " + marker());
+        one.output("systemctl stop watchdog-mux");
         assertThat(one.watchdogEvents()).endsWith("disarmed");
         Deadline.seconds(5).elapse();
         one.output("! systemctl is-active quorate-ha && systemctl start quorate-ha");
-        one.await(GUARDED);
+        one.await(guarded());
         assertThat(one.output(INVOCATION)).isEqualTo(before);
     }
 
@@ -107,7 +124,7 @@ class HaUnitsTest extends BootedMachinesTestBase {
         String before = one.output(INVOCATION);
         for (String units : List.of("corosync pve-cluster quorate-ha", "quorate-ha pve-cluster corosync")) {
             one.output("systemctl restart " + units);
-            one.await(GUARDED);
+            one.await(guarded());
         }
         assertThat(one.output(INVOCATION)).isEqualTo(before);
         assertThat(one.watchdogEvents()).doesNotContain("expired");
@@ -122,11 +139,11 @@ class HaUnitsTest extends BootedMachinesTestBase {
         assertThat(one.watchdogEvents()).endsWith("disarmed").doesNotContain("expired");
 
         one.bootAgain();
-        assertThat(one.output("cat /root/stops")).isEqualTo("/run/watchdog-mux.active\n");
+        assertThat(one.output("cat /root/stops")).isEqualTo(marker() + "\n");
         one.await("systemctl is-active quorate-ha");
-        one.output("! pidof sleep && ! test -e /run/watchdog-mux.active");
+        one.output("! pidof sleep && ! test -e " + marker());
         one.output("systemctl unmask corosync && systemctl start corosync");
-        one.await(INVOCATION + " && " + GUARDED);
+        one.await(INVOCATION + " && " + guarded());
     }
 
     @Test
@@ -139,7 +156,7 @@ class HaUnitsTest extends BootedMachinesTestBase {
         assertThat(one.output(INVOCATION)).isEqualTo(before);
 
         one.output("systemctl restart web && ha-manager set systemd:web.service --state started");
-        one.await("test -e " + DROP_IN + " && " + GUARDED);
+        one.await("test -e " + DROP_IN + " && " + guarded());
     }
 
     @Test
@@ -181,14 +198,15 @@ class HaUnitsTest extends BootedMachinesTestBase {
         assertThat(two.output("umount /dev/watchdog; " + units)).isEqualTo(theirs);
 
         two.output(PROXMOX_HA + " enable && echo 'crs: ha=static' >/etc/pve/datacenter.cfg");
-        two.output(UNITS);
-        manage(two);
+        two.output(UNITS.replace("MARKER", marker()));
+        // This node is in no cluster, and so has no lease.
+        manage(two, LOCKED);
         assertThat(two.output("journalctl -u pve-ha-lrm"))
                 .contains("using scheduler mode 'static'")
                 .doesNotContain("ERROR", "pmxcfs did not answer");
         String before = two.output(INVOCATION);
         two.output("dpkg -i /media/quorate-proxmox.deb && " + ProxmoxTestBase.RESTART);
-        two.await(GUARDED);
+        two.await(LOCKED);
 
         assertThat(refused(two, PROXMOX_HA + " disable")).contains("remove them first");
         two.output("quorate ha-manager remove systemd:web.service");

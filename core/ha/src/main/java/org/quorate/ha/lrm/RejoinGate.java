@@ -10,6 +10,7 @@ import org.quorate.ha.HaTimes;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.lease.GuardStatus;
+import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.GuardReport;
@@ -36,6 +37,9 @@ final class RejoinGate {
 
         /** The time on this node's guard from which an expiry of the peer's lease counts. */
         long leaseSince = Long.MAX_VALUE;
+
+        /** The time on this node's guard since which no node of this partition has granted the peer a lease. */
+        long starvedSince = Long.MAX_VALUE;
 
         Peer(long sinceMillis, long lastCheck) {
             this.sinceMillis = sinceMillis;
@@ -120,7 +124,23 @@ final class RejoinGate {
             return isSilent && !leases.isRenewing(node);
         }
         boolean isLost = peer.hadLease && guard.state() == GuardState.LEASED && !present.contains(node);
-        return (isSilent || isLost) && leases.hasExpired(node, guard.lease().votes(), peer.leaseSince);
+        boolean isStarved = isStarved(node, peer);
+        return ((isSilent || isLost) && leases.hasExpired(node, guard.lease().votes(), peer.leaseSince))
+                || (isSilent && isStarved);
+    }
+
+    /** Nodes without a guard confirm no expiry, but grant no lease either. The caller knows that the partition is a majority. */
+    private boolean isStarved(String node, Peer peer) {
+        GuardStatus own = leases.guard().orElse(null);
+        if (own == null
+                || present.contains(node)
+                || leases.isRenewing(node)
+                || present.stream().anyMatch(leases::hasGuard)) {
+            peer.starvedSince = Long.MAX_VALUE;
+            return false;
+        }
+        peer.starvedSince = Math.min(peer.starvedSince, own.now());
+        return own.now() - peer.starvedSince > LeaseTimes.withDrift(LeaseTimes.MAX_LEASE);
     }
 
     private void watch(String node) {

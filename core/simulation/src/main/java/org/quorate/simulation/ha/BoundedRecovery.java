@@ -215,7 +215,10 @@ public final class BoundedRecovery {
                                 .filter(each -> each == service
                                         || (owns(machine, each)
                                                 && all.operator().hasAdded(each)))
-                                .allMatch(each -> lastUnconfiguredNanos.getOrDefault(each, 0L) + REPORT_NANOS
+                                .allMatch(each -> Math.max(
+                                                        lastUnconfiguredNanos.getOrDefault(each, 0L),
+                                                        each.arrivedNanos(machine))
+                                                + REPORT_NANOS
                                         < machine.lrmEndedNanos()));
     }
 

@@ -39,7 +39,10 @@ final class ModelDriver implements ResourceDriver {
         Set<String> running = new TreeSet<>();
         for (String sid : sids) {
             ModelService service = all.service(sid);
-            service.inspectedOn(machine);
+            // The answer to a probe is no result, and the master relies on an LRM only after a result.
+            if (workers.isInJob()) {
+                service.inspectedOn(machine);
+            }
             if (service.existsOn(machine)) {
                 running.add(sid);
             }
@@ -102,7 +105,7 @@ final class ModelDriver implements ResourceDriver {
         guest.endOn(machine, "is handed over to node " + to.nodeId());
         mount.rename(guest.configurationOn(machine), guest.configurationOn(to));
         if (wasRunning && reaches(to, boot)) {
-            guest.startOn(to);
+            guest.arriveOn(to);
         }
         return true;
     }

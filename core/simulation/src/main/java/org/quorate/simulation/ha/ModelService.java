@@ -26,6 +26,8 @@ public final class ModelService {
     private @Nullable HaMachine host;
     private @Nullable HaMachine lastHost;
     private @Nullable HaMachine lastMigrationSource;
+    private @Nullable HaMachine lastArrivalHost;
+    private long arrivedNanos;
     private long changedNanos;
     private long handledNanos = Long.MIN_VALUE;
     private long inspectedNanos = Long.MAX_VALUE;
@@ -143,6 +145,18 @@ public final class ModelService {
     /** Returns whether the machine has an instance that runs or is frozen. */
     boolean existsOn(HaMachine machine) {
         return host == machine || frozen.containsKey(machine);
+    }
+
+    /** Continues a guest on the target of a live migration. */
+    void arriveOn(HaMachine target) {
+        startOn(target);
+        lastArrivalHost = target;
+        arrivedNanos = all.nowNanos();
+    }
+
+    /** Returns when the guest arrived on this machine by its last live migration, or 0. */
+    long arrivedNanos(HaMachine machine) {
+        return machine == lastArrivalHost ? arrivedNanos : 0;
     }
 
     void startOn(HaMachine machine) {

@@ -61,6 +61,11 @@ final class SimulatedWorkers implements Workers {
         thread.enter(CallKind.ACTION);
     }
 
+    /** Returns whether the calling thread does a job, and is not the LRM's own. */
+    boolean isInJob() {
+        return workers.contains(all.threads().current());
+    }
+
     void resume() {
         actionsUntilPause = 0;
         List.copyOf(workers).forEach(SimulatedThread::resume);
