@@ -58,10 +58,12 @@ final class RandomHaFaultsTest {
                 .doesNotThrowAnyException();
     }
 
-    @Test
+    /** An LRM waited for an expiry that no majority could confirm, and a reboot with a lease waited for quorum. */
+    @ParameterizedTest
+    @ValueSource(longs = {7789, 9824})
     @Tag("soak")
-    void aNodeStartsItsOwnServicesAlthoughNoMajorityCanConfirmAnExpiry() {
-        assertThatCode(new ScenarioRun(RandomHaScenario.of(7789), new VirtualCoroutineThreads())::run)
+    void noWaitIsEndless(long seed) {
+        assertThatCode(new ScenarioRun(RandomHaScenario.of(seed), new VirtualCoroutineThreads())::run)
                 .doesNotThrowAnyException();
     }
 

@@ -442,13 +442,14 @@ public final class Lrm {
         }
     }
 
-    /** Without quorum a lease cannot be ended. The manager may exit all the same, because the guard keeps the promise. */
+    /** Without quorum a lease cannot be ended. The manager may exit all the same, because the guard keeps the promise. No watchdog
+     * would end a shutdown that waits for quorum. */
     private boolean mustLeaveLease() {
-        return restarts
-                && lease.answersForServices()
+        return lease.answersForServices()
                 && !protection.hasOpenWatchdog()
                 && queue.busyServices().isEmpty()
-                && env.clock().monotonicMillis() - exitRequestedAtMillis > RESTART_PATIENCE_MILLIS;
+                && env.clock().monotonicMillis() - Math.max(exitRequestedAtMillis, stateSinceMillis)
+                        > RESTART_PATIENCE_MILLIS;
     }
 
     private void workActive(boolean refreshed) {
@@ -527,7 +528,7 @@ public final class Lrm {
         // When a whole cluster shuts down, the slowest node loses quorum. It needs no reset if it can stop its services
         // in time.
         boolean stopped = stopsServices && done && !queue.hasFailedStop();
-        if ((stopped || activeServices() == 0) && protection.abandon()) {
+        if (((stopped || activeServices() == 0) && protection.abandon()) || mustLeaveLease()) {
             ended = true;
             return;
         }
