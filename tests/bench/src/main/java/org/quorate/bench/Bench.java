@@ -1,5 +1,6 @@
 package org.quorate.bench;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -30,27 +31,31 @@ public final class Bench {
             case FAILURES -> compare(options, FailoverBenchmark::measure, clients(options));
             case CLIENT_LIMIT -> compare(options, ClientLimitBenchmark::measure, clients(options));
             case FILES -> compare(options, PmxcfsBenchmark::measure, fileSystems(options));
+            case IDLE -> compareAll(options, IdleRingBenchmark::measure, "no clients; all rings run at the same time");
+            case NODE -> compareAll(options, IdleNodeBenchmark::measure, "the averages of three Debian machines in containers");
             case MICRO -> MicrobenchmarkRunner.measure(options.floodMillis(), System.out);
         }
         System.exit(0);
     }
 
+    /** Measures the rounds one after the other. */
     private static void compare(BenchOptions options, Consumer<BenchRound> run, String method) {
-        Optional<String> missing = SystemTestPrerequisites.missing();
-        if (missing.isPresent()) {
-            System.err.println("bench: " + missing.get());
-            System.exit(1);
-        }
+        compareAll(options, rounds -> rounds.forEach(round -> run.accept(round.announced())), method);
+    }
+
+    /** @param run receives the rounds in their order, in which the kinds alternate */
+    private static void compareAll(BenchOptions options, Consumer<List<BenchRound>> run, String method) {
+        requirePrerequisites();
         BenchResultTable results = new BenchResultTable(options.kinds());
+        List<BenchRound> rounds = new ArrayList<>();
         for (BenchOptions.Crypto crypto : options.cryptos()) {
-            for (int round = 1; round <= options.rounds(); round++) {
+            for (int number = 1; number <= options.rounds(); number++) {
                 for (BenchCandidate benchCandidate : options.kinds()) {
-                    System.err.printf(
-                            "round %d of %d, %s, %s%n", round, options.rounds(), crypto, benchCandidate.heading());
-                    run.accept(new BenchRound(options, benchCandidate, crypto, results));
+                    rounds.add(new BenchRound(options, number, benchCandidate, crypto, results));
                 }
             }
         }
+        run.accept(rounds);
         System.out.printf(
                 "%d nodes in namespaces on one bridge, %d CPUs, %d round(s), %.1f s per measurement%n%s%n",
                 options.nodes(),
@@ -59,6 +64,14 @@ public final class Bench {
                 options.floodMillis() / 1e3,
                 method);
         results.print(System.out);
+    }
+
+    private static void requirePrerequisites() {
+        Optional<String> missing = SystemTestPrerequisites.missing();
+        if (missing.isPresent()) {
+            System.err.println("bench: " + missing.get());
+            System.exit(1);
+        }
     }
 
     private static String fileSystems(BenchOptions options) {
@@ -75,6 +88,6 @@ public final class Bench {
         return options.kinds().stream().allMatch(kind -> kind.program().isDaemon())
                 ? ofDaemons
                 : ofDaemons
-                        + "; embedded and JGroups: a Java program that embeds the node, JGroups always without crypto";
+                        + "; embedded and JGroups: a Java program that embeds the node; JGroups encrypts, but has no HMAC";
     }
 }

@@ -23,7 +23,11 @@ enum BenchMeasurement {
     WRITERS(BenchSuite.FILES),
     PIECES(BenchSuite.FILES),
     READ(BenchSuite.FILES),
-    LARGE(BenchSuite.FILES);
+    FRESH(BenchSuite.FILES),
+    LOCK(BenchSuite.FILES),
+    GUESTS(BenchSuite.FILES),
+    LARGE(BenchSuite.FILES),
+    MANY(BenchSuite.FILES);
 
     private final BenchSuite suite;
 

@@ -22,6 +22,7 @@ import org.quorate.system.MessagePattern;
  * @param lossPercents the percentages of datagrams that are dropped
  * @param lossMillis the length of one flood under loss
  * @param originalPmxcfs the program that runs on corosync nodes instead of Quorate's pmxcfs
+ * @param debianPackage the package that the machines install
  */
 record BenchOptions(
         BenchSuite suite,
@@ -37,13 +38,17 @@ record BenchOptions(
         Optional<Integer> cuts,
         List<Integer> lossPercents,
         long lossMillis,
-        Optional<Path> originalPmxcfs) {
+        Optional<Path> originalPmxcfs,
+        Optional<Path> debianPackage) {
 
     static final String USAGE = """
-            usage: tests/bench/run [--failures | --files | --client-limit | --micro] [OPTION…]
+            usage: tests/bench/run [--failures | --files | --idle | --node | --client-limit | --micro] [OPTION…]
               (none of them)    the speed of a healthy ring; rows start, idle, round-trip, throughput, memory
               --failures        link cuts, packet loss, and stopped, killed or unplugged nodes; rows cut, stop, kill, loss, cable, silence
-              --files           the cluster file system; rows new, replaced, writers, read (these four: small), pieces, large
+              --files           the cluster file system; rows new, replaced, writers, read (these four: small), pieces,
+                                fresh, lock, guests, large, many
+              --idle            the CPU time and memory of idle daemons in their first and third minute
+              --node            the CPU time and memory of all services on idle Debian machines, without and with HA; needs --package
               --client-limit    the highest rate of the libcpg client itself, compared with the rate in a ring
               --micro           codecs, crypto and reassembly, with JMH; takes only --seconds and --quick
 
@@ -54,7 +59,7 @@ record BenchOptions(
                                   for a healthy ring also embedded, jgroups, jgroups-sequencer: applications that embed a node
               --crypto LIST     none, aes256 (with sha256), aes128 (with sha1); default none,aes256
               --rounds N        rings of each kind and crypto setting, default 3; medians over them are printed
-              --seconds S       length of one measurement, default 3
+              --seconds S       length of one measurement, default 3; with --idle 60, with --node 20
               --quick           one round of one second each
               --sizes LIST      message sizes in bytes, default 64,1400,8192,61440,1048576; fewer for other tables
               --nodes N         3 to 16, default 3; for a healthy ring and --client-limit
@@ -64,10 +69,11 @@ record BenchOptions(
               --loss LIST       percentages of datagrams lost, default 1,5
               --loss-seconds S  length of each flood under loss, default as --seconds
               --original-pmxcfs FILE  with --files: corosync nodes run this pmxcfs
+              --package FILE    with --node: the package that the machines install, from './quorate package'
             """;
 
     private static final Set<String> FLAGS =
-            Set.of("--failures", "--files", "--client-limit", "--micro", "--quick", "--control");
+            Set.of("--failures", "--files", "--idle", "--node", "--client-limit", "--micro", "--quick", "--control");
     private static final Set<String> WITH_VALUE = Set.of(
             "--rows",
             "--kinds",
@@ -80,7 +86,8 @@ record BenchOptions(
             "--cuts",
             "--loss",
             "--loss-seconds",
-            "--original-pmxcfs");
+            "--original-pmxcfs",
+            "--package");
 
     /** A crypto setting, named after its cipher. */
     enum Crypto {
@@ -110,7 +117,7 @@ record BenchOptions(
         BenchSuite suite = suite(arguments);
         boolean quick = arguments.has("--quick");
         int nodes = arguments.number("--nodes", 3, 16).orElse(3);
-        long floodMillis = arguments.millis("--seconds").orElse(quick ? 1000L : 3000L);
+        long floodMillis = arguments.millis("--seconds").orElse(quick ? 1000L : suite.defaultMillis());
         List<BenchCandidate> kinds = kinds(arguments, suite, nodes);
         return new BenchOptions(
                 suite,
@@ -125,13 +132,14 @@ record BenchOptions(
                 arguments
                         .numbers("--sizes", MessagePattern.STAMP_BYTES, DeliveryVerifier.MAX_SIZE)
                         .orElse(suite.defaultSizes),
-                arguments.list("--crypto", Crypto::named).orElse(List.of(Crypto.NONE, Crypto.AES256)),
+                arguments.list("--crypto", Crypto::named).orElse(suite == BenchSuite.NODE ? List.of(Crypto.AES256) : List.of(Crypto.NONE, Crypto.AES256)),
                 kinds,
                 arguments.has("--control"),
                 arguments.number("--cuts", 1, 10_000),
                 arguments.numbers("--loss", 1, 50).orElse(List.of(1, 5)),
                 arguments.millis("--loss-seconds").orElse(floodMillis),
-                arguments.text("--original-pmxcfs").map(file -> originalPmxcfs(file, kinds)));
+                arguments.text("--original-pmxcfs").map(file -> originalPmxcfs(file, kinds)),
+ suite == BenchSuite.NODE ? Optional.of(debianPackage(arguments)) : Optional.empty());
     }
 
     private static BenchSuite suite(BenchArgumentParser arguments) {
@@ -148,6 +156,9 @@ record BenchOptions(
     }
 
     private static List<BenchCandidate> kinds(BenchArgumentParser arguments, BenchSuite suite, int nodes) {
+        if (suite == BenchSuite.NODE) {
+            return List.of(BenchCandidate.named("quorate", nodes));
+        }
         return arguments
                 .list("--kinds", word -> {
                     BenchCandidate benchCandidate = BenchCandidate.named(word, nodes);
@@ -158,6 +169,16 @@ record BenchOptions(
                     return benchCandidate;
                 })
                 .orElse(List.of(BenchCandidate.named("real", nodes), BenchCandidate.named("quorate", nodes)));
+    }
+
+    private static Path debianPackage(BenchArgumentParser arguments) {
+        String file = arguments
+                .text("--package")
+                .orElseThrow(() -> new IllegalArgumentException("--node needs --package FILE; './quorate package' makes one"));
+        if (!Files.isRegularFile(Path.of(file))) {
+            throw new IllegalArgumentException("--package: " + file + " is not a file");
+        }
+        return Path.of(file).toAbsolutePath();
     }
 
     private static Path originalPmxcfs(String file, List<BenchCandidate> kinds) {

@@ -42,7 +42,7 @@ final class BenchResultTable {
 
     void print(PrintStream out) {
         values.forEach((crypto, rows) -> {
-            out.printf("%ncrypto %s/%s%n  %-38s", crypto.cipher, crypto.hash, "median");
+            out.printf("%ncrypto %s/%s%n  %-42s", crypto.cipher, crypto.hash, "median");
             out.printf(" %12s", contenders.getFirst().heading());
             contenders.stream()
                     .skip(1)
@@ -53,7 +53,7 @@ final class BenchResultTable {
                         .map(benchCandidate -> median(measured.getOrDefault(benchCandidate, List.of())))
                         .toList();
                 double first = medians.getFirst();
-                out.printf("  %-38s %12s", what, format(first));
+                out.printf("  %-42s %12s", what, format(first));
                 medians.stream()
                         .skip(1)
                         .forEach(value -> out.printf(" %12s %7s", format(value), format(value / first)));

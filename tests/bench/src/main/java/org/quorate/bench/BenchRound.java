@@ -7,7 +7,13 @@ import org.quorate.system.RingSettings;
 
 /** One round of one contender with one crypto setting, and the table that collects its results. */
 record BenchRound(
-        BenchOptions options, BenchCandidate contender, BenchOptions.Crypto crypto, BenchResultTable results) {
+        BenchOptions options, int number, BenchCandidate contender, BenchOptions.Crypto crypto, BenchResultTable results) {
+
+    /** Shows that this round begins, and returns it. */
+    BenchRound announced() {
+        System.err.printf("round %d of %d, %s, %s%n", number, options.rounds(), crypto, contender.heading());
+        return this;
+    }
 
     /** Returns the ring's settings, with default timeouts. */
     RingSettings settings() {
@@ -17,7 +23,12 @@ record BenchRound(
 
     /** Returns a cluster of the contender's nodes, which are not started yet. */
     Cluster cluster(RingSettings settings) {
-        return Cluster.of("bench", settings, contender.kinds().toArray(NodeImplementation[]::new));
+        return cluster("bench", settings);
+    }
+
+    /** @param name the directory of the ring's files */
+    Cluster cluster(String name, RingSettings settings) {
+        return Cluster.of(name, settings, contender.kinds().toArray(NodeImplementation[]::new));
     }
 
     /** Returns whether any of these rows is selected. */

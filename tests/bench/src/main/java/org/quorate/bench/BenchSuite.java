@@ -14,6 +14,8 @@ enum BenchSuite {
             "--kinds --crypto --rounds --rows --sizes --cuts --loss --loss-seconds"),
     FILES("--files", List.of(), "--kinds --crypto --rounds --rows --original-pmxcfs"),
     CLIENT_LIMIT("--client-limit", List.of(64, 1400), "--kinds --crypto --rounds --sizes --nodes"),
+    IDLE("--idle", List.of(), "--kinds --crypto --rounds"),
+    NODE("--node", List.of(), "--rounds --package"),
     MICRO("--micro", List.of(), "");
 
     /** The option that selects this suite. */
@@ -31,6 +33,15 @@ enum BenchSuite {
     boolean takes(String given) {
         return options.contains(given)
                 || List.of(option, "--seconds", "--quick").contains(given);
+    }
+
+    /** Returns the default length of one measurement. */
+    long defaultMillis() {
+        return switch (this) {
+            case IDLE -> 60_000;
+            case NODE -> 20_000;
+            default -> 3000;
+        };
     }
 
     /** Returns the name of the suite for error messages. */

@@ -59,6 +59,8 @@ class BenchOptionsTest {
             --files --failures              | --files cannot be used with --failures
             --failures --kinds jgroups      | jgroups has no daemon
             --rows kill                     | 'kill' is not one of start, idle
+            --node                          | --node needs --package FILE
+            --node --package /              | / is not a file
             --files --original-pmxcfs /     | / is not an executable file
             """)
     void saysWhatIsWrong(String words, String message) {

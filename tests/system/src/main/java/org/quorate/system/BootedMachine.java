@@ -30,6 +30,7 @@ final class BootedMachine implements AutoCloseable {
     private final TestNetworkNamespace namespace;
     private volatile @Nullable Process container;
     private volatile @Nullable ProcessHandle leader;
+    private @Nullable MemoryCgroup memory;
 
     BootedMachine(Path image, Path directory, TestNetworkNamespace namespace) {
         this.image = image;
@@ -98,6 +99,9 @@ final class BootedMachine implements AutoCloseable {
                 toString(),
                 address(0)));
         controlGroups().forEach(group -> words.add(group.toString()));
+        if (memory != null) {
+            words.add(memory.directory().toString());
+        }
         container = new ProcessBuilder(words)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -199,6 +203,15 @@ final class BootedMachine implements AutoCloseable {
         awaitBoot();
     }
 
+    /** Boots the machine again with this much RAM, in bytes, and without swap. */
+    MemoryCgroup bootWithMemory(long bytes) throws IOException {
+        pullThePlug();
+        MemoryCgroup limited = MemoryCgroup.create(namespace.toString(), bytes);
+        memory = limited;
+        bootAgain();
+        return limited;
+    }
+
     /** Runs a command line in a root shell on the machine. */
     ExternalCommand.Outcome run(String line) {
         // The line is encoded because Java would corrupt non-ASCII characters in an argument.
@@ -252,7 +265,11 @@ final class BootedMachine implements AutoCloseable {
     @Override
     public void close() throws IOException {
         pullThePlug();
-        for (Path group : controlGroups()) {
+        List<Path> groups = new ArrayList<>(controlGroups());
+        if (memory != null) {
+            groups.add(memory.directory());
+        }
+        for (Path group : groups) {
             ExternalCommand.of("find", group.toString(), "-depth", "-type", "d", "-delete")
                     .run();
         }

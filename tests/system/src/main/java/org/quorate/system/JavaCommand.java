@@ -14,9 +14,11 @@ import java.util.stream.Stream;
  */
 final class JavaCommand {
     /** Tests run in their module's directory. The benchmark does not, and names the source tree. */
-    private static final Path ARGUMENT_FILES = Path.of(System.getProperty("interop.sources", "../.."), "packaging/jvm")
+    static final Path SOURCES = Path.of(System.getProperty("interop.sources", "../.."))
             .toAbsolutePath()
             .normalize();
+
+    private static final Path ARGUMENT_FILES = SOURCES.resolve("packaging/jvm");
 
     static final Optional<String> LAUNCHER = Optional.ofNullable(System.getProperty("interop.quorate"));
 

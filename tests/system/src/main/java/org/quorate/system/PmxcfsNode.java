@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -115,7 +116,7 @@ public final class PmxcfsNode implements AutoCloseable {
         }
         Process started = process;
         Runtime.getRuntime().addShutdownHook(new Thread(started::destroyForcibly));
-        Deadline.seconds(90)
+        Deadline.measuredIn(Duration.ofSeconds(90))
                 .await(this + " to be mounted", () -> Files.exists(pidFile()) || !started.isAlive(), this::log);
         if (!started.isAlive()) {
             throw new AssertionError(this + " is not running:\n" + log());
@@ -198,6 +199,14 @@ public final class PmxcfsNode implements AutoCloseable {
     /** Returns the path of the database, which may be opened once the process has exited. */
     public Path database() {
         return directory.resolve("state").resolve("config.db");
+    }
+
+    /** Stops the process if it is running, and deletes the database with everything else that pmxcfs has stored. */
+    public void discard() {
+        if (process != null && process.isAlive()) {
+            int _ = stop();
+        }
+        ExternalCommand.of("rm", "-rf", "--one-file-system", directory.resolve("state").toString()).output();
     }
 
     /** Returns the path of the control socket, for {@code quorate fs --socket}. */

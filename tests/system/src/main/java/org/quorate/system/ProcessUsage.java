@@ -26,6 +26,11 @@ public record ProcessUsage(long pid) {
         }
     }
 
+    /** Returns the highest resident memory since the start, in MiB. */
+    public double peakMebibytes() {
+        return kibibytes("VmHWM:") / 1024.0;
+    }
+
     /** Returns the resident memory in MiB, including shared pages. */
     public double residentMebibytes() {
         return kibibytes("VmRSS:") / 1024.0;

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the status service of pmxcfs through a C program that uses the installed libqb. */
 public final class StatusClient {
@@ -79,8 +80,34 @@ public final class StatusClient {
         return ask(request(id, parts)).getFirst();
     }
 
+    /**
+     * The result of a repeated request.
+     *
+     * @param medianNanos the median round trip
+     * @param bytes the length of the last response
+     */
+    public record Timing(long medianNanos, int bytes) {}
+
+    /**
+     * Repeats a request over one connection, and fails if the service refuses it.
+     *
+     * @param changed a file that is written before each request, outside the measured time; null for none
+     */
+    public Timing time(byte[] request, long millis, @Nullable Path changed) {
+        List<String> options = new ArrayList<>(List.of(Long.toString(millis)));
+        if (changed != null) {
+            options.add(changed.toString());
+        }
+        String[] words = command(options, request).output().strip().split(" ");
+        return new Timing(Long.parseLong(words[0]), Integer.parseInt(words[1]));
+    }
+
     /** Sends the requests and returns the program's output and exit status, even if its connection is refused. */
     ExternalCommand.Outcome run(byte[]... messages) {
+        return command(List.of(), messages).run();
+    }
+
+    private ExternalCommand command(List<String> options, byte[]... messages) {
         try {
             Files.write(
                     requests,
@@ -93,7 +120,8 @@ public final class StatusClient {
         }
         List<String> words = new ArrayList<>(before);
         words.addAll(List.of(CProgram.STATUS_CLIENT.path().toString(), service, requests.toString()));
-        return new ExternalCommand(words).run();
+        words.addAll(options);
+        return new ExternalCommand(words);
     }
 
     private static Response response(String line) {

@@ -2,11 +2,15 @@ package org.quorate.bench.application;
 
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
+import javax.crypto.spec.SecretKeySpec;
 import org.jgroups.BytesMessage;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jgroups.Receiver;
 import org.jgroups.View;
+import org.jgroups.protocols.SYM_ENCRYPT;
+import org.jgroups.protocols.pbcast.NAKACK2;
+import org.jgroups.stack.ProtocolStack;
 import org.quorate.system.CpgClient;
 
 /**
@@ -24,6 +28,8 @@ public final class JGroupsApplication implements Receiver {
     /** The bytes of the window that a message uses in addition to its content, for headers and objects. */
     private static final int OVERHEAD_BYTES = 256;
 
+    private static final int AES_BLOCK_BYTES = 16;
+
     private final LineProtocol lines = new LineProtocol();
     private final Semaphore window = new Semaphore(WINDOW_BYTES);
     private final JChannel channel;
@@ -32,7 +38,7 @@ public final class JGroupsApplication implements Receiver {
         this.channel = channel;
     }
 
-    /** Takes three arguments: a name, its own address and the coordinator's address. */
+    /** Takes four arguments: a name, its own address, the coordinator's address, and the cipher as corosync.conf names it. */
     public static void main(String[] arguments) throws Exception {
         System.setProperty("java.net.preferIPv4Stack", "true");
         // Otherwise JGroups would use SLF4J, which has no provider here, and its warnings would be lost.
@@ -40,6 +46,9 @@ public final class JGroupsApplication implements Receiver {
         System.setProperty("bench.address", arguments[1]);
         System.setProperty("bench.coordinator", arguments[2]);
         try (JChannel channel = new JChannel("org/quorate/bench/application/jgroups.xml")) {
+            if (!arguments[3].equals("none")) {
+                encrypt(channel, Integer.parseInt(arguments[3].substring("aes".length())));
+            }
             JGroupsApplication application = new JGroupsApplication(channel);
             channel.name(arguments[0]).setReceiver(application);
             application.lines.serve(group -> {
@@ -47,6 +56,15 @@ public final class JGroupsApplication implements Receiver {
                 return application::send;
             });
         }
+    }
+
+    /** Adds AES-CBC where JGroups' manual places it. JGroups has no HMAC, so it does less work than knet. */
+    private static void encrypt(JChannel channel, int keyBits) throws Exception {
+        SYM_ENCRYPT encryption = new SYM_ENCRYPT().setSecretKey(new SecretKeySpec(new byte[keyBits / 8], "AES"));
+        encryption.symAlgorithm("AES/CBC/PKCS5Padding");
+        encryption.symIvLength(AES_BLOCK_BYTES);
+        channel.getProtocolStack().insertProtocol(encryption, ProtocolStack.Position.BELOW, NAKACK2.class);
+        encryption.init();
     }
 
     private void send(byte[] content) throws Exception {
