@@ -145,6 +145,9 @@ public final class Node {
         if (surroundings.behavior() == ReplayCompatibility.LAYOUT_3) {
             totem.deliverAheadAsInLayout3();
         }
+        if (surroundings.behavior() != ReplayCompatibility.CURRENT) {
+            totem.waitAsInLayout8();
+        }
         links.connect(totem);
         exitNotice =
                 network instanceof KnetNetwork knet && surroundings.behavior().hasExitNotices()

@@ -28,6 +28,8 @@ public enum ReplayCompatibility {
     LAYOUT_6,
     /** The behavior for recordings of layout 7: a young link keeps its longer timeout after a lost commit token. */
     LAYOUT_7,
+    /** The behavior for recordings of layout 8: the token waits in vain for the file system while several nodes write. */
+    LAYOUT_8,
     /** The behavior of every node that is not replaying an older recording. */
     CURRENT;
 
@@ -40,12 +42,12 @@ public enum ReplayCompatibility {
 
     /** Returns whether this release lets Totem query since when a peer has not been receiving packets. */
     boolean tellsDeafness() {
-        return this == LAYOUT_6 || this == LAYOUT_7 || this == CURRENT;
+        return this == LAYOUT_6 || this == LAYOUT_7 || this == LAYOUT_8 || this == CURRENT;
     }
 
     /** Returns whether this release ends the longer timeout of young links when a commit token is lost. */
     boolean expiresYoungLinks() {
-        return this == CURRENT;
+        return this == LAYOUT_8 || this == CURRENT;
     }
 
     /** Returns the configured parameters with this release's defaults. {@code cmap} shows which keys are set. */
@@ -63,7 +65,7 @@ public enum ReplayCompatibility {
             case LAYOUT_4 -> configured.ofLayout(4);
             case LAYOUT_5 -> configured.ofLayout(5);
             case LAYOUT_6 -> configured.ofLayout(6);
-            case LAYOUT_7, CURRENT -> configured;
+            case LAYOUT_7, LAYOUT_8, CURRENT -> configured;
         };
     }
 }

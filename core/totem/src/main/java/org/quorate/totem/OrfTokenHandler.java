@@ -190,6 +190,10 @@ final class OrfTokenHandler {
         deliversAhead = true;
     }
 
+    void waitAsInLayout8() {
+        delay.waitAsInLayout8();
+    }
+
     private boolean mayLinger() {
         return isQuiet() && Integer.compareUnsigned(growth.used(), places) < 0;
     }

@@ -21,6 +21,12 @@ final class PmxcfsTokenDelay {
     /** The delays at all members together may take this many ns per ms of the token timeout, that is, a tenth of it. */
     private static final long NANOS_PER_TIMEOUT_MS = 100_000;
 
+    /**
+     * For this many visits after another node's change, a commit here also needs this node's own acknowledgement to be delivered. The
+     * next change then cannot come while the token waits.
+     */
+    private static final int SHARED_VISITS = 3;
+
     private final Timers timers;
     private final Timer timer;
     private final Consumer<OrfToken> visit;
@@ -43,6 +49,15 @@ final class PmxcfsTokenDelay {
     private int othersDelivered;
     private int queuedChanges;
     private int queuedOthers;
+
+    /** The file system has one acknowledgement in flight at most, so no other can come before the token has taken this one. */
+    private boolean isAckQueued;
+
+    /** The number of visits for which another node still counts as writing. */
+    private int sharedVisits;
+
+    /** This is set only for the replay of an old recording. */
+    private boolean waitsInVain;
 
     /** The number of changes that this node's callers had in flight when the token arrived. */
     private int writers;
@@ -68,6 +83,10 @@ final class PmxcfsTokenDelay {
         return members * LIMIT_NANOS <= tokenMs * NANOS_PER_TIMEOUT_MS;
     }
 
+    void waitAsInLayout8() {
+        waitsInVain = true;
+    }
+
     /** Records that a message has been queued. */
     void onMessage() {
         queuedOthers++;
@@ -87,6 +106,7 @@ final class PmxcfsTokenDelay {
                 queuedOthers--;
                 isAckDue = false;
                 isAcknowledging = true;
+                isAckQueued = !waitsInVain;
             }
             case OWN_CHANGE_DELIVERED -> {
                 isAckDue = true;
@@ -127,9 +147,9 @@ final class PmxcfsTokenDelay {
         if (queuedOthers > 0 || !isAcknowledging) {
             return 0;
         }
-        boolean isChangeDue =
-                ownDelivered > 0 && othersDelivered == 0 && queuedChanges < Math.max(writers, writersBefore);
-        return isAckDue || isChangeDue ? arrivalNanos + LIMIT_NANOS - timers.nowNanos() : 0;
+        boolean isOnlyWriter = ownDelivered > 0 && othersDelivered == 0 && sharedVisits == 0;
+        boolean isChangeDue = isOnlyWriter && queuedChanges < Math.max(writers, writersBefore);
+        return (isAckDue && !isAckQueued) || isChangeDue ? arrivalNanos + LIMIT_NANOS - timers.nowNanos() : 0;
     }
 
     private void visitOrWait() {
@@ -138,13 +158,15 @@ final class PmxcfsTokenDelay {
             timer.start(left);
             return;
         }
-        isAcknowledging &= !isAckDue || queuedOthers > 0;
+        isAcknowledging &= !isAckDue || isAckQueued || queuedOthers > 0;
         isWaiting = false;
         resetCounts();
         visit.accept(token);
     }
 
     private void resetCounts() {
+        sharedVisits = othersDelivered > 0 && !waitsInVain ? SHARED_VISITS : Math.max(0, sharedVisits - 1);
+        isAckQueued = false;
         ownDelivered = 0;
         othersDelivered = 0;
         queuedChanges = 0;

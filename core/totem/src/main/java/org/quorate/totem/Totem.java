@@ -366,6 +366,13 @@ public final class Totem implements OrderedSender {
         visit.deliverAheadAsInLayout3();
     }
 
+    /**
+     * Lets the token wait also for messages that the file system cannot send yet. This exists only for replaying recordings up to layout 8.
+     */
+    public void waitAsInLayout8() {
+        visit.waitAsInLayout8();
+    }
+
     @Override
     public boolean hasRoomFor(int bytes) {
         return !ring.left && messagePacker.hasRoomFor(bytes);

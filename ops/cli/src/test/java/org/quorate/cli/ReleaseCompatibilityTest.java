@@ -173,6 +173,14 @@ final class ReleaseCompatibilityTest {
         assertThat(console.out()).contains("identical outputs: all");
     }
 
+    /** Layout 8, written by a simulated node of commit 318791b3 while it and another node wrote to the file system. */
+    @Test
+    void aRecordingOfTwoWritersRunsAgain() {
+        Path file = FIRST_RELEASE.resolveSibling("318791b3/two-writers.rec");
+        assertThat(Main.execute("replay", file.toString())).isZero();
+        assertThat(console.out()).contains("identical outputs: all");
+    }
+
     /** Layout 7, written by a simulated node of commit cc0ed44c that could not send, and lost two commit tokens in a row. */
     @Test
     void aRecordingOfASecondCommitTokenRunsAgain() {

@@ -504,8 +504,8 @@ final class ReplayTest {
                         Recording.read("totem {\n version: 2\n}\n more and more".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
                 .hasMessage("this is not a Quorate recording");
-        assertThatThrownBy(() -> Recording.read("quorate recording 9\n...".getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() -> Recording.read("quorate recording A\n...".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
-                .hasMessageContaining("layout 9, and this program reads layouts 1 to 8");
+                .hasMessageContaining("layout A, and this program reads layouts 1 to 9");
     }
 }
