@@ -106,6 +106,11 @@ public final class LibqbEndpoint implements NodeEndpoint {
         }
 
         @Override
+        public int leastBufferBytes() {
+            return Math.min(bufferBytes(), IpcSettings.CONTROL_MESSAGE_BYTES);
+        }
+
+        @Override
         public int send(byte[] message, int length) {
             return client.send(message, length, IpcClient.MULTICAST);
         }

@@ -9,6 +9,14 @@ public interface ServiceConnection extends AutoCloseable {
     int bufferBytes();
 
     /**
+     * Returns the size that the buffers for responses and events must have at least, in bytes. It suffices for every
+     * response.
+     */
+    default int leastBufferBytes() {
+        return bufferBytes();
+    }
+
+    /**
      * Sends a multicast, which has no response.
      *
      * @param message the message, which the caller must not modify afterwards
@@ -27,7 +35,8 @@ public interface ServiceConnection extends AutoCloseable {
     /**
      * Waits for an event.
      *
-     * @return the length of the event, {@code -EAGAIN} after a spurious wakeup, or {@code -ENOTCONN} if the node has
+     * @return the length of the event, {@code -EAGAIN} after a spurious wakeup, {@code -ENOBUFS} if the event
+     *     waits for a buffer of {@link #bufferBytes}, or {@code -ENOTCONN} if the node has
      *     disconnected or the connection was abandoned
      */
     int nextEvent(byte[] buffer);

@@ -11,6 +11,7 @@ import org.quorate.client.connection.LibqbSockets;
 import org.quorate.client.request.IpcMessageDecoder;
 import org.quorate.client.request.IpcServiceCaller;
 import org.quorate.ipc.libqb.IpcClient;
+import org.quorate.ipc.libqb.IpcSettings;
 import org.quorate.ipc.message.IpcMessage;
 import org.quorate.ipc.message.IpcMessageHeader;
 import org.quorate.posix.Errno;
@@ -26,7 +27,7 @@ final class OneShotSession<E extends Exception> implements IpcServiceCaller<E>, 
      * The buffer size, which fits the longest message: a cmap event with two values. The 1 MiB that corosync's
      * libraries use takes the daemon milliseconds to set up.
      */
-    private static final int BUFFER_BYTES = 64 * 1024;
+    private static final int BUFFER_BYTES = IpcSettings.CONTROL_MESSAGE_BYTES;
 
     private static final long PAUSE_NANOS = 20_000_000;
 

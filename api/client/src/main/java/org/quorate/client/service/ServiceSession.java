@@ -85,8 +85,8 @@ final class ServiceSession implements IpcServiceCaller<ClusterException>, AutoCl
         ServiceConnection made = onPlatformThread(() -> endpoint.connect(service));
         calls.lock();
         try {
-            if (response.length < made.bufferBytes()) {
-                response = new byte[made.bufferBytes()];
+            if (response.length < made.leastBufferBytes()) {
+                response = new byte[made.leastBufferBytes()];
             }
             connection = made;
         } finally {
@@ -114,17 +114,13 @@ final class ServiceSession implements IpcServiceCaller<ClusterException>, AutoCl
     // ---- Events
 
     private void read() {
-        byte[] buffer = new byte[0];
         // The loop does not test "closed", because a connection that was made during close() must still be released.
         while (true) {
             ServiceConnection current = connection;
             if (current == null) {
                 return;
             }
-            if (buffer.length < current.bufferBytes()) {
-                buffer = new byte[current.bufferBytes()];
-            }
-            ClusterException end = readFrom(current, buffer);
+            ClusterException end = readFrom(current);
             cause = end;
             drop(current);
             if (closed && failure == null) {
@@ -138,10 +134,15 @@ final class ServiceSession implements IpcServiceCaller<ClusterException>, AutoCl
     }
 
     /** Reads events until the connection is lost, and returns the reason. */
-    private ClusterException readFrom(ServiceConnection current, byte[] buffer) {
+    private ClusterException readFrom(ServiceConnection current) {
+        byte[] buffer = new byte[current.leastBufferBytes()];
         while (!closed) {
             int length = current.nextEvent(buffer);
             if (length == -Errno.EAGAIN) {
+                continue;
+            }
+            if (length == -Errno.ENOBUFS && buffer.length < current.bufferBytes()) {
+                buffer = new byte[current.bufferBytes()];
                 continue;
             }
             if (length < 0) {

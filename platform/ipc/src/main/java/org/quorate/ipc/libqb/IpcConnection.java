@@ -323,6 +323,9 @@ public final class IpcConnection implements ClientConnection {
         int taken = 0;
         while (taken < limit && doom == null && takesNext()) {
             int length = channel.receive(server.requestBuffer());
+            if (length == -Errno.ENOBUFS && server.growRequestBuffer(bufferBytes)) {
+                length = channel.receive(server.requestBuffer());
+            }
             if (length == -Errno.EAGAIN) {
                 break;
             }

@@ -235,9 +235,11 @@ public final class IpcServer implements AutoCloseable {
             FileSyscalls.changeMode(directory, DIRECTORY_MODE);
             FileSyscalls.changeOwner(directory, client.uid(), client.gid());
             socket.passCredentials(false);
-            if (requestBuffer.length < bufferBytes) {
-                requestBuffer = new byte[bufferBytes];
-            }
+            // A socket would truncate a longer request, whereas a ring keeps it until the buffer has grown.
+            boolean _ = growRequestBuffer(
+                    settings.transport() == IpcTransportKind.SHM
+                            ? Math.min(bufferBytes, IpcSettings.CONTROL_MESSAGE_BYTES)
+                            : bufferBytes);
             byte[] answer = channel.describe(bufferBytes).encode();
             int written = socket.write(answer, 0, answer.length);
             if (written != answer.length) {
@@ -434,6 +436,15 @@ public final class IpcServer implements AutoCloseable {
 
     EventMemoryBudget eventMemory() {
         return eventMemory;
+    }
+
+    /** Makes the buffer at least this long, and returns whether it was shorter. */
+    boolean growRequestBuffer(int bytes) {
+        boolean grows = requestBuffer.length < bytes;
+        if (grows) {
+            requestBuffer = new byte[bytes];
+        }
+        return grows;
     }
 
     byte[] requestBuffer() {

@@ -24,6 +24,12 @@ public record IpcSettings(
     /** The buffer size that all corosync libraries request. */
     public static final int CLIENT_BUFFER_BYTES = 1024 * 1024;
 
+    /**
+     * A size that holds every message of corosync's services except those that carry a group's data. The largest is a cmap
+     * notification with two values of 16 KiB.
+     */
+    public static final int CONTROL_MESSAGE_BYTES = 64 * 1024;
+
     /** Returns settings with an abstract socket and the default limits. */
     public static IpcSettings of(String service, IpcTransportKind transport) {
         return new IpcSettings(
