@@ -95,6 +95,7 @@ final class FuseWriteOperations {
             }
             FuseNode node = nodes.lookUp(parent, name, isDirectory, false);
             if (request.opcode() == FuseRequest.CREATE) {
+                node.copy.created();
                 fuseReplies.created(request, node.id, attributes, fuseReadOperations.newHandle(node, request.intAt(0)));
             } else {
                 fuseReplies.entry(request, node.id, attributes);
@@ -122,6 +123,7 @@ final class FuseWriteOperations {
             }
             return;
         }
+        node.copy.setLocally();
         int what = request.intAt(0);
         Result result = (what & MODE) != 0 ? files.changeMode(node.path(), request.intAt(68)) : Result.OK;
         if (result.isOk() && (what & (USER | GROUP)) != 0) {
