@@ -139,7 +139,7 @@ final class RunningNode implements AutoCloseable {
                         operations,
                         clients,
                         pace,
-                        new IdleHeapShrinker(),
+                        new HeapShrinkerHook(),
                         new TokenRotationSampler(node::stats, log::remember)));
         linkEvents.connect(loop);
         DaemonInfo info = new DaemonInfo(

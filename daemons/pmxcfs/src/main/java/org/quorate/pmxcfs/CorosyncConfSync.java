@@ -29,6 +29,8 @@ final class CorosyncConfSync implements TreeReplication.CorosyncConfListener, Au
     static final TreePath COROSYNC_CONF = TreePath.of("corosync.conf");
 
     private static final long LOOK_EVERY_MILLIS = 250;
+    /** While nothing is to be decided, only a change in the tree or the end of the process gives work, and both wake the thread. */
+    private static final long LOOK_AT_REST_MILLIS = 10_000;
     /** The time to wait for a reload. It exceeds the wait for the other nodes plus the reload that follows. */
     private static final Duration RELOAD_PATIENCE = Duration.ofSeconds(15);
 
@@ -146,8 +148,9 @@ final class CorosyncConfSync implements TreeReplication.CorosyncConfListener, Au
             long followed = followAll(guard);
             first.countDown();
             while (!stopping) {
-                Change change = changes.poll(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
-                if (change != null) {
+                Change change =
+                        changes.poll(guard.isAtRest() ? LOOK_AT_REST_MILLIS : LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+                if (change != null && !stopping) {
                     guard.follow(change.content(), change.reload(), now());
                     followed = change.number();
                 }
@@ -175,6 +178,7 @@ final class CorosyncConfSync implements TreeReplication.CorosyncConfListener, Au
     @Override
     public void close() {
         stopping = true;
+        changes.add(new Change(0, new byte[0], false));
         Thread started = thread;
         if (started != null) {
             try {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
@@ -27,6 +28,7 @@ import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.host.HeapShrinker;
 import org.quorate.host.ServiceProblem;
 import org.quorate.host.StandardPaths;
 import org.quorate.pmxcfs.cluster.ClusterIdentityFile;
@@ -252,14 +254,22 @@ final class PmxcfsServices implements AutoCloseable {
         AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
         CommitLogFile commitFile = new CommitLogFile(file);
         CommitLog commits = openCommitLog(commitFile, tree, isNew, options.local());
+        HeapShrinker heap = HeapShrinker.eager();
+        // Loading has left the rows and several maps of them.
+        heap.collect();
+        LongConsumer upkeep = elapsed -> {
+            database.tick(elapsed);
+            heap.tick(tree.memory());
+        };
         if (!isOfCluster(tree, options.local(), log)) {
             Writing treeWriter = new StoreTickingTreeWriter(
-                    new LocalModeTreeWriter(tree, WallClock.SYSTEM), database::tick, WallClock.SYSTEM);
+                    new LocalModeTreeWriter(tree, WallClock.SYSTEM), upkeep, WallClock.SYSTEM);
             return new PmxcfsServices(
                     log,
                     database,
                     commitFile,
                     new FileSystemThread(tree, status, treeWriter, WallClock.SYSTEM, database::sync, failure::set)
+                            .afterEachTask(heap::limitGrowth)
                             .start(),
                     null,
                     null,
@@ -281,7 +291,7 @@ final class PmxcfsServices implements AutoCloseable {
         FileSystemThread thread = new FileSystemThread(
                 tree,
                 status,
-                new StoreTickingTreeWriter(writing, database::tick, WallClock.SYSTEM),
+                new StoreTickingTreeWriter(writing, upkeep, WallClock.SYSTEM),
                 WallClock.SYSTEM,
                 database::sync,
                 failure::set);
@@ -300,7 +310,7 @@ final class PmxcfsServices implements AutoCloseable {
                 new ClusterIdentityFile(options.stateDirectory().resolve("cluster"), isNew, sync::content, log),
                 log);
         sync.corosyncConfChanged(true);
-        thread.start();
+        thread.afterEachTask(heap::limitGrowth).start();
         sync.start(new CorosyncConfGuard(
                 options.corosyncConf(), node.name(), connection, new CorosyncConfSync.StatusKeys(thread), log));
         connection.start();

@@ -64,7 +64,7 @@ final class SshKeysCopier implements AutoCloseable {
     static SshKeysCopier start(Path stateDirectory, FileService service, LogSink log) {
         SshKeysCopier copier = new SshKeysCopier(
                 Places.ofMachine(stateDirectory),
-                () -> service.ask(view -> Optional.ofNullable(view.tree().find(SHARED)))
+                () -> service.askInline(view -> Optional.ofNullable(view.tree().find(SHARED)))
                         .filter(entry -> !entry.isDirectory())
                         .map(entry -> SurrogateEscape.decode(entry.read(0, entry.size()))),
                 log);

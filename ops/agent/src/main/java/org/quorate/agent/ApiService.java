@@ -12,6 +12,7 @@ import org.quorate.diagnosis.gather.NodePaths;
 import org.quorate.diagnosis.gather.RealClusterFactsCollector;
 import org.quorate.host.ApiSettings;
 import org.quorate.host.HaAutostart;
+import org.quorate.host.HeapShrinker;
 import org.quorate.host.ServiceProblem;
 import org.quorate.host.ServiceProblemFile;
 import org.quorate.host.StandardPaths;
@@ -54,6 +55,7 @@ public final class ApiService {
 
     private static void serve(OperatorConsole log, ServiceProblemFile problems)
             throws IOException, GeneralSecurityException {
+        HeapShrinker heap = HeapShrinker.eager();
         ReloadedSettings settings = new ReloadedSettings(ApiSettings.FILE, log, problems);
         HttpsListeners listeners = listeners(settings, log, problems);
         NodeReconciler nodeReconciler = new NodeReconciler(LinuxManagedHost.INSTANCE, log);
@@ -69,6 +71,7 @@ public final class ApiService {
         Thread haStart = Thread.ofPlatform().daemon().name("ha-autostart").start(() -> startHaWhenNeeded(log));
         while (chores.isAlive() && haStart.isAlive()) {
             listeners.update(settings.get());
+            heap.tick(0);
             LinuxManagedHost.INSTANCE.time().pause(PAUSE);
         }
         problems.publishBeforeExit(

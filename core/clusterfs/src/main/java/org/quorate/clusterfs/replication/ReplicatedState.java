@@ -3,6 +3,7 @@ package org.quorate.clusterfs.replication;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.PmxcfsMessage;
@@ -21,8 +22,12 @@ public interface ReplicatedState {
         /** Returns the lowest node ID of all members. */
         int lowestNodeId();
 
-        /** Sends an update in the current exchange. Returns false if sending failed. */
-        boolean sendUpdate(byte[] body);
+        /**
+         * Sends an update in the current exchange. Returns false if sending failed.
+         *
+         * @param body as for {@link CpgGroupConnection#multicastLazily}
+         */
+        boolean sendUpdate(Supplier<byte[]> body);
 
         /** Announces in the current exchange that all updates have been sent. Returns false if sending failed. */
         boolean sendUpdateComplete();

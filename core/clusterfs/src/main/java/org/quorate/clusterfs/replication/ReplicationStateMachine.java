@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
@@ -588,8 +589,13 @@ final class ReplicationStateMachine {
         }
 
         @Override
-        public boolean sendUpdate(byte[] body) {
-            return sendExchange(PmxcfsMessage.UPDATE, body);
+        public boolean sendUpdate(Supplier<byte[]> body) {
+            // An update that is encoded after a membership change must still name the exchange that it belongs to.
+            SyncEpoch exchange = epoch;
+            int time = clockReading.clock();
+            return connection.multicastLazily(() -> new PmxcfsMessage.Exchange(
+                            PmxcfsMessage.UPDATE, group.protocolVersion(), time, exchange, body.get())
+                    .encode());
         }
 
         @Override

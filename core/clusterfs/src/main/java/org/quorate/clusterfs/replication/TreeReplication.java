@@ -183,7 +183,7 @@ public final class TreeReplication implements ReplicatedState {
             Entry entry = tree.byInode(inode);
             if (entry == null) {
                 log(Level.CRIT, "can get inode data for inode %016X".formatted(inode));
-            } else if (group.sendUpdate(EntryUpdateCodec.encode(entry))) {
+            } else if (group.sendUpdate(() -> EntryUpdateCodec.encode(entry))) {
                 sent++;
             } else {
                 log(Level.CRIT, "sending update inode failed %016X".formatted(inode));
@@ -205,9 +205,12 @@ public final class TreeReplication implements ReplicatedState {
                 yield false;
             }
             case Decoded.Value<Entry>(Entry entry) -> {
-                updateMemory += entry.memory();
-                if (tree.hasMemoryFor(updateMemory)) {
-                    updates.add(entry);
+                // The leader sends what any member lacks, so this one may have the entry already.
+                Entry own = tree.byInode(entry.inode());
+                boolean isKnown = own != null && own.equals(entry);
+                updateMemory += isKnown ? Entry.OVERHEAD : entry.memory();
+                if (tree.reserveMemory(updateMemory)) {
+                    updates.add(own != null && isKnown ? own : entry);
                 } else {
                     // The group is left only when the exchange is over, because a member that rejoins would be sent all
                     // updates again.
@@ -269,6 +272,7 @@ public final class TreeReplication implements ReplicatedState {
     public void dropExchange() {
         updates.clear();
         updateMemory = 0;
+        tree.releaseMemory();
         ownIndex = null;
         leaderIndex = null;
     }

@@ -17,6 +17,9 @@ public final class JsonText {
      * @param text as decoded by {@link SurrogateEscape}; a byte that is not UTF-8 becomes U+FFFD
      */
     public static String escaped(String text) {
+        if (isPlain(text)) {
+            return text;
+        }
         StringBuilder out = new StringBuilder(text.length());
         text.codePoints().forEach(each -> {
             if (each == '"' || each == '\\') {
@@ -30,7 +33,18 @@ public final class JsonText {
         return out.toString();
     }
 
-    /** Does the same for a message of the cluster log, in which the sender has escaped everything but the backslashes. */
+    /** Returns whether the text is printable ASCII that JSON takes as it is. */
+    public static boolean isPlain(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char each = text.charAt(i);
+            if (each < ' ' || each > '~' || each == '"' || each == '\\') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Does the same as {@link #escaped} for a message of the cluster log, in which the sender has escaped everything but the backslashes. */
     static String ofLogMessage(String message) {
         return LOG_TOKEN
                 .matcher(message)

@@ -36,6 +36,9 @@ public final class NodeStatus {
     private static final int LARGEST_RRD = 4095;
     private static final int LARGEST_ADDRESS = 255;
 
+    /** The length of a typical line of {@code .vmlist}, in bytes. */
+    private static final int GUEST_LINE_BYTES = 72;
+
     private static final byte[] EVERYBODY = {};
 
     private record Value(byte[] value, int version) {}
@@ -55,6 +58,7 @@ public final class NodeStatus {
     private SampleListener sampleListener = SampleListener.NONE;
     private @Nullable ClusterInformation cluster;
     private int clusterVersion;
+    private long keyChanges;
 
     /**
      * Creates the status of a process that has just started.
@@ -242,6 +246,7 @@ public final class NodeStatus {
             }
             return text != null;
         }
+        keyChanges++;
         Map<String, Value> table = tableOfNode.get();
         if (value.length == 0) {
             table.remove(key);
@@ -272,6 +277,11 @@ public final class NodeStatus {
     }
 
     // ---- the generated files
+
+    /** Returns a counter that changes whenever this object's part of {@link #versionText} does. */
+    public long modifications() {
+        return keyChanges + clusterVersion;
+    }
 
     /** Returns the content of {@code .version}. */
     public String versionText(Tree tree) {
@@ -307,10 +317,8 @@ public final class NodeStatus {
 
     private static String keyTable(String name, Map<String, Value> table) {
         String lines = table.entrySet().stream()
-                .map(entry -> "\"%s\": %d"
-                        .formatted(
-                                JsonText.escaped(entry.getKey()),
-                                entry.getValue().version()))
+                .map(entry -> '"' + JsonText.escaped(entry.getKey()) + "\": "
+                        + entry.getValue().version())
                 .collect(Collectors.joining(",\n"));
         return "\"" + JsonText.escaped(name) + "\": {\n" + lines + "}\n";
     }
@@ -358,22 +366,25 @@ public final class NodeStatus {
 
     /** Returns the content of {@code .vmlist}. */
     public static String guestsText(GuestList guests) {
-        String head = "{\n\"version\": " + Integer.toUnsignedString(guests.version());
-        if (guests.guests().isEmpty()) {
-            return head + "\n\n}\n";
+        List<Guest> all = guests.guests();
+        StringBuilder text = new StringBuilder(GUEST_LINE_BYTES * (all.size() + 1))
+                .append("{\n\"version\": ")
+                .append(Integer.toUnsignedString(guests.version()));
+        String separator = ",\n\"ids\": {\n\"";
+        for (Guest guest : all) {
+            // A directory holds guests only if its name consists of letters, digits and hyphens, so nothing needs
+            // escaping.
+            text.append(separator)
+                    .append(guest.vmid())
+                    .append("\": { \"node\": \"")
+                    .append(guest.node())
+                    .append("\", \"type\": \"")
+                    .append(guest.type().word())
+                    .append("\", \"version\": ")
+                    .append(guest.version());
+            separator = " },\n\"";
         }
-        return head + ",\n\"ids\": {\n"
-                + guests.guests().stream().map(NodeStatus::guestLine).collect(Collectors.joining(",\n"))
-                + "}\n\n}\n";
-    }
-
-    private static String guestLine(Guest guest) {
-        return "\"%d\": { \"node\": \"%s\", \"type\": \"%s\", \"version\": %d }"
-                .formatted(
-                        guest.vmid(),
-                        JsonText.escaped(guest.node()),
-                        guest.type().word(),
-                        guest.version());
+        return text.append(all.isEmpty() ? "\n\n}\n" : " }}\n\n}\n").toString();
     }
 
     /** Returns the content of {@code .clusterlog}. */

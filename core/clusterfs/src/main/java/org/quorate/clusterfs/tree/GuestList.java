@@ -36,6 +36,18 @@ public final class GuestList {
         return guests.get(vmid);
     }
 
+    /** Returns the entry at the path of a guest's configuration, or null. Parsing that path would take several times as long. */
+    static @Nullable Entry fileOf(Guest guest, InodeTable table) {
+        Entry entry = table.root();
+        for (String name : new String[] {NODES.raw(), guest.node(), guest.type().directory(), guest.vmid() + ".conf"}) {
+            entry = table.child(entry, FileName.ofRaw(name));
+            if (entry == null) {
+                return null;
+            }
+        }
+        return entry;
+    }
+
     /** Returns whether the path's VMID is in use on another node or for another type of guest. */
     boolean isTakenFor(GuestConfigPath path) {
         Guest guest = guests.get(path.vmid());

@@ -18,6 +18,8 @@ import org.quorate.clusterfs.log.LogSink;
 public final class Tree {
     private final TreeState state;
     private final TreeOperationExecutor operations;
+    private long modifications;
+    private long reservedMemory;
 
     private Tree(TreeState state) {
         this.state = state;
@@ -80,6 +82,7 @@ public final class Tree {
             result = apply(new Operation.Write(path, 0, content.clone(), false), stamp);
         }
         state.counters.reset();
+        modifications++;
         return result;
     }
 
@@ -88,6 +91,7 @@ public final class Tree {
         if (state.hasFailed()) {
             return Result.refused(Errno.EIO);
         }
+        modifications++;
         return operations.apply(operation, stamp);
     }
 
@@ -103,6 +107,7 @@ public final class Tree {
                 case WriteAdmission.Send send -> apply(send.awaited(), stamp);
             };
         }
+        modifications++;
         return operations.mayUnlock(operation.path(), lock.lockChecksum(), stamp.localSeconds())
                 ? operations.delete(operation.path(), stamp)
                 : Result.refused(Errno.EACCES);
@@ -129,6 +134,7 @@ public final class Tree {
      *     {@link #tryStoreAgain}
      */
     public boolean commitUpdates(TreeIndex own, TreeIndex leader, List<Entry> updates, long localSeconds) {
+        modifications++;
         return !state.hasFailed()
                 && state.replace(
                         new LeaderTreeUpdate(state.table(), own.missingIn(leader), updates), leader, localSeconds);
@@ -143,13 +149,33 @@ public final class Tree {
     }
 
     /**
-     * Returns whether a leader's entries fit into memory in addition to the tree until they replace it. If not, the
-     * tree accepts no more operations.
+     * Reserves memory for a leader's entries, which are held in addition to the tree until they replace it. Returns
+     * whether they fit. If not, the tree accepts no more operations.
      *
      * @param bytes the total {@link Entry#memory} of the entries
      */
-    public boolean hasMemoryFor(long bytes) {
-        return !state.hasFailedForGood() && state.hasMemoryFor(bytes);
+    public boolean reserveMemory(long bytes) {
+        boolean fits = !state.hasFailedForGood() && state.hasMemoryFor(bytes);
+        reservedMemory = fits ? bytes : 0;
+        return fits;
+    }
+
+    /** Ends the reservation, because the leader's entries have been applied or discarded. */
+    public void releaseMemory() {
+        reservedMemory = 0;
+    }
+
+    /** Returns the approximate memory of all entries and of the reservation, in bytes. */
+    public long memory() {
+        return state.table().memory() + reservedMemory;
+    }
+
+    /**
+     * Returns a counter that grows whenever the entries, the guests or the observed files may have changed. Unlike the
+     * root's version, it also covers a refused rename that has had an effect. It is local to this process.
+     */
+    public long modifications() {
+        return modifications;
     }
 
     /** Sets the watcher that is notified before each change becomes visible. It replaces the previous watcher. */
@@ -200,6 +226,12 @@ public final class Tree {
 
     public GuestList guests() {
         return state.guests;
+    }
+
+    /** Returns a copy of a guest's configuration file, or an empty array if there is none. */
+    public byte[] configurationOf(Guest guest) {
+        Entry file = GuestList.fileOf(guest, state.table());
+        return file == null ? new byte[0] : file.content();
     }
 
     public ObservedFiles observedFiles() {

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.jspecify.annotations.Nullable;
@@ -153,6 +154,7 @@ class GroupReplicatorTest {
         final CpgProcessId second = new CpgProcessId(2, 1002);
         final List<String> lines = new ArrayList<>();
         final List<byte[]> sent = new ArrayList<>();
+        final List<Supplier<byte[]>> sentLazily = new ArrayList<>();
         final Tree tree = Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, 1000, 0));
         final TreeReplication files;
         final GroupReplicator groupReplicator;
@@ -173,6 +175,12 @@ class GroupReplicatorTest {
                 @Override
                 public boolean multicast(byte[] message) {
                     return sent.add(message);
+                }
+
+                @Override
+                public boolean multicastLazily(Supplier<byte[]> message) {
+                    sentLazily.add(message);
+                    return multicast(message.get());
                 }
             };
             files = new TreeReplication(tree, () -> true, reload -> {}, log);
@@ -199,6 +207,19 @@ class GroupReplicatorTest {
             assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
             return lines.getLast();
         }
+    }
+
+    @Test
+    void anUpdateThatIsEncodedLateIsTheOneOfItsExchange() throws Exception {
+        ScriptedMember leader = meets(grown(1000), "a", "b");
+        byte[][] atOnce = leader.sentLazily.stream().map(Supplier::get).toArray(byte[][]::new);
+        assertThat(atOnce.length).isEqualTo(3);
+
+        Operation write = new Operation.Write(TreePath.of("a"), 0, new byte[10], false);
+        assertThat(leader.tree.apply(write, new Stamp(2, 4000, 0)).isOk()).isTrue();
+        leader.groupReplicator.configurationChanged(List.of(leader.second), false, new ClockReading(4000, 1));
+
+        assertThat(leader.sentLazily).map(Supplier::get).containsExactly(atOnce);
     }
 
     private static Tree grown(int clock, String... names) throws Exception {

@@ -66,7 +66,7 @@ final class ScriptedTree implements ReplicatedState {
                 if (entry == null) {
                     throw new AssertionError("not recorded as sent: " + inode);
                 }
-                group.sendUpdate(EntryUpdateCodec.encode(entry));
+                group.sendUpdate(() -> EntryUpdateCodec.encode(entry));
             }
             log(Level.NOTICE, "sent all (" + exchange.lacking().size() + ") updates");
             group.sendUpdateComplete();

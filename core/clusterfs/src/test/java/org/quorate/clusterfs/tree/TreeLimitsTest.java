@@ -166,6 +166,6 @@ class TreeLimitsTest {
                 .asString()
                 .startsWith("the cluster's files need 129 MiB of memory, but this process may use only 128 MiB");
         assertThat(Objects.requireNonNull(tree.find(path("f1"))).size()).isEqualTo(MIB);
-        assertThat(tree.hasMemoryFor(0)).isFalse();
+        assertThat(tree.reserveMemory(0)).isFalse();
     }
 }

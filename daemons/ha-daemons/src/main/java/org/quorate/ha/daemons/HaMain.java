@@ -43,6 +43,7 @@ import org.quorate.ha.store.PveLocks;
 import org.quorate.ha.store.PveStore;
 import org.quorate.host.BlockedUnits;
 import org.quorate.host.HaAutostart;
+import org.quorate.host.HeapShrinker;
 import org.quorate.host.HostName;
 import org.quorate.host.WatchdogAvailability;
 import org.quorate.posix.PosixException;
@@ -73,6 +74,7 @@ public final class HaMain {
     private final JournalWriter journal = new JournalWriter(System.out, _ -> {});
     private final MountedFileSystem files = new MountedFileSystem(ETC_PVE);
     private final HaClock clock = new SystemHaClock();
+    private final HeapShrinker heap = HeapShrinker.eager();
 
     private final Machine machine = new LinuxMachine(line -> journal.log(Level.WARNING, line));
     private volatile boolean isMachineGoingDown;
@@ -115,6 +117,7 @@ public final class HaMain {
             daemon.requestExit(exitReason());
             releaseWaitingStarts();
         });
+        Thread.ofPlatform().daemon().name("heap").start(this::shrinkHeap);
         SystemdNotify.fromEnvironment().ready();
         HaDaemon.Outcome outcome = daemon.run(this::isNeeded);
         if (outcome == HaDaemon.Outcome.IDLE) {
@@ -159,6 +162,13 @@ public final class HaMain {
                 RandomSource.seeded(new SecureRandom().nextLong()),
                 new SocketGuardLink(GuardFrames.SOCKET, log::warn),
                 machine);
+    }
+
+    private void shrinkHeap() {
+        while (true) {
+            clock.sleep(HaTimes.IDLE_ROUND);
+            heap.tick(0);
+        }
     }
 
     /** Without quorum the files may be out of date, so the manager stays. */

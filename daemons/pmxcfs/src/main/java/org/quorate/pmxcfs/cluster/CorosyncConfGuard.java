@@ -248,7 +248,8 @@ public final class CorosyncConfGuard {
     }
 
     /**
-     * Checks corosync's state and advances the current trial. It must be called several times a second.
+     * Checks corosync's state and advances the current trial. It must be called several times a second, unless
+     * the guard is at rest.
      *
      * @param now milliseconds on a monotonic clock
      */
@@ -284,6 +285,12 @@ public final class CorosyncConfGuard {
                 own = null;
             }
         }
+    }
+
+    /** Returns whether {@link #observe} has nothing to do until the next call of {@link #follow}. */
+    public boolean isAtRest() {
+        CorosyncConfVerdict told = own;
+        return trial == null && blocked == null && (told == null || told.stance() != Stance.WILLING);
     }
 
     private void repeatMissedReload(LocalCorosyncState state, long now) {

@@ -424,6 +424,16 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
             membership.enqueue(message);
             return true;
         }
+
+        @Override
+        public boolean multicastLazily(Supplier<byte[]> message) {
+            CpgGroupSession membership = current.get(group);
+            if (membership == null) {
+                return false;
+            }
+            membership.enqueueLazily(message);
+            return true;
+        }
     }
 
     private void join(CpgGroupSession membership) {

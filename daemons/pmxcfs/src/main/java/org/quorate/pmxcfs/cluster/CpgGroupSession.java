@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
@@ -25,11 +26,12 @@ import org.quorate.clusterfs.replication.DeliveredMessage;
  * One membership in a CPG group, from the join until it ends. Messages that corosync does not accept at once are sent
  * in order by a separate thread, because the owner thread must not wait for a ring to form.
  *
- * <p>The send queue holds at most one message for each waiting caller, plus one copy of the tree for an exchange.
+ * <p>The send queue holds at most one message for each waiting caller, plus the updates of an exchange, which share their
+ * content with the tree until they are sent.
  */
 final class CpgGroupSession implements GroupListener {
     /** The marker that stops the sender thread. No real message is empty. */
-    private static final byte[] END = {};
+    private static final Supplier<byte[]> END = () -> new byte[0];
 
     /**
      * The limit on messages in flight that are sent directly. It is far below what would fill the socket to a stopped
@@ -56,7 +58,7 @@ final class CpgGroupSession implements GroupListener {
 
     private final PmxcfsGroup group;
     private final Events events;
-    private final BlockingQueue<byte[]> outgoing = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Supplier<byte[]>> outgoing = new LinkedBlockingQueue<>();
     private final Thread sender;
     private volatile org.quorate.client.@Nullable Group joined;
 
@@ -95,9 +97,19 @@ final class CpgGroupSession implements GroupListener {
     /** Sends a message, or queues it for the sender thread. */
     void enqueue(byte[] message) {
         if (underWay.incrementAndGet() > MOST_SENT_AT_ONCE || unsent.get() > 0 || !isTakenAtOnce(message)) {
-            unsent.incrementAndGet();
-            outgoing.add(message);
+            queue(() -> message);
         }
+    }
+
+    /** Queues a message that the sender thread encodes. */
+    void enqueueLazily(Supplier<byte[]> message) {
+        underWay.incrementAndGet();
+        queue(message);
+    }
+
+    private void queue(Supplier<byte[]> message) {
+        unsent.incrementAndGet();
+        outgoing.add(message);
     }
 
     private boolean isTakenAtOnce(byte[] message) {
@@ -113,8 +125,7 @@ final class CpgGroupSession implements GroupListener {
     private void send() {
         org.quorate.client.Group to = joined;
         try {
-            for (byte[] message = outgoing.take(); message.length > 0 && to != null; message = outgoing.take()) {
-                sendWhole(to, message);
+            while (to != null && sendNext(to)) {
                 unsent.decrementAndGet();
             }
         } catch (InterruptedException stop) {
@@ -122,6 +133,15 @@ final class CpgGroupSession implements GroupListener {
         } catch (ClusterException e) {
             events.lost(this, "cpg_send_message failed: " + e.getMessage());
         }
+    }
+
+    /** Waits for the next message and sends it. Returns false at the end of the queue. */
+    private boolean sendNext(org.quorate.client.Group to) throws InterruptedException {
+        byte[] message = outgoing.take().get();
+        if (message.length > 0) {
+            sendWhole(to, message);
+        }
+        return message.length > 0;
     }
 
     /**
@@ -144,8 +164,7 @@ final class CpgGroupSession implements GroupListener {
     /** Leaves the group. A membership change follows, unless the connection is lost. */
     void leave() {
         // This keeps any further message from being sent.
-        unsent.incrementAndGet();
-        outgoing.add(END);
+        queue(END);
         org.quorate.client.Group left = joined;
         if (left != null) {
             left.close();

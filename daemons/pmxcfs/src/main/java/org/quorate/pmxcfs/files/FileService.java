@@ -20,6 +20,9 @@ public interface FileService {
         /** Returns the status of the nodes. */
         NodeStatus status();
 
+        /** Returns the generated texts that are requested most often. */
+        GeneratedTextCache texts();
+
         /** Returns whether the tree may be changed. */
         boolean quorate();
 
@@ -39,6 +42,12 @@ public interface FileService {
      * @throws ServiceStoppedException if that thread has ended
      */
     <T> T ask(Function<View, T> question);
+
+    /**
+     * Works like {@link #ask}, but runs the query in the calling thread if the tree is free. That saves two thread
+     * switches, which take longer than most queries. The query must not use files.
+     */
+    <T> T askInline(Function<View, T> question);
 
     /**
      * Changes the tree on this node and all others, and returns when the change is applied or rejected.

@@ -2,15 +2,15 @@ package org.quorate.pmxcfs.files;
 
 import java.util.Map;
 import java.util.function.Function;
-import org.quorate.clusterfs.status.NodeStatus;
+import org.quorate.base.wire.SurrogateEscape;
 
 /**
  * A top-level file whose content is generated on access (spec 60 §6.5).
  *
  * @param permissions the mode bits
- * @param text generates the content
+ * @param text generates the content, which must not be modified
  */
-record GeneratedFile(int permissions, Function<FileService.View, String> text) {
+record GeneratedFile(int permissions, Function<FileService.View, byte[]> text) {
     static final String DEBUG = ".debug";
 
     private static final int READABLE = 0440;
@@ -19,20 +19,20 @@ record GeneratedFile(int permissions, Function<FileService.View, String> text) {
     static Map<String, GeneratedFile> all(DebugSwitch debug) {
         return Map.of(
                 ".version",
-                readable(view -> view.status().versionText(view.tree())),
+                new GeneratedFile(READABLE, view -> view.texts().versions()),
                 ".members",
                 readable(view -> view.status().membersText(view.quorate())),
                 ".vmlist",
-                readable(view -> NodeStatus.guestsText(view.tree().guests())),
+                new GeneratedFile(READABLE, view -> view.texts().guests()),
                 ".clusterlog",
                 readable(view -> view.status().clusterLogText()),
                 ".rrd",
                 readable(view -> view.status().rrdText(view.elapsed())),
                 DEBUG,
-                new GeneratedFile(WRITABLE, view -> debug.isOn() ? "1\n" : "0\n"));
+                new GeneratedFile(WRITABLE, view -> SurrogateEscape.encode(debug.isOn() ? "1\n" : "0\n")));
     }
 
     private static GeneratedFile readable(Function<FileService.View, String> text) {
-        return new GeneratedFile(READABLE, text);
+        return new GeneratedFile(READABLE, text.andThen(SurrogateEscape::encode));
     }
 }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.clusterfs.node.Writing;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
@@ -101,7 +100,9 @@ public final class MountedFiles {
 
     /** Returns whether the path begins with a link or generated file, which hides an entry of the same name. */
     public boolean isFixed(TreePath path) {
-        String first = text(path).split("/", 2)[0];
+        String text = text(path);
+        int slash = text.indexOf('/');
+        String first = slash < 0 ? text : text.substring(0, slash);
         return links.containsKey(first) || generated.containsKey(first);
     }
 
@@ -146,7 +147,7 @@ public final class MountedFiles {
     }
 
     private byte[] refresh(String name, GeneratedFile file) {
-        byte[] text = service.ask(view -> SurrogateEscape.encode(file.text().apply(view)));
+        byte[] text = service.ask(file.text());
         texts.put(name, text);
         return text;
     }

@@ -3,10 +3,9 @@ package org.quorate.pmxcfs.ipc;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.clusterfs.status.JsonText;
 
@@ -16,22 +15,40 @@ import org.quorate.clusterfs.status.JsonText;
  */
 final class GuestPropertyFinder {
     private final List<String> names;
-    private final List<String> guests = new ArrayList<>();
+    private final byte[][] nameBytes;
+
+    /** For each name, the position at which it was first requested. A name that is requested twice is shown twice. */
+    private final int[] firstPositions;
+
+    private final StringBuilder text = new StringBuilder("{\n");
+    private boolean hasGuest;
 
     /** Creates a search for these property names, which are shown in the same order. */
     GuestPropertyFinder(List<String> names) {
-        this.names = List.copyOf(names);
+        this.names = names.stream().map(GuestPropertyFinder::escaped).toList();
+        this.nameBytes = names.stream().map(name -> name.getBytes(ISO_8859_1)).toArray(byte[][]::new);
+        this.firstPositions = names.stream().mapToInt(names::indexOf).toArray();
     }
 
     /** Adds the properties found in a guest's configuration, if there are any. */
     void add(long vmid, byte[] configuration) {
-        Map<String, String> found = find(new String(configuration, ISO_8859_1));
-        List<String> shown = names.stream()
-                .filter(found::containsKey)
-                .map(name -> "\"%s\": \"%s\"".formatted(escaped(name), found.getOrDefault(name, "")))
-                .toList();
-        if (!shown.isEmpty()) {
-            guests.add("\"%d\":{%s}".formatted(vmid, String.join(",", shown)));
+        @Nullable String[] values = find(configuration);
+        boolean hasProperty = false;
+        for (int i = 0; i < firstPositions.length; i++) {
+            String value = values[firstPositions[i]];
+            if (value != null) {
+                if (hasProperty) {
+                    text.append(",\"");
+                } else {
+                    text.append(hasGuest ? ",\n\"" : "\"").append(vmid).append("\":{\"");
+                }
+                text.append(names.get(i)).append("\": \"").append(value).append('"');
+                hasProperty = true;
+            }
+        }
+        if (hasProperty) {
+            text.append('}');
+            hasGuest = true;
         }
     }
 
@@ -39,23 +56,43 @@ final class GuestPropertyFinder {
      * Searches the main section of a file; snapshot sections are ignored. If a name is repeated, the last value wins,
      * but reading stops once there are as many repetitions as requested names. pmxcfs does the same, and clients may
      * depend on it.
+     *
+     * @return the value at the first position of each name, or null
      */
-    private Map<String, String> find(String text) {
-        Map<String, String> found = new HashMap<>();
+    private @Nullable String[] find(byte[] file) {
+        @Nullable String[] values = new String[nameBytes.length];
         int repetitions = 0;
-        for (String line : text.split("\n", -1)) {
-            if (line.startsWith("[") || repetitions == names.size()) {
-                break;
+        int start = 0;
+        while (start < file.length && file[start] != '[' && repetitions < values.length) {
+            int colon = start;
+            while (colon < file.length && file[colon] != ':' && file[colon] != '\n') {
+                colon++;
             }
-            int colon = line.indexOf(':');
-            if (colon > 0 && colon < line.length() - 1 && names.contains(line.substring(0, colon))) {
-                String value = escaped(trimmed(line.substring(colon + 1)));
-                if (found.put(line.substring(0, colon), value) != null) {
-                    repetitions++;
-                }
+            int end = colon;
+            while (end < file.length && file[end] != '\n') {
+                end++;
+            }
+            int position = colon > start && colon < end - 1 ? positionOf(file, start, colon) : -1;
+            if (position >= 0) {
+                repetitions += values[position] == null ? 0 : 1;
+                values[position] = escaped(trimmed(new String(file, colon + 1, end - colon - 1, ISO_8859_1)));
+            }
+            start = end + 1;
+        }
+        return values;
+    }
+
+    /** Returns the first position at which these bytes were requested as a name, or -1. */
+    private int positionOf(byte[] file, int start, int end) {
+        for (int i = 0; i < nameBytes.length; i++) {
+            byte[] name = nameBytes[i];
+            if (name.length == end - start
+                    && name[0] == file[start]
+                    && Arrays.equals(name, 0, name.length, file, start, end)) {
+                return i;
             }
         }
-        return found;
+        return -1;
     }
 
     /** Trims a value. A value that is only white space becomes a single space. */
@@ -65,6 +102,9 @@ final class GuestPropertyFinder {
     }
 
     private static String escaped(String value) {
+        if (JsonText.isPlain(value)) {
+            return value;
+        }
         return new String(
                 JsonText.escaped(SurrogateEscape.decode(value.getBytes(ISO_8859_1)))
                         .getBytes(UTF_8),
@@ -72,6 +112,6 @@ final class GuestPropertyFinder {
     }
 
     byte[] text() {
-        return ("{\n" + String.join(",\n", guests) + "\n}\n").getBytes(ISO_8859_1);
+        return (text + "\n}\n").getBytes(ISO_8859_1);
     }
 }

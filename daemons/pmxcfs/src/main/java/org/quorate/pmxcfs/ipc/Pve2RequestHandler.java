@@ -11,7 +11,6 @@ import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.KvStoreUpdate;
 import org.quorate.clusterfs.status.ClusterLog;
-import org.quorate.clusterfs.status.NodeStatus;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.FileName;
@@ -46,6 +45,7 @@ final class Pve2RequestHandler {
 
     private final FileService service;
     private final LogSink log;
+    private final GuestPropertyCache guestProperties = new GuestPropertyCache();
 
     Pve2RequestHandler(FileService service, LogSink log) {
         this.service = service;
@@ -60,10 +60,9 @@ final class Pve2RequestHandler {
      */
     Pve2Response answer(int id, byte[] data, Pve2AccessLevel access, int pid) {
         return switch (id) {
-            case GET_FS_VERSION -> text(data, view -> view.status().versionText(view.tree()));
+            case GET_FS_VERSION -> bytes(data, view -> view.texts().versions());
             case GET_CLUSTER_INFO -> text(data, view -> view.status().membersText(view.quorate()));
-            case GET_GUEST_LIST ->
-                text(data, view -> NodeStatus.guestsText(view.tree().guests()));
+            case GET_GUEST_LIST -> bytes(data, view -> view.texts().guests());
             // Clients expect the trailing NUL.
             case GET_RRD_DUMP -> text(data, view -> view.status().rrdText(view.elapsed()) + "\0");
             case SET_STATUS -> setStatus(data, access);
@@ -79,7 +78,11 @@ final class Pve2RequestHandler {
     }
 
     private Pve2Response text(byte[] data, Function<View, String> text) {
-        return data.length == 0 ? Pve2Response.of(service.ask(text)) : Pve2Response.refused(Errno.EINVAL);
+        return bytes(data, text.andThen(SurrogateEscape::encode));
+    }
+
+    private Pve2Response bytes(byte[] data, Function<View, byte[]> text) {
+        return data.length == 0 ? Pve2Response.of(service.askInline(text)) : Pve2Response.refused(Errno.EINVAL);
     }
 
     // ---- status of nodes
@@ -109,7 +112,7 @@ final class Pve2RequestHandler {
         }
         String key = name(data, 0);
         String node = name(data, NAME_FIELD);
-        return service.ask(view -> view.status().value(node, key))
+        return service.askInline(view -> view.status().value(node, key))
                 .map(Pve2Response::of)
                 .orElse(Pve2Response.refused(Errno.ENOENT));
     }
@@ -139,7 +142,7 @@ final class Pve2RequestHandler {
         long wanted = Integer.toUnsignedLong(Endian.LITTLE.getInt(data, 0));
         int most = wanted == 0 ? ClusterLog.SHOWN : (int) Math.min(wanted, Integer.MAX_VALUE);
         byte[] user = NulTerminatedFields.untilNul(data, LOG_USER, data.length);
-        String text = service.ask(view -> view.status().clusterLogText(most, user));
+        String text = service.askInline(view -> view.status().clusterLogText(most, user));
         return Pve2Response.of(text);
     }
 
@@ -168,7 +171,7 @@ final class Pve2RequestHandler {
     }
 
     private Optional<byte[]> content(TreePath path) {
-        return service.ask(view -> content(view.tree(), path));
+        return service.askInline(view -> content(view.tree(), path));
     }
 
     private static Optional<byte[]> content(Tree tree, TreePath path) {
@@ -194,18 +197,14 @@ final class Pve2RequestHandler {
         if (vmid.isEmpty()) {
             return Pve2Response.refused(Errno.EINVAL);
         }
-        return service.ask(view -> vmid.get() == 0
+        return service.askInline(view -> vmid.get() == 0
                 ? ofAll(view.tree(), names.apply(data))
                 : ofOne(view.tree(), vmid.get(), names.apply(data)));
     }
 
-    private static Pve2Response ofAll(Tree tree, Optional<List<String>> names) {
-        if (names.isEmpty()) {
-            return Pve2Response.refused(Errno.EINVAL);
-        }
-        GuestPropertyFinder properties = new GuestPropertyFinder(names.get());
-        tree.guests().guests().forEach(guest -> properties.add(guest.vmid(), configuration(tree, guest)));
-        return Pve2Response.of(properties.text());
+    private Pve2Response ofAll(Tree tree, Optional<List<String>> names) {
+        return names.map(asked -> Pve2Response.of(guestProperties.ofAll(tree, asked)))
+                .orElse(Pve2Response.refused(Errno.EINVAL));
     }
 
     private static Pve2Response ofOne(Tree tree, long vmid, Optional<List<String>> names) {
@@ -216,18 +215,12 @@ final class Pve2RequestHandler {
         if (names.isEmpty()) {
             return Pve2Response.refused(Errno.EINVAL);
         }
-        byte[] configuration = configuration(tree, guest);
+        byte[] configuration = tree.configurationOf(guest);
         if (configuration.length == 0) {
             return Pve2Response.refused(Errno.EIO);
         }
         GuestPropertyFinder properties = new GuestPropertyFinder(names.get());
         properties.add(vmid, configuration);
         return Pve2Response.of(properties.text());
-    }
-
-    /** Returns a guest's configuration, or an empty array if there is none. */
-    private static byte[] configuration(Tree tree, Guest guest) {
-        String path = "nodes/%s/%s/%d.conf".formatted(guest.node(), guest.type().directory(), guest.vmid());
-        return content(tree, TreePath.of(path)).orElse(new byte[0]);
     }
 }

@@ -25,6 +25,7 @@ import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeWatcher;
 import org.quorate.pmxcfs.files.FileService;
+import org.quorate.pmxcfs.files.GeneratedTextCache;
 import org.quorate.pmxcfs.files.Intent;
 import org.quorate.pmxcfs.files.LogLine;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
@@ -57,6 +58,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
     private final ReentrantLock turn = new ReentrantLock();
 
     private TreeWatcher watcher = TreeWatcher.NONE;
+    private Runnable afterTask = () -> {};
     private boolean wasQuorate;
     private final View view;
     private final Writing treeWriter;
@@ -95,8 +97,14 @@ public final class FileSystemThread implements FileService, AutoCloseable {
         this.clock = clock;
         this.disk = disk;
         this.onFailure = onFailure;
-        this.view = new OwnView(tree, status, treeWriter, clock);
+        this.view = new OwnView(tree, status, new GeneratedTextCache(tree, status), treeWriter, clock);
         this.thread = Thread.ofPlatform().daemon().name("file system").unstarted(this::run);
+    }
+
+    /** Sets what runs after each task, with the tree's lock. It must be called before {@link #start}. */
+    public FileSystemThread afterEachTask(Runnable upkeep) {
+        afterTask = upkeep;
+        return this;
     }
 
     /** Starts the thread. Tasks that were submitted earlier run first. */
@@ -105,7 +113,8 @@ public final class FileSystemThread implements FileService, AutoCloseable {
         return this;
     }
 
-    private record OwnView(Tree tree, NodeStatus status, Writing writing, WallClock clock) implements View {
+    private record OwnView(Tree tree, NodeStatus status, GeneratedTextCache texts, Writing writing, WallClock clock)
+            implements View {
         @Override
         public boolean quorate() {
             return writing.isQuorate();
@@ -166,6 +175,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
                 wasQuorate = !wasQuorate;
                 watcher.changingAll();
             }
+            afterTask.run();
         } catch (RuntimeException | Error broken) {
             // A stopped file system is safe, whereas one with a wrong state is not.
             failure = broken;
@@ -286,6 +296,15 @@ public final class FileSystemThread implements FileService, AutoCloseable {
                 },
                 answer);
         return await(answer);
+    }
+
+    @Override
+    public <T> T askInline(Function<View, T> question) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        // A query that throws stops the file system, and the call below then reports that.
+        return tryTurn(() -> answer.complete(question.apply(view))) && answer.isDone()
+                ? answer.resultNow()
+                : ask(question);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.KvStoreUpdate;
@@ -107,7 +108,7 @@ final class RecordedPve2Node implements AutoCloseable {
         }
 
         @Override
-        public boolean sendUpdate(byte[] body) {
+        public boolean sendUpdate(Supplier<byte[]> body) {
             throw new AssertionError("the status has no updates");
         }
 

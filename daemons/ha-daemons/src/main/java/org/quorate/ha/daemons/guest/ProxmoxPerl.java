@@ -115,6 +115,7 @@ public final class ProxmoxPerl {
         ProcessBuilder builder = Subprocess.builder(words);
         builder.environment().put("PATH", "/sbin:/bin:/usr/sbin:/usr/bin");
         builder.environment().remove("MALLOC_ARENA_MAX");
+        builder.environment().remove("MALLOC_MMAP_THRESHOLD_");
         return builder;
     }
 }
