@@ -32,7 +32,8 @@ public final class Bench {
             case CLIENT_LIMIT -> compare(options, ClientLimitBenchmark::measure, clients(options));
             case FILES -> compare(options, PmxcfsBenchmark::measure, fileSystems(options));
             case IDLE -> compareAll(options, IdleRingBenchmark::measure, "no clients; all rings run at the same time");
-            case NODE -> compareAll(options, IdleNodeBenchmark::measure, "the averages of three Debian machines in containers");
+            case NODE ->
+                compareAll(options, IdleNodeBenchmark::measure, "the averages of three Debian machines in containers");
             case MICRO -> MicrobenchmarkRunner.measure(options.floodMillis(), System.out);
         }
         System.exit(0);

@@ -132,14 +132,19 @@ record BenchOptions(
                 arguments
                         .numbers("--sizes", MessagePattern.STAMP_BYTES, DeliveryVerifier.MAX_SIZE)
                         .orElse(suite.defaultSizes),
-                arguments.list("--crypto", Crypto::named).orElse(suite == BenchSuite.NODE ? List.of(Crypto.AES256) : List.of(Crypto.NONE, Crypto.AES256)),
+                arguments
+                        .list("--crypto", Crypto::named)
+                        .orElse(
+                                suite == BenchSuite.NODE
+                                        ? List.of(Crypto.AES256)
+                                        : List.of(Crypto.NONE, Crypto.AES256)),
                 kinds,
                 arguments.has("--control"),
                 arguments.number("--cuts", 1, 10_000),
                 arguments.numbers("--loss", 1, 50).orElse(List.of(1, 5)),
                 arguments.millis("--loss-seconds").orElse(floodMillis),
                 arguments.text("--original-pmxcfs").map(file -> originalPmxcfs(file, kinds)),
- suite == BenchSuite.NODE ? Optional.of(debianPackage(arguments)) : Optional.empty());
+                suite == BenchSuite.NODE ? Optional.of(debianPackage(arguments)) : Optional.empty());
     }
 
     private static BenchSuite suite(BenchArgumentParser arguments) {
@@ -174,7 +179,8 @@ record BenchOptions(
     private static Path debianPackage(BenchArgumentParser arguments) {
         String file = arguments
                 .text("--package")
-                .orElseThrow(() -> new IllegalArgumentException("--node needs --package FILE; './quorate package' makes one"));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("--node needs --package FILE; './quorate package' makes one"));
         if (!Files.isRegularFile(Path.of(file))) {
             throw new IllegalArgumentException("--package: " + file + " is not a file");
         }

@@ -7,7 +7,11 @@ import org.quorate.system.RingSettings;
 
 /** One round of one contender with one crypto setting, and the table that collects its results. */
 record BenchRound(
-        BenchOptions options, int number, BenchCandidate contender, BenchOptions.Crypto crypto, BenchResultTable results) {
+        BenchOptions options,
+        int number,
+        BenchCandidate contender,
+        BenchOptions.Crypto crypto,
+        BenchResultTable results) {
 
     /** Shows that this round begins, and returns it. */
     BenchRound announced() {

@@ -65,7 +65,8 @@ final class FileAccessBenchmark {
             putTimes("file replaced by rename", repeat(count -> replace(target, small)));
         }
         if (round.wants(BenchMeasurement.WRITERS)) {
-            int written = inParallel(WRITERS, writer -> count -> Files.write(directory.resolve(writer + "-" + count), small));
+            int written =
+                    inParallel(WRITERS, writer -> count -> Files.write(directory.resolve(writer + "-" + count), small));
             round.put("new files of 8 writers /s", written / seconds());
         }
         if (round.wants(BenchMeasurement.PIECES)) {
@@ -134,7 +135,10 @@ final class FileAccessBenchmark {
             while (!tryLock(lock)) {
                 LockSupport.parkNanos(LOCK_RETRY_NANOS);
             }
-            replace(own, Integer.toString(Integer.parseInt(Files.readString(own)) + 1).getBytes(US_ASCII));
+            replace(
+                    own,
+                    Integer.toString(Integer.parseInt(Files.readString(own)) + 1)
+                            .getBytes(US_ASCII));
             Files.delete(lock);
         });
         PmxcfsBenchmark.awaitWritable(files.getFirst());

@@ -69,7 +69,8 @@ final class GuestRequestBenchmark {
     }
 
     private void measureVmlist() {
-        Stopwatch.Work read = () -> requireLength(".vmlist", Files.readAllBytes(node.path(".vmlist")).length, guests * BYTES_A_GUEST);
+        Stopwatch.Work read =
+                () -> requireLength(".vmlist", Files.readAllBytes(node.path(".vmlist")).length, guests * BYTES_A_GUEST);
         List<Long> unchanged = Stopwatch.repeat(millis, count -> read.run());
         List<Double> changed = new ArrayList<>();
         Stopwatch.repeat(millis, count -> {

@@ -33,7 +33,8 @@ final class IdleNodeBenchmark {
 
     static void measure(List<BenchRound> rounds) {
         System.setProperty(
-                "interop.package", rounds.getFirst().options().debianPackage().orElseThrow().toString());
+                "interop.package",
+                rounds.getFirst().options().debianPackage().orElseThrow().toString());
         try (InstalledCluster cluster = InstalledCluster.create()) {
             cluster.onAll("printf '[Service]\\nExecStart=/bin/sleep infinity\\n' >/etc/systemd/system/sleeper.service");
             rounds.forEach(round -> new IdleNodeBenchmark(cluster).measure(round.announced()));
@@ -51,7 +52,8 @@ final class IdleNodeBenchmark {
         cluster.output(1, "ha-manager add systemd:sleeper.service");
         cluster.awaitOnAll("systemctl is-active quorate-ha && systemctl is-active watchdog-mux");
         Deadline.in(Duration.ofMillis(round.options().floodMillis())).elapse();
-        double total = UNITS.stream().mapToDouble(unit -> usage(unit).pssMebibytes()).sum();
+        double total =
+                UNITS.stream().mapToDouble(unit -> usage(unit).pssMebibytes()).sum();
         for (String unit : HA_UNITS) {
             double pss = usage(unit).pssMebibytes();
             round.put("  " + unit + ", PSS MiB", pss);
@@ -95,6 +97,9 @@ final class IdleNodeBenchmark {
     }
 
     private static double average(List<String[]> lines, int column) {
-        return lines.stream().mapToLong(words -> Long.parseLong(words[column])).average().orElseThrow();
+        return lines.stream()
+                .mapToLong(words -> Long.parseLong(words[column]))
+                .average()
+                .orElseThrow();
     }
 }

@@ -31,7 +31,8 @@ final class IdleRingBenchmark {
         List<IdleRingBenchmark> rings = new ArrayList<>();
         try {
             for (BenchRound round : rounds) {
-                rings.add(new IdleRingBenchmark(round.announced(), round.cluster("idle" + rings.size(), round.settings())));
+                rings.add(new IdleRingBenchmark(
+                        round.announced(), round.cluster("idle" + rings.size(), round.settings())));
                 rings.getLast().start();
                 rings.forEach(IdleRingBenchmark::sampleIfDue);
             }
@@ -53,12 +54,15 @@ final class IdleRingBenchmark {
 
     private void sampleIfDue() {
         long now = System.nanoTime();
-        if (period == PERIODS || now - formedNanos < (period + 1) * round.options().floodMillis() * 1_000_000) {
+        if (period == PERIODS
+                || now - formedNanos < (period + 1) * round.options().floodMillis() * 1_000_000) {
             return;
         }
         period++;
         double cpuSeconds = average(ClusterNode::cpuSeconds);
-        round.put("period " + period + ": CPU a node, %", (cpuSeconds - lastCpuSeconds) / ((now - lastNanos) / 1e9) * 100);
+        round.put(
+                "period " + period + ": CPU a node, %",
+                (cpuSeconds - lastCpuSeconds) / ((now - lastNanos) / 1e9) * 100);
         round.put("period " + period + ": resident MiB a node", average(ClusterNode::residentMebibytes));
         lastNanos = now;
         lastCpuSeconds = cpuSeconds;

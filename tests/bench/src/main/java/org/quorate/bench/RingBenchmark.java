@@ -99,7 +99,11 @@ final class RingBenchmark {
                         GROUP,
                         ids,
                         node -> node.openApplication(
-                                JGroupsApplication.class, "node" + node.id(), node.address(), sequencer, benchRound.crypto().cipher))
+                                JGroupsApplication.class,
+                                "node" + node.id(),
+                                node.address(),
+                                sequencer,
+                                benchRound.crypto().cipher))
                 .stream()
                 .sorted(Comparator.comparingInt(client -> client.node().id()))
                 .toList();

@@ -83,15 +83,19 @@ final class TreeSizeBenchmark {
 
     private void growTo(int from, int mebibytes) throws IOException {
         String tree = mebibytes + " MiB tree";
-        round.put(tree + ": written, MiB/s", (mebibytes - from) / (Stopwatch.millis(() -> write(from, mebibytes)) / 1e3));
+        round.put(
+                tree + ": written, MiB/s", (mebibytes - from) / (Stopwatch.millis(() -> write(from, mebibytes)) / 1e3));
         putResident(tree);
         round.put(tree + ": join, ms", Stopwatch.millis(() -> {
             newcomer.start(PmxcfsBenchmark.CONF);
             Path last = newcomer.path("large" + (mebibytes - 1));
-            Deadline.measuredIn(PmxcfsBenchmark.LIMIT).await("the tree at node 3", () -> Files.exists(last), newcomer::log);
+            Deadline.measuredIn(PmxcfsBenchmark.LIMIT)
+                    .await("the tree at node 3", () -> Files.exists(last), newcomer::log);
         }));
         round.put(tree + ": peak MiB of the joiner", newcomer.usage().peakMebibytes());
         newcomer.discard();
+        // The other nodes exchange their states once more when it has left.
+        PmxcfsBenchmark.awaitWritable(node);
     }
 
     private Path large(int number) {

@@ -31,7 +31,8 @@ public final class InstalledCluster implements AutoCloseable {
         BootedMachine first = pool.machine(1);
         first.output("pvecm create lab" + links(first));
         for (BootedMachine joiner : List.of(pool.machine(2), pool.machine(3))) {
-            joiner.output("printf '%s\\nyes\\n' '" + BootedMachine.PASSWORD + "' | pvecm add " + first.address(0) + links(joiner));
+            joiner.output("printf '%s\\nyes\\n' '" + BootedMachine.PASSWORD + "' | pvecm add " + first.address(0)
+                    + links(joiner));
         }
     }
 

@@ -44,7 +44,8 @@ final class MachinePool implements AutoCloseable {
 
     /** Returns the image of a release of Debian, such as {@code bookworm}. */
     static Path plainImage(String release) {
-        return Path.of(script(JavaCommand.SOURCES + "/tests/system/src/main/sh/make-image", release).strip());
+        return Path.of(script(JavaCommand.SOURCES + "/tests/system/src/main/sh/make-image", release)
+                .strip());
     }
 
     /** Returns an image that also has fence agents, resource agents, {@code ipmi_sim} and nginx, and SBD in apt's cache. */

@@ -49,7 +49,8 @@ record MemoryCgroup(Path directory, boolean isUnified) {
 
     /** Returns the bytes that the kernel cannot reclaim without swap: anonymous and shared memory. */
     long unreclaimableBytes() throws IOException {
-        return count("memory.stat", isUnified ? "anon" : "total_rss") + count("memory.stat", isUnified ? "shmem" : "total_shmem");
+        return count("memory.stat", isUnified ? "anon" : "total_rss")
+                + count("memory.stat", isUnified ? "shmem" : "total_shmem");
     }
 
     private long count(String file, String key) throws IOException {

@@ -206,7 +206,12 @@ public final class PmxcfsNode implements AutoCloseable {
         if (process != null && process.isAlive()) {
             int _ = stop();
         }
-        ExternalCommand.of("rm", "-rf", "--one-file-system", directory.resolve("state").toString()).output();
+        ExternalCommand.of(
+                        "rm",
+                        "-rf",
+                        "--one-file-system",
+                        directory.resolve("state").toString())
+                .output();
     }
 
     /** Returns the path of the control socket, for {@code quorate fs --socket}. */

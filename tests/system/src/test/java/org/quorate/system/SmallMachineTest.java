@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs a whole node, with systemd and all services, in 512 MiB of RAM while its tree is full. */
 @Tag("soak")
+@Tag("machines")
 class SmallMachineTest extends InteropTest {
     private static final long RAM_BYTES = 512L << 20;
     private static final String CHECKSUM = "cat /etc/pve/full/* | sha256sum";
@@ -24,6 +25,7 @@ class SmallMachineTest extends InteropTest {
 
     @Test
     void aFullTreeSurvivesRewritesAndStateExchangesInBothRoles() throws Exception {
+        BootedMachinesTestBase.requireContainers();
         try (InstalledCluster cluster = InstalledCluster.create();
                 ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor()) {
             // The node with the lowest ID leads an exchange if its tree is among the newest.
@@ -50,9 +52,11 @@ class SmallMachineTest extends InteropTest {
             other.output("systemctl start pve-cluster");
             assertSameTree(other, small);
 
-            assertThat(small.output("journalctl -q -u pve-cluster -b")).contains("got 128 inode updates", "sent all (128) updates");
+            assertThat(small.output("journalctl -q -u pve-cluster -b"))
+                    .contains("got 128 inode updates", "sent all (128) updates");
             assertThat(memory.kills()).isZero();
-            assertThat(small.output("systemctl show --value -p NRestarts corosync pve-cluster quorate-api").split("\\s+"))
+            assertThat(small.output("systemctl show --value -p NRestarts corosync pve-cluster quorate-api")
+                            .split("\\s+"))
                     .containsExactly("0", "0", "0");
             assertThat(sampling.isDone()).as("the sampling has failed").isFalse();
             assertThat(peak.get()).as("the group holds the tree").isBetween(127L << 20, RAM_BYTES);

@@ -8,8 +8,8 @@ import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jgroups.Receiver;
 import org.jgroups.View;
+import org.jgroups.protocols.FRAG2;
 import org.jgroups.protocols.SYM_ENCRYPT;
-import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.stack.ProtocolStack;
 import org.quorate.system.CpgClient;
 
@@ -58,12 +58,15 @@ public final class JGroupsApplication implements Receiver {
         }
     }
 
-    /** Adds AES-CBC where JGroups' manual places it. JGroups has no HMAC, so it does less work than knet. */
+    /**
+     * Adds AES-CBC at the top of the stack, so that each message is encrypted only once. Below NAKACK2 the sequencer would encrypt it again,
+     * and a flood stalls there for lack of credits. JGroups has no HMAC, so it does less work than knet.
+     */
     private static void encrypt(JChannel channel, int keyBits) throws Exception {
         SYM_ENCRYPT encryption = new SYM_ENCRYPT().setSecretKey(new SecretKeySpec(new byte[keyBits / 8], "AES"));
         encryption.symAlgorithm("AES/CBC/PKCS5Padding");
         encryption.symIvLength(AES_BLOCK_BYTES);
-        channel.getProtocolStack().insertProtocol(encryption, ProtocolStack.Position.BELOW, NAKACK2.class);
+        channel.getProtocolStack().insertProtocol(encryption, ProtocolStack.Position.ABOVE, FRAG2.class);
         encryption.init();
     }
 
