@@ -106,7 +106,7 @@ final class FuseReadOperations {
                 fuseReplies.attributes(request, node.id, files.attributes(node.path(), last), false);
             }
         } else if (mayLend && !node.isGenerated) {
-            node.copy.lend(request, attributes, node.writers > 0);
+            node.copy.lend(request, attributes);
         } else {
             fuseReplies.attributes(request, node.id, attributes, false);
         }

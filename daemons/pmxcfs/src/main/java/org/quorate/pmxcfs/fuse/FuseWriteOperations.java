@@ -95,7 +95,6 @@ final class FuseWriteOperations {
             }
             FuseNode node = nodes.lookUp(parent, name, isDirectory, false);
             if (request.opcode() == FuseRequest.CREATE) {
-                node.copy.created();
                 fuseReplies.created(request, node.id, attributes, fuseReadOperations.newHandle(node, request.intAt(0)));
             } else {
                 fuseReplies.entry(request, node.id, attributes);
@@ -123,7 +122,6 @@ final class FuseWriteOperations {
             }
             return;
         }
-        node.copy.setLocally();
         int what = request.intAt(0);
         Result result = (what & MODE) != 0 ? files.changeMode(node.path(), request.intAt(68)) : Result.OK;
         if (result.isOk() && (what & (USER | GROUP)) != 0) {

@@ -48,12 +48,6 @@ final class KernelCacheEntry {
     private long changedNanos = System.nanoTime() - UNREST_NANOS;
     private boolean mayHaveOldPages;
 
-    /**
-     * Whether the kernel may have ignored attributes of this node. It does so only if they race with an invalidation or with a local
-     * truncation. A local write has ended, also for the kernel, when its file is released.
-     */
-    private boolean mayHaveIgnored;
-
     KernelCacheEntry(long node, FuseReplies fuseReplies) {
         this.node = node;
         this.fuseReplies = fuseReplies;
@@ -63,24 +57,9 @@ final class KernelCacheEntry {
         return System.nanoTime() - changedNanos >= UNREST_NANOS;
     }
 
-    /** Records that the file has just been created here, so that nothing is cached while its creator writes it. */
-    synchronized void created() {
-        changedNanos = System.nanoTime();
-    }
-
-    /** Records a local call that sets attributes. The kernel applies its reply at a time that this process cannot see. */
-    synchronized void setLocally() {
-        mayHaveIgnored = true;
-    }
-
-    /**
-     * Replies to a request for attributes. The kernel may cache them unless the node has just changed. A file that has only been written
-     * and closed need not wait for that, because the kernel has never cached an earlier version.
-     *
-     * @param hasWriters whether the file is open for writing on this machine
-     */
-    synchronized void lend(FuseRequest request, Attributes present, boolean hasWriters) {
-        attributes = isAtRest() || !(mayHaveIgnored || hasWriters) ? present : null;
+    /** Replies to a request for attributes. The kernel may cache them unless the node has just changed. */
+    synchronized void lend(FuseRequest request, Attributes present) {
+        attributes = isAtRest() ? present : null;
         fuseReplies.attributes(request, node, present, attributes != null);
     }
 
@@ -183,7 +162,6 @@ final class KernelCacheEntry {
             Thread.currentThread().interrupt();
         }
         boolean wereLent = attributes != null;
-        mayHaveIgnored |= wereLent || content != null;
         attributes = null;
         changedNanos = System.nanoTime();
         return wereLent;

@@ -1,8 +1,6 @@
 package org.quorate.pmxcfs.fuse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -92,45 +90,6 @@ class KernelCacheTest {
         assertThat(isCached("small")).isTrue();
         assertThat(isCached("large")).isFalse();
         assertThat(isCached(".version")).isFalse();
-    }
-
-    @Test
-    void aFileThatWasJustWrittenHereIsCachedOnceItIsClosed() throws Exception {
-        Files.writeString(path("new.tmp"), "one");
-        Files.move(path("new.tmp"), path("new"), StandardCopyOption.ATOMIC_MOVE);
-        assertThat(isCached("new")).isTrue();
-        put("new", "another");
-        assertThat(path("new")).hasContent("another");
-    }
-
-    /** In each of these cases the kernel may still read by a size that it has not updated. */
-    @Test
-    void aFileThatIsOpenForWritingOrWasTruncatedOrInvalidatedIsNotCachedAtOnce() throws Exception {
-        int inTime = 0;
-        // The file is cached again after a second. A busy machine may take that long, and those tries prove nothing.
-        for (int i = 0; inTime < 3; i++) {
-            assertThat(i).as("tries").isLessThan(100);
-            String name = "f" + i;
-            long start = System.nanoTime();
-            List<Boolean> cached = new ArrayList<>();
-            try (FileChannel writer = FileChannel.open(path(name + "-open"), CREATE_NEW, WRITE)) {
-                writer.write(ByteBuffer.allocate(10));
-                cached.add(isCached(name + "-open"));
-            }
-            try (FileChannel writer = FileChannel.open(path(name + "-cut"), CREATE_NEW, WRITE)) {
-                writer.write(ByteBuffer.allocate(10));
-                writer.truncate(5);
-            }
-            cached.add(isCached(name + "-cut"));
-            put(name, "one");
-            assertThat(isCached(name)).isTrue();
-            put(name, "two");
-            cached.add(isCached(name));
-            if (System.nanoTime() - start < 900_000_000) {
-                assertThat(cached).containsExactly(false, false, false);
-                inTime++;
-            }
-        }
     }
 
     @Test
