@@ -145,7 +145,7 @@ public final class Node {
         if (surroundings.behavior() == ReplayCompatibility.LAYOUT_3) {
             totem.deliverAheadAsInLayout3();
         }
-        if (surroundings.behavior() != ReplayCompatibility.CURRENT) {
+        if (!surroundings.behavior().avoidsVainWaits()) {
             totem.waitAsInLayout8();
         }
         links.connect(totem);

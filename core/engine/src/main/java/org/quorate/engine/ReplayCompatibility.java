@@ -50,6 +50,11 @@ public enum ReplayCompatibility {
         return this == LAYOUT_8 || this == CURRENT;
     }
 
+    /** Returns whether this release's token waits only for what the file system can send before the token moves on. */
+    boolean avoidsVainWaits() {
+        return compareTo(LAYOUT_8) > 0;
+    }
+
     /** Returns the configured parameters with this release's defaults. {@code cmap} shows which keys are set. */
     TotemParameters totem(TotemParameters configured, Cmap cmap) {
         return this == LAYOUT_3 && cmap.get(TOKEN_LINGER_MS.path()) == null

@@ -39,6 +39,9 @@ final class CorosyncConfSync implements TreeReplication.CorosyncConfListener, Au
 
     private record Change(long number, byte[] content, boolean reload) {}
 
+    /** Ends the worker thread's wait when the process stops. */
+    private static final Change WAKE_UP = new Change(0, new byte[0], false);
+
     private final Tree tree;
     private final LogSink log;
     private final BlockingQueue<Change> changes = new LinkedBlockingQueue<>();
@@ -178,7 +181,7 @@ final class CorosyncConfSync implements TreeReplication.CorosyncConfListener, Au
     @Override
     public void close() {
         stopping = true;
-        changes.add(new Change(0, new byte[0], false));
+        changes.add(WAKE_UP);
         Thread started = thread;
         if (started != null) {
             try {

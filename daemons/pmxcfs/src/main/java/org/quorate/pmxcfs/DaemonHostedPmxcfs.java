@@ -8,6 +8,7 @@ import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
+import org.quorate.host.HeapShrinker;
 
 /**
  * Runs the cluster file system inside the process that runs corosync. If the file system fails, only it stops and the
@@ -59,7 +60,8 @@ public final class DaemonHostedPmxcfs {
     }
 
     private void serve(CountDownLatch end) throws InterruptedException {
-        try (PmxcfsLifecycle started = PmxcfsLifecycle.start(options, log)) {
+        // A full collection of a large tree would hold up the token for hundreds of milliseconds.
+        try (PmxcfsLifecycle started = PmxcfsLifecycle.start(options, HeapShrinker.disabled(), log)) {
             while (!end.await(1, TimeUnit.SECONDS)) {
                 if (started.state() != PmxcfsServices.State.RUNNING) {
                     log.log(Domain.MAIN, Level.CRIT, WITHOUT);

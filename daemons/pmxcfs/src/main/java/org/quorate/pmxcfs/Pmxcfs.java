@@ -8,6 +8,7 @@ import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
+import org.quorate.host.HeapShrinker;
 import org.quorate.host.ServiceProblem;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
@@ -152,7 +153,9 @@ public final class Pmxcfs {
 
     private int runLocked(PrintStream out) throws PmxcfsStartException, InterruptedException {
         try (SignalReceiver signals = signals()) {
-            PmxcfsLifecycle started = PmxcfsLifecycle.start(options, log);
+            // Writing a file of 1 MiB leaves several MiB of garbage, so with less room the collections would slow it
+            // down.
+            PmxcfsLifecycle started = PmxcfsLifecycle.start(options, HeapShrinker.permitting(64, 2), log);
             int status;
             try (started) {
                 log.problems().started();

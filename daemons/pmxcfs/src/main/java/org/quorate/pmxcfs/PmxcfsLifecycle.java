@@ -5,6 +5,7 @@ import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
+import org.quorate.host.HeapShrinker;
 import org.quorate.host.ModuleJars;
 import org.quorate.host.ServiceProblem;
 import org.quorate.pmxcfs.files.Owner;
@@ -35,7 +36,7 @@ final class PmxcfsLifecycle implements AutoCloseable {
         this.log = log;
     }
 
-    static PmxcfsLifecycle start(PmxcfsOptions options, PmxcfsLogger log)
+    static PmxcfsLifecycle start(PmxcfsOptions options, HeapShrinker heap, PmxcfsLogger log)
             throws PmxcfsStartException, InterruptedException {
         LocalNodeIdentity node = LocalNodeIdentity.of(options);
         log.log(
@@ -49,7 +50,7 @@ final class PmxcfsLifecycle implements AutoCloseable {
         ExclusiveFileLock lock = files.lock();
         log.remember(EventData.of(EventCode.STARTED), "starting");
         try {
-            return new PmxcfsLifecycle(files, lock, run(options, node, owner, files, log), log);
+            return new PmxcfsLifecycle(files, lock, run(options, node, owner, files, heap, log), log);
         } catch (PmxcfsStartException | RuntimeException | Error e) {
             lock.close();
             throw e;
@@ -57,9 +58,14 @@ final class PmxcfsLifecycle implements AutoCloseable {
     }
 
     private static PmxcfsServices run(
-            PmxcfsOptions options, LocalNodeIdentity node, Owner owner, PmxcfsRuntimeFiles files, PmxcfsLogger log)
+            PmxcfsOptions options,
+            LocalNodeIdentity node,
+            Owner owner,
+            PmxcfsRuntimeFiles files,
+            HeapShrinker heap,
+            PmxcfsLogger log)
             throws PmxcfsStartException {
-        PmxcfsServices running = PmxcfsServices.start(options, node, owner, files, log);
+        PmxcfsServices running = PmxcfsServices.start(options, node, owner, files, heap, log);
         try {
             files.writePid();
         } catch (PmxcfsStartException | RuntimeException | Error e) {

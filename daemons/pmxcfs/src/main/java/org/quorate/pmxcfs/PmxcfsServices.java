@@ -28,6 +28,7 @@ import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.Usage;
 import org.quorate.host.HeapShrinker;
 import org.quorate.host.ServiceProblem;
 import org.quorate.host.StandardPaths;
@@ -48,6 +49,7 @@ import org.quorate.pmxcfs.rrd.RrdFileWriter;
 import org.quorate.pmxcfs.store.CommitLogFile;
 import org.quorate.pmxcfs.store.ConflictFiles;
 import org.quorate.pmxcfs.store.DatabaseException;
+import org.quorate.pmxcfs.store.SpoolFile;
 import org.quorate.pmxcfs.store.WalBackedDatabase;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
@@ -59,6 +61,9 @@ import org.quorate.posix.PosixException;
 final class PmxcfsServices implements AutoCloseable {
     private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(2);
     private static final Duration CALL_PATIENCE = Duration.ofSeconds(10);
+
+    /** An exchange uses the disk only if it would otherwise need clearly more memory than a full tree. */
+    private static final long SPOOL_ABOVE_BYTES = Usage.BYTES + (8 << 20);
 
     private final PmxcfsLogger log;
     private final WalBackedDatabase database;
@@ -97,7 +102,12 @@ final class PmxcfsServices implements AutoCloseable {
 
     /** Performs steps 8 to 14 of spec 60 §1.3. */
     static PmxcfsServices start(
-            PmxcfsOptions options, LocalNodeIdentity node, Owner owner, PmxcfsRuntimeFiles files, PmxcfsLogger log)
+            PmxcfsOptions options,
+            LocalNodeIdentity node,
+            Owner owner,
+            PmxcfsRuntimeFiles files,
+            HeapShrinker heap,
+            PmxcfsLogger log)
             throws PmxcfsStartException {
         int pid = (int) ProcessHandle.current().pid();
         NodeStatus status = new NodeStatus(node.name(), System.currentTimeMillis() / 1000, pid, log);
@@ -109,7 +119,7 @@ final class PmxcfsServices implements AutoCloseable {
             if (isNew && !options.local()) {
                 importConfiguration(tree, options.corosyncConf(), log);
             }
-            running = run(options, node, pid, tree, isNew, status, database, files.database(), log);
+            running = run(options, node, pid, tree, isNew, status, database, files.database(), heap, log);
         } catch (PmxcfsStartException | RuntimeException | Error e) {
             closeAfter(e, database);
             throw e;
@@ -249,12 +259,12 @@ final class PmxcfsServices implements AutoCloseable {
             NodeStatus status,
             WalBackedDatabase database,
             Path file,
+            HeapShrinker heap,
             PmxcfsLogger log)
             throws PmxcfsStartException {
         AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
         CommitLogFile commitFile = new CommitLogFile(file);
         CommitLog commits = openCommitLog(commitFile, tree, isNew, options.local());
-        HeapShrinker heap = HeapShrinker.eager();
         // Loading has left the rows and several maps of them.
         heap.collect();
         LongConsumer upkeep = elapsed -> {
@@ -275,6 +285,7 @@ final class PmxcfsServices implements AutoCloseable {
                     null,
                     failure);
         }
+        tree.spoolAbove(SPOOL_ABOVE_BYTES, new SpoolFile(file, heap::limitGrowth, log));
         CorosyncConfSync sync = new CorosyncConfSync(tree, log);
         ReplicatedTreeWriter writing = new ReplicatedTreeWriter(
                 tree,

@@ -55,7 +55,7 @@ public final class ApiService {
 
     private static void serve(OperatorConsole log, ServiceProblemFile problems)
             throws IOException, GeneralSecurityException {
-        HeapShrinker heap = HeapShrinker.eager();
+        HeapShrinker heap = HeapShrinker.permitting(16, 2);
         ReloadedSettings settings = new ReloadedSettings(ApiSettings.FILE, log, problems);
         HttpsListeners listeners = listeners(settings, log, problems);
         NodeReconciler nodeReconciler = new NodeReconciler(LinuxManagedHost.INSTANCE, log);

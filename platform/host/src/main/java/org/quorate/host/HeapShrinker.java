@@ -11,8 +11,8 @@ package org.quorate.host;
 public final class HeapShrinker {
     private static final long MEBIBYTE = 1 << 20;
 
-    /** The heap may grow by this share of its size, and a collection at rest must gain that share. */
-    private static final int SHARE = 16;
+    /** For a large heap, both the permitted growth and the least gain are its size divided by this. */
+    private static final int DIVISOR = 8;
 
     /** The activity has ended when this many ticks in a row have seen no change. */
     private static final int QUIET_TICKS = 2;
@@ -44,8 +44,8 @@ public final class HeapShrinker {
     /** The size of the heap after the last collection. */
     private long keptBytes;
 
-    /** Whether the last collection came in the middle of some work, whose objects it has kept. */
-    private boolean hasKeptWork;
+    /** Whether the last collection came in the middle of some work, whose objects it had to keep. */
+    private boolean hasCollectedDuringWork;
 
     private long mostHeldBytes;
     private long lastSizeBytes;
@@ -59,19 +59,35 @@ public final class HeapShrinker {
         this.keptBytes = heap.size();
     }
 
-    /** Returns a shrinker that permits 16 MiB of growth during work, and 2 MiB at rest. */
-    public static HeapShrinker eager() {
-        return new HeapShrinker(new JavaHeap(), 16, 2);
+    /**
+     * Returns a shrinker for the heap of this JVM.
+     *
+     * @param growthMebibytes how far the heap may grow during work; less saves memory and costs more collections
+     * @param gainMebibytes how much a collection at rest must be expected to return
+     */
+    public static HeapShrinker permitting(int growthMebibytes, int gainMebibytes) {
+        return new HeapShrinker(new JavaHeap(), growthMebibytes, gainMebibytes);
     }
 
-    /** Returns a shrinker for a process whose pauses others wait for. It acts only after 24 MiB of growth, which takes a heavy load. */
-    public static HeapShrinker reluctant() {
-        return new HeapShrinker(new JavaHeap(), 24, 24);
+    /** Returns a shrinker that never collects, for code that shares its JVM with something that must not be paused. */
+    public static HeapShrinker disabled() {
+        return new HeapShrinker(
+                new Heap() {
+                    @Override
+                    public long size() {
+                        return 0;
+                    }
+
+                    @Override
+                    public void collect() {}
+                },
+                0,
+                0);
     }
 
     /** Collects if the heap has grown too far. Otherwise the call takes nanoseconds, so it may follow every piece of work. */
     public void limitGrowth() {
-        long permitted = Math.max(leastGrowthBytes, keptBytes / SHARE);
+        long permitted = Math.max(leastGrowthBytes, keptBytes / DIVISOR);
         if (heap.size() - keptBytes > permitted) {
             collect();
         }
@@ -91,9 +107,10 @@ public final class HeapShrinker {
         lastHeldBytes = heldBytes;
         mostHeldBytes = Math.max(mostHeldBytes, heldBytes);
         long gain = Math.max(size - keptBytes, mostHeldBytes - heldBytes);
-        if (quietTicks == QUIET_TICKS && (hasKeptWork || gain > Math.max(leastGainBytes, keptBytes / SHARE))) {
+        if (quietTicks == QUIET_TICKS
+                && (hasCollectedDuringWork || gain > Math.max(leastGainBytes, keptBytes / DIVISOR))) {
             collect();
-            hasKeptWork = false;
+            hasCollectedDuringWork = false;
             mostHeldBytes = heldBytes;
         }
     }
@@ -101,7 +118,7 @@ public final class HeapShrinker {
     /** Collects now, for a caller that knows that it has made much garbage. */
     public void collect() {
         heap.collect();
-        hasKeptWork = true;
+        hasCollectedDuringWork = true;
         keptBytes = heap.size();
         quietTicks = 0;
     }

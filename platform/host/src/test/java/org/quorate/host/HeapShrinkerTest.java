@@ -50,7 +50,7 @@ class HeapShrinkerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 25", "119, 144", "238, 263", "1016, 1090"})
+    @CsvSource({"0, 25", "119, 144", "238, 277", "1016, 1153"})
     void garbageNeverExceedsAShareOfTheData(long data, long peak) {
         promote(data, true);
         rest();
@@ -62,7 +62,7 @@ class HeapShrinkerTest {
     @Test
     void theWorkOfAllCollectionsIsProportionalToTheData() {
         promote(10_000, true);
-        assertThat(heap.collectedBytes).isLessThan(18 * heap.live);
+        assertThat(heap.collectedBytes).isLessThan(10 * heap.live);
     }
 
     @Test

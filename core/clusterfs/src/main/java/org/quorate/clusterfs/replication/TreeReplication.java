@@ -205,12 +205,9 @@ public final class TreeReplication implements ReplicatedState {
                 yield false;
             }
             case Decoded.Value<Entry>(Entry entry) -> {
-                // The leader sends what any member lacks, so this one may have the entry already.
-                Entry own = tree.byInode(entry.inode());
-                boolean isKnown = own != null && own.equals(entry);
-                updateMemory += isKnown ? Entry.OVERHEAD : entry.memory();
+                updateMemory += entry.memory();
                 if (tree.reserveMemory(updateMemory)) {
-                    updates.add(own != null && isKnown ? own : entry);
+                    updates.add(tree.stage(entry));
                 } else {
                     // The group is left only when the exchange is over, because a member that rejoins would be sent all
                     // updates again.

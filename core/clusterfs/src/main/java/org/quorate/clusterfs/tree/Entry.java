@@ -2,6 +2,7 @@ package org.quorate.clusterfs.tree;
 
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.Endian;
 
@@ -23,7 +24,13 @@ public final class Entry {
     private final int size;
     private final EntryType type;
     private final FileName name;
-    private final byte[] data;
+
+    /** The content, unless it is spooled. */
+    private byte[] data;
+
+    /** Reads the content of a leader's entry that is not part of the tree yet. No other thread sees an entry before {@link #unspool}. */
+    private @Nullable Supplier<byte[]> spooled;
+
     /** The digest, computed on first use. Several threads may compute the same value. */
     private @Nullable Checksum indexDigest;
 
@@ -76,11 +83,25 @@ public final class Entry {
 
     /** Returns a copy with the version, writer and mtime of a new change. */
     Entry touched(long newVersion, int newWriter, int newMtime) {
-        return new Entry(inode, parent, newVersion, newWriter, newMtime, size, type, name, data);
+        return new Entry(inode, parent, newVersion, newWriter, newMtime, size, type, name, data());
     }
 
     Entry moved(long newParent, FileName newName) {
-        return new Entry(inode, newParent, version, writer, mtime, size, type, newName, data);
+        return new Entry(inode, newParent, version, writer, mtime, size, type, newName, data());
+    }
+
+    /** Returns an equal entry whose content is in the spool. This entry must have data. */
+    Entry spooledIn(ContentSpool spool) {
+        Entry copy = withContent(size, NO_DATA);
+        copy.indexDigest = indexDigest();
+        copy.spooled = spool.put(data);
+        return copy;
+    }
+
+    /** Brings a spooled content back into memory. */
+    void unspool() {
+        data = data();
+        spooled = null;
     }
 
     Entry withContent(int newSize, byte[] newData) {
@@ -139,8 +160,9 @@ public final class Entry {
         }
         int available = Math.max(0, Math.min(count, size - offset));
         byte[] part = new byte[available];
-        if (offset < data.length) {
-            System.arraycopy(data, offset, part, 0, Math.min(available, data.length - offset));
+        byte[] all = data();
+        if (offset < all.length) {
+            System.arraycopy(all, offset, part, 0, Math.min(available, all.length - offset));
         }
         return part;
     }
@@ -152,17 +174,17 @@ public final class Entry {
 
     /** Returns whether there are bytes to hash, send and store. A file with a size but no data has none. */
     public boolean hasData() {
-        return data.length > 0;
+        return spooled != null || data.length > 0;
     }
 
     /** Returns the approximate memory use in bytes, including the structures that refer to the entry. */
     public long memory() {
-        return OVERHEAD + 3L * name.length() + data.length;
+        return OVERHEAD + 3L * name.length() + (spooled == null ? data.length : size);
     }
 
     /** Returns the internal array, which must not be modified or leave the package. */
     byte[] data() {
-        return data;
+        return spooled == null ? data : spooled.get();
     }
 
     /** Returns the entry's digest in the index (spec 60 §4.4.1). It does not cover the inode. */
@@ -200,7 +222,7 @@ public final class Entry {
             digest.update(fixed, 8, 29);
         }
         digest.update(name.bytes());
-        digest.update(data);
+        digest.update(data());
     }
 
     /** Compares all fields that are hashed and stored. */
@@ -215,7 +237,7 @@ public final class Entry {
                 && size == entry.size
                 && type == entry.type
                 && name.equals(entry.name)
-                && Arrays.equals(data, entry.data);
+                && Arrays.equals(data(), entry.data());
     }
 
     @Override

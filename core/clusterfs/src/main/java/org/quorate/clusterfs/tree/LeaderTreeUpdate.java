@@ -41,6 +41,11 @@ final class LeaderTreeUpdate {
         return table;
     }
 
+    /** Reads the spooled contents. The entries that they replace should be unreachable by then. */
+    void unspool() {
+        updates.values().forEach(Entry::unspool);
+    }
+
     Change change() {
         @Nullable Entry root = updates.get(Entry.ROOT_INODE);
         List<Entry> written = new ArrayList<>(updates.values());

@@ -20,6 +20,8 @@ public final class Tree {
     private final TreeOperationExecutor operations;
     private long modifications;
     private long reservedMemory;
+    private ContentSpool spool = ContentSpool.NONE;
+    private long spoolAbove = Long.MAX_VALUE;
 
     private Tree(TreeState state) {
         this.state = state;
@@ -160,9 +162,29 @@ public final class Tree {
         return fits;
     }
 
-    /** Ends the reservation, because the leader's entries have been applied or discarded. */
+    /** Spools the contents of a leader's entries once they and the tree together exceed this many bytes. */
+    public void spoolAbove(long bytes, ContentSpool into) {
+        spoolAbove = bytes;
+        spool = into;
+    }
+
+    /**
+     * Returns an entry that equals the leader's and needs the least memory until {@link #commitUpdates}. It may be used only until
+     * {@link #releaseMemory}, unless it has been committed.
+     */
+    public Entry stage(Entry update) {
+        // The leader sends what any member lacks, so this tree may have the entry already.
+        Entry own = byInode(update.inode());
+        if (own != null && own.equals(update)) {
+            return own;
+        }
+        return update.hasData() && memory() > spoolAbove ? update.spooledIn(spool) : update;
+    }
+
+    /** Ends the reservation and empties the spool, because the leader's entries have been applied or discarded. */
     public void releaseMemory() {
         reservedMemory = 0;
+        spool.clear();
     }
 
     /** Returns the approximate memory of all entries and of the reservation, in bytes. */

@@ -167,6 +167,7 @@ final class TreeState {
             failToStore(e);
             return false;
         }
+        update.unspool();
         counters.touchAll();
         rebuildLocks(localSeconds);
         if (!guests.rebuild(table)) {

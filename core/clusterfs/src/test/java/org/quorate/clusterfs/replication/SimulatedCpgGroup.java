@@ -3,6 +3,7 @@ package org.quorate.clusterfs.replication;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
@@ -20,6 +22,7 @@ import org.quorate.clusterfs.message.Decoded;
 import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.message.PmxcfsMessage;
 import org.quorate.clusterfs.message.TreeOperationCodec;
+import org.quorate.clusterfs.tree.ContentSpool;
 import org.quorate.clusterfs.tree.InMemoryTreeStore;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
@@ -36,6 +39,25 @@ import org.quorate.clusterfs.tree.WriteAdmission;
  */
 final class SimulatedCpgGroup {
     private record Sent(CpgProcessId sender, byte[] message) {}
+
+    /** Fails if a content is read after it was discarded. */
+    private static final class StrictSpool implements ContentSpool {
+        private final Map<Integer, byte[]> contents = new HashMap<>();
+        private int count;
+
+        @Override
+        public Supplier<byte[]> put(byte[] content) {
+            int number = count++;
+            contents.put(number, content);
+            return () -> Objects.requireNonNull(contents.get(number), "the spool was cleared")
+                    .clone();
+        }
+
+        @Override
+        public void clear() {
+            contents.clear();
+        }
+    }
 
     /** A node with its tree. */
     final class Node {
@@ -68,6 +90,9 @@ final class SimulatedCpgGroup {
                 }
             };
             tree = Tree.create(store, log, new Stamp(0, 1000 + nodeId, 0));
+            if (nodeId % 2 == 0) {
+                tree.spoolAbove(0, new StrictSpool());
+            }
             CpgGroupConnection connection = new CpgGroupConnection() {
                 @Override
                 public void join() {

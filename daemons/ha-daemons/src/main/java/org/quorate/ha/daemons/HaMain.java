@@ -74,7 +74,7 @@ public final class HaMain {
     private final JournalWriter journal = new JournalWriter(System.out, _ -> {});
     private final MountedFileSystem files = new MountedFileSystem(ETC_PVE);
     private final HaClock clock = new SystemHaClock();
-    private final HeapShrinker heap = HeapShrinker.eager();
+    private final HeapShrinker heap = HeapShrinker.permitting(16, 2);
 
     private final Machine machine = new LinuxMachine(line -> journal.log(Level.WARNING, line));
     private volatile boolean isMachineGoingDown;

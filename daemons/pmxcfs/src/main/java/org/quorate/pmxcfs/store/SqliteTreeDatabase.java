@@ -1,6 +1,7 @@
 package org.quorate.pmxcfs.store;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -288,6 +289,8 @@ public final class SqliteTreeDatabase implements TreeStore, AutoCloseable {
             }
         } catch (SQLException e) {
             throw rolledBack(new StoreException("sqlite3_step failed: " + e.getMessage(), e));
+        } catch (UncheckedIOException spoolFailed) {
+            throw rolledBack(new StoreException(String.valueOf(spoolFailed.getMessage()), spoolFailed));
         }
         try {
             run("COMMIT", "commit transaction failed");
