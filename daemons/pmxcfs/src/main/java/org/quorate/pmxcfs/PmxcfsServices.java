@@ -316,6 +316,7 @@ final class PmxcfsServices implements AutoCloseable {
                 () -> new ConnectedCluster(engine, connecting),
                 writing,
                 thread::takeTurnOrWait,
+                thread::awaitTasks,
                 pid,
                 options.majorityWrites(),
                 new ClusterIdentityFile(options.stateDirectory().resolve("cluster"), isNew, sync::content, log),

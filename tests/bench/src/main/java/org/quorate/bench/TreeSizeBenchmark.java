@@ -1,9 +1,11 @@
 package org.quorate.bench;
 
+import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -65,11 +67,13 @@ final class TreeSizeBenchmark {
         }
         putResident("1000 guests");
         growTo(0, SMALL_TREE);
+        newcomer.discard();
         growTo(SMALL_TREE, FULL_TREE);
         List<Long> reads = Stopwatch.repeat(round.options().floodMillis(), count -> Files.readAllBytes(large(0)));
         round.put("read of 1 MiB, MiB/s", reads.size() / (round.options().floodMillis() / 1e3));
 
         round.put("rewrite of 200 MiB, MiB/s", REWRITES / (Stopwatch.millis(() -> write(0, REWRITES)) / 1e3));
+        measureJoin("all files outdated", 0);
         round.put("peak resident MiB", node.usage().peakMebibytes());
         for (int file = 0; file < FULL_TREE; file++) {
             Files.delete(large(file));
@@ -86,14 +90,20 @@ final class TreeSizeBenchmark {
         round.put(
                 tree + ": written, MiB/s", (mebibytes - from) / (Stopwatch.millis(() -> write(from, mebibytes)) / 1e3));
         putResident(tree);
+        measureJoin(tree, mebibytes - 1);
+    }
+
+    /** Starts node 3 with what it has stored, and stops it when it has the present content of a file. */
+    private void measureJoin(String tree, int file) throws IOException {
+        FileTime written = Files.getLastModifiedTime(large(file));
         round.put(tree + ": join, ms", Stopwatch.millis(() -> {
             newcomer.start(PmxcfsBenchmark.CONF);
-            Path last = newcomer.path("large" + (mebibytes - 1));
+            File copy = newcomer.path("large" + file).toFile();
             Deadline.measuredIn(PmxcfsBenchmark.LIMIT)
-                    .await("the tree at node 3", () -> Files.exists(last), newcomer::log);
+                    .await("the tree at node 3", () -> copy.lastModified() == written.toMillis(), newcomer::log);
         }));
         round.put(tree + ": peak MiB of the joiner", newcomer.usage().peakMebibytes());
-        newcomer.discard();
+        int _ = newcomer.stop();
         // The other nodes exchange their states once more when it has left.
         PmxcfsBenchmark.awaitWritable(node);
     }

@@ -37,7 +37,6 @@ class SmallMachineTest extends InteropTest {
             small.await("touch /etc/pve/probe");
 
             small.output(REWRITE);
-            small.output(REWRITE);
             other.output(REWRITE);
             assertSameTree(small, other);
 
@@ -46,6 +45,7 @@ class SmallMachineTest extends InteropTest {
             other.output(REWRITE);
             small.output("systemctl start pve-cluster");
             assertSameTree(small, other);
+            assertThat(memory.kills()).isZero();
 
             other.output("systemctl stop pve-cluster");
             small.output(REWRITE);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,9 +46,17 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
      */
     private static final long VOTES_EVERY_NANOS = 10_000_000_000L;
 
+    /**
+     * A group's thread stops reading while this many bytes wait for the owner thread. It would otherwise read a leader's whole tree into
+     * memory, because reading is faster than applying.
+     */
+    private static final long MOST_WAITING_BYTES = 4 << 20;
+
     private final Supplier<Cluster> connecting;
     private final ReplicatedTreeWriter writing;
     private final Consumer<Runnable> owner;
+    private final Runnable awaitOwner;
+    private final AtomicLong waitingBytes = new AtomicLong();
     private final int pid;
     private final boolean needsMajority;
     private final ClusterIdentityFile home;
@@ -86,6 +95,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
      *
      * @param connecting opens a client connection that does not reconnect by itself
      * @param owner runs tasks on the owner thread
+     * @param awaitOwner returns when the owner thread has run the tasks that it has so far
      * @param pid the pid with which this process joins groups
      * @param home the cluster to which the tree belongs; a corosync of another cluster is treated as unreachable
      * @param needsMajority whether writes need running file systems with a majority of the votes, and not only a
@@ -95,6 +105,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
             Supplier<Cluster> connecting,
             ReplicatedTreeWriter writing,
             Consumer<Runnable> owner,
+            Runnable awaitOwner,
             int pid,
             boolean needsMajority,
             ClusterIdentityFile home,
@@ -102,6 +113,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
         this.connecting = connecting;
         this.writing = writing;
         this.owner = owner;
+        this.awaitOwner = awaitOwner;
         this.pid = pid;
         this.needsMajority = needsMajority;
         this.home = home;
@@ -492,11 +504,25 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
 
     @Override
     public void delivered(CpgGroupSession membership, List<DeliveredMessage> batch) {
+        long bytes = bytesOf(batch);
+        waitingBytes.addAndGet(bytes);
         owner.accept(() -> {
+            waitingBytes.addAndGet(-bytes);
             if (current.get(membership.group()) == membership) {
                 writing.delivered(membership.group(), batch);
             }
         });
+        if (waitingBytes.get() > MOST_WAITING_BYTES) {
+            awaitOwner.run();
+        }
+    }
+
+    private static long bytesOf(List<DeliveredMessage> batch) {
+        long bytes = 0;
+        for (DeliveredMessage each : batch) {
+            bytes += each.message().length;
+        }
+        return bytes;
     }
 
     @Override

@@ -31,7 +31,7 @@ import org.quorate.clusterfs.replication.DeliveredMessage;
  */
 final class CpgGroupSession implements GroupListener {
     /** The marker that stops the sender thread. No real message is empty. */
-    private static final Supplier<byte[]> END = () -> new byte[0];
+    private static final byte[] END = {};
 
     /**
      * The limit on messages in flight that are sent directly. It is far below what would fill the socket to a stopped
@@ -164,7 +164,7 @@ final class CpgGroupSession implements GroupListener {
     /** Leaves the group. A membership change follows, unless the connection is lost. */
     void leave() {
         // This keeps any further message from being sent.
-        queue(END);
+        queue(() -> END);
         org.quorate.client.Group left = joined;
         if (left != null) {
             left.close();
@@ -220,7 +220,7 @@ final class CpgGroupSession implements GroupListener {
 
     @Override
     public void onLost(ClusterException cause) {
-        outgoing.add(END);
+        outgoing.add(() -> END);
         endBatch();
         events.lost(this, "cpg_dispatch failed: " + cause.getMessage());
     }

@@ -208,6 +208,15 @@ public final class FileSystemThread implements FileService, AutoCloseable {
         }
     }
 
+    /**
+     * Returns when the tasks that are queued now have run.
+     *
+     * @throws ServiceStoppedException if the thread has ended, or the process is shutting down
+     */
+    public void awaitTasks() {
+        boolean _ = ask(_ -> true);
+    }
+
     private boolean tryTurn(Runnable task) {
         if (undone.get() > 0 || turn.isHeldByCurrentThread() || !turn.tryLock()) {
             return false;
