@@ -151,13 +151,18 @@ public final class Tree {
     }
 
     /**
-     * Reserves memory for a leader's entries, which are held in addition to the tree until they replace it. Returns
-     * whether they fit. If not, the tree accepts no more operations.
+     * Returns whether a leader's entries fit into memory in addition to the tree until they replace it. If not, the
+     * tree accepts no more operations.
      *
      * @param bytes the total {@link Entry#memory} of the entries
      */
+    public boolean hasMemoryFor(long bytes) {
+        return !state.hasFailedForGood() && state.hasMemoryFor(bytes);
+    }
+
+    /** Works like {@link #hasMemoryFor}, and counts the bytes as {@link #memory} until {@link #releaseMemory}. */
     public boolean reserveMemory(long bytes) {
-        boolean fits = !state.hasFailedForGood() && state.hasMemoryFor(bytes);
+        boolean fits = hasMemoryFor(bytes);
         reservedMemory = fits ? bytes : 0;
         return fits;
     }
