@@ -128,7 +128,7 @@ final class LeaseFailoverTest {
     @ParameterizedTest
     @ValueSource(strings = {"mux 3 paused", "mux 3 killed", "containment 3 takes 20s\nat 40s partition 1,2 | 3"})
     void aNodeWhoseGuardFailsIsResetBeforeItsServicesStartElsewhere(String fault) {
-        HaSimulation ha = HaScripts.run(servicesOn(3) + "at 40s " + fault + "\nat 57s check resets 1\nduration 60s\n");
+        HaSimulation ha = HaScripts.run(servicesOn(3) + "at 40s " + fault + "\nat 57s check resets 1\nduration 65s\n");
 
         assertRunElsewhereBy(ha, 3, 65);
     }
