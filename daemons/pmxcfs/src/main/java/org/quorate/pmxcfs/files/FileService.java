@@ -20,8 +20,10 @@ public interface FileService {
         /** Returns the status of the nodes. */
         NodeStatus status();
 
-        /** Returns the generated texts that are requested most often. */
-        GeneratedTextCache texts();
+        /** Returns the generated texts that are requested most often. By default they are generated again for each call. */
+        default GeneratedTextCache texts() {
+            return new GeneratedTextCache(tree(), status());
+        }
 
         /** Returns whether the tree may be changed. */
         boolean quorate();
@@ -47,7 +49,9 @@ public interface FileService {
      * Works like {@link #ask}, but runs the query in the calling thread if the tree is free. That saves two thread
      * switches, which take longer than most queries. The query must not use files.
      */
-    <T> T askInline(Function<View, T> question);
+    default <T> T askInline(Function<View, T> question) {
+        return ask(question);
+    }
 
     /**
      * Changes the tree on this node and all others, and returns when the change is applied or rejected.
