@@ -138,6 +138,7 @@ public final class GroupReplicator {
     private void endConnection() {
         joined = false;
         calls.abortSent();
+        replicatedState.dropExchange();
     }
 
     /** Reports that corosync is reachable again. The group is joined without the usual pause after a failure. */

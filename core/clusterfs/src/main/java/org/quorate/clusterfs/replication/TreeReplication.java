@@ -205,7 +205,9 @@ public final class TreeReplication implements ReplicatedState {
                 yield false;
             }
             case Decoded.Value<Entry>(Entry entry) -> {
-                updateMemory += entry.memory();
+                // The leader sends what any member lacks. Of an entry that this tree has already, only a reference is
+                // kept.
+                updateMemory += entry.equals(tree.byInode(entry.inode())) ? Entry.OVERHEAD : entry.memory();
                 if (tree.reserveMemory(updateMemory)) {
                     updates.add(tree.stage(entry));
                 } else {

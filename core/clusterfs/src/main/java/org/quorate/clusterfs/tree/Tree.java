@@ -20,8 +20,7 @@ public final class Tree {
     private final TreeOperationExecutor operations;
     private long modifications;
     private long reservedMemory;
-    private ContentSpool spool = ContentSpool.NONE;
-    private long spoolAbove = Long.MAX_VALUE;
+    private UpdateStaging staging = new UpdateStaging(ContentSpool.NONE, Long.MAX_VALUE);
 
     private Tree(TreeState state) {
         this.state = state;
@@ -137,9 +136,11 @@ public final class Tree {
      */
     public boolean commitUpdates(TreeIndex own, TreeIndex leader, List<Entry> updates, long localSeconds) {
         modifications++;
-        return !state.hasFailed()
+        boolean isStored = !state.hasFailed()
                 && state.replace(
                         new LeaderTreeUpdate(state.table(), own.missingIn(leader), updates), leader, localSeconds);
+        staging.onCommit(isStored);
+        return isStored;
     }
 
     /**
@@ -169,8 +170,7 @@ public final class Tree {
 
     /** Spools the contents of a leader's entries once they and the tree together exceed this many bytes. */
     public void spoolAbove(long bytes, ContentSpool into) {
-        spoolAbove = bytes;
-        spool = into;
+        staging = new UpdateStaging(into, bytes);
     }
 
     /**
@@ -178,18 +178,14 @@ public final class Tree {
      * {@link #releaseMemory}, unless it has been committed.
      */
     public Entry stage(Entry update) {
-        // The leader sends what any member lacks, so this tree may have the entry already.
         Entry own = byInode(update.inode());
-        if (own != null && own.equals(update)) {
-            return own;
-        }
-        return update.hasData() && memory() > spoolAbove ? update.spooledIn(spool) : update;
+        return own != null && own.equals(update) ? own : staging.stage(update, memory());
     }
 
     /** Ends the reservation and empties the spool, because the leader's entries have been applied or discarded. */
     public void releaseMemory() {
         reservedMemory = 0;
-        spool.clear();
+        staging.clear();
     }
 
     /** Returns the approximate memory of all entries and of the reservation, in bytes. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.log.ReplicationEvent;
 import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.EntryUpdateCodec;
 import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.message.PmxcfsMessage;
 import org.quorate.clusterfs.message.SyncEpoch;
@@ -220,6 +221,49 @@ class GroupReplicatorTest {
         leader.groupReplicator.configurationChanged(List.of(leader.second), false, new ClockReading(4000, 1));
 
         assertThat(leader.sentLazily).map(Supplier::get).containsExactly(atOnce);
+    }
+
+    /** Returns a member that is one change behind a leader whose first file has {@code bytes}, and has received all the leader's entries. */
+    private static ScriptedMember receivesWholeTree(int bytes, boolean hasFile) throws Exception {
+        Tree leader = grown(1000, "a");
+        ScriptedMember node = new ScriptedMember();
+        Operation write = new Operation.Write(TreePath.of("a"), 0, new byte[bytes], false);
+        assertThat(leader.apply(write, new Stamp(1, 1000, 0)).isOk()).isTrue();
+        if (hasFile) {
+            assertThat(node.tree.commitUpdates(node.tree.index(), leader.index(), List.copyOf(leader.entries()), 0))
+                    .isTrue();
+        }
+        assertThat(leader.apply(create("b"), new Stamp(1, 1001, 0))).isEqualTo(Result.OK);
+        node.tree.useAtMost(bytes * 3L / 2);
+        SyncEpoch epoch = new SyncEpoch(1, 3000, node.first);
+        node.groupReplicator.configurationChanged(List.of(node.first, node.second), true, node.clockReading);
+        node.deliver(node.first, PmxcfsMessage.SYNC_START, epoch, new byte[0]);
+        node.deliver(node.first, PmxcfsMessage.STATE, epoch, leader.index().encode());
+        node.groupReplicator.deliver(node.second, node.sent.getFirst(), node.clockReading);
+        leader.entries()
+                .forEach(
+                        entry -> node.deliver(node.first, PmxcfsMessage.UPDATE, epoch, EntryUpdateCodec.encode(entry)));
+        return node;
+    }
+
+    /** The leader sends everything if a new node takes part in the same exchange. */
+    @Test
+    void anEntryThatTheNodeHasNeedsNoMemoryForItsContent() throws Exception {
+        ScriptedMember node = receivesWholeTree(100_000, true);
+        node.deliver(node.first, PmxcfsMessage.UPDATE_COMPLETE, new SyncEpoch(1, 3000, node.first), new byte[0]);
+
+        assertThat(node.tree.hasFailed()).isFalse();
+        assertThat(node.tree.find(TreePath.of("b"))).isNotNull();
+    }
+
+    @Test
+    void aLostConnectionReleasesTheEntriesOfItsExchange() throws Exception {
+        ScriptedMember node = receivesWholeTree(100_000, false);
+        assertThat(node.tree.memory()).isGreaterThan(100_000);
+
+        node.groupReplicator.connectionLost(node.clockReading);
+
+        assertThat(node.tree.memory()).isLessThan(1000);
     }
 
     private static Tree grown(int clock, String... names) throws Exception {

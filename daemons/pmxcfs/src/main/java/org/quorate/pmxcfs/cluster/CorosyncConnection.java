@@ -479,6 +479,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
     }
 
     private void forget(CpgGroupSession membership) {
+        membership.stopSending();
         if (current.remove(membership.group(), membership)) {
             writing.connectionLost(membership.group());
         }
@@ -513,7 +514,11 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
             }
         });
         if (waitingBytes.get() > MOST_WAITING_BYTES) {
-            awaitOwner.run();
+            try {
+                awaitOwner.run();
+            } catch (ServiceStoppedException over) {
+                stopping = true;
+            }
         }
     }
 

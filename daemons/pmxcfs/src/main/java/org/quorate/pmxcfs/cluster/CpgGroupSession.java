@@ -161,10 +161,14 @@ final class CpgGroupSession implements GroupListener {
         }
     }
 
+    /** Ends the sender thread after the queued messages. No message that is enqueued later is sent. */
+    void stopSending() {
+        queue(() -> END);
+    }
+
     /** Leaves the group. A membership change follows, unless the connection is lost. */
     void leave() {
-        // This keeps any further message from being sent.
-        queue(() -> END);
+        stopSending();
         org.quorate.client.Group left = joined;
         if (left != null) {
             left.close();

@@ -1,6 +1,7 @@
 package org.quorate.pmxcfs.store;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -356,7 +357,12 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
      * versions.
      */
     private void takeOver(WalRecordBuilder known, Change change) throws StoreException {
-        ChangeRecord record = known.record(change, true);
+        ChangeRecord record;
+        try {
+            record = known.record(change, true);
+        } catch (UncheckedIOException spoolFailed) {
+            throw new StoreException(String.valueOf(spoolFailed.getMessage()), spoolFailed);
+        }
         Set<Long> own = new LinkedHashSet<>(dirty);
         own.remove(Entry.ROOT_INODE);
         own.removeAll(change.deleted());

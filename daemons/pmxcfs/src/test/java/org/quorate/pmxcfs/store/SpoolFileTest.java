@@ -18,6 +18,7 @@ import org.quorate.clusterfs.tree.Checksum;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Stamp;
+import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.clusterfs.tree.TreeStore;
@@ -90,6 +91,38 @@ class SpoolFileTest {
         }
         assertThat(outcomes.stream().distinct()).hasSize(2);
         assertThat(directory).isDirectoryNotContaining("glob:**.spool");
+    }
+
+    /** The disk has room for the spool or for the commit, but not for both. */
+    @Test
+    void anExchangeThatFailedWithTheSpoolIsRepeatedInMemory() throws Exception {
+        List<Long> spooled = new ArrayList<>();
+        DiskOperations disk = new DiskOperations() {
+            @Override
+            void write(FileChannel file, byte[] bytes, long position) throws IOException {
+                spooled.add(position);
+                super.write(file, bytes, position);
+            }
+        };
+        TreeStore store = change -> {
+            if (!spooled.isEmpty()) {
+                throw new StoreException("database or disk is full");
+            }
+        };
+        Tree tree = filled(Tree.create(store, log, STAMP), "old");
+        tree.spoolAbove(0, new SpoolFile(directory.resolve("config.db"), () -> {}, log, disk));
+
+        List<Boolean> outcomes = new ArrayList<>();
+        for (String content : List.of("new", "new", "newer")) {
+            Tree leader = filled(Tree.create(TreeStore.NONE, log, STAMP), content);
+            List<Entry> staged = leader.entries().stream().map(tree::stage).toList();
+            outcomes.add(tree.commitUpdates(tree.index(), leader.index(), staged, 0));
+            tree.releaseMemory();
+            spooled.clear();
+            assertThat(tree.tryStoreAgain()).isTrue();
+        }
+        // After a success the spool is used again.
+        assertThat(outcomes).containsExactly(false, true, false);
     }
 
     @Test
