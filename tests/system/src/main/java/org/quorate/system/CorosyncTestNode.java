@@ -65,7 +65,14 @@ public final class CorosyncTestNode extends ClusterNode {
 
     @Override
     public boolean isQuorate() {
-        return quorumStatus().lines().anyMatch(line -> line.matches("Quorate: +Yes"));
+        // A tool that fails must not count as a node without quorum.
+        ExternalCommand.Outcome status = run("corosync-quorumtool", "-s");
+        return status.stdout()
+                .lines()
+                .filter(line -> line.startsWith("Quorate:"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(this + " did not report its quorum: " + status))
+                .endsWith("Yes");
     }
 
     @Override

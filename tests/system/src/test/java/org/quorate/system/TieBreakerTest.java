@@ -17,7 +17,9 @@ class TieBreakerTest extends InteropTest {
 
     @Test
     void aNodeThatWasAwayDoesNotDecideATie() {
-        RingSettings settings = RingSettings.quick().withQuorum("auto_tie_breaker", "1");
+        // Every quorate ring moves the tie breaker, so a busy machine must not cause a ring that the test has not
+        // planned.
+        RingSettings settings = RingSettings.patient().withQuorum("auto_tie_breaker", "1");
         try (Cluster cluster = Cluster.of("tie-breaker", settings, QUORATE, REAL, REAL, QUORATE)) {
             cluster.form();
             cluster.faults().partition(List.of(List.of(1), List.of(2, 3, 4)));
@@ -44,7 +46,9 @@ class TieBreakerTest extends InteropTest {
 
     private static void assertQuorate(Cluster cluster, Integer... nodes) {
         for (ClusterNode node : cluster.nodes()) {
-            assertThat(node.isQuorate()).as("%s", node).isEqualTo(List.of(nodes).contains(node.id()));
+            assertThat(node.isQuorate())
+                    .as(() -> node + " after the rings " + node.log().memberships())
+                    .isEqualTo(List.of(nodes).contains(node.id()));
         }
     }
 }
