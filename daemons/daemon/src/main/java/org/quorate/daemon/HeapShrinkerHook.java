@@ -9,6 +9,9 @@ import org.quorate.runtime.EventLoopHook;
 final class HeapShrinkerHook implements EventLoopHook {
     private static final long PERIOD_NANOS = 2_000_000_000L;
 
+    /** Reading the heap's size is a native call, which the loop should not make for every token. */
+    private static final long CHECK_NANOS = 10_000_000;
+
     /** With a larger limit, the heap may hold the file system too, and a collection could take too long. */
     private static final long LARGEST_HEAP_BYTES = 256L << 20;
 
@@ -17,12 +20,14 @@ final class HeapShrinkerHook implements EventLoopHook {
 
     private final boolean isEnabled = Runtime.getRuntime().maxMemory() <= LARGEST_HEAP_BYTES;
     private long nextTickNanos;
+    private long nextCheckNanos;
 
     @Override
     public void afterInputs(long nowNanos) {
-        if (!isEnabled) {
+        if (!isEnabled || nowNanos < nextCheckNanos) {
             return;
         }
+        nextCheckNanos = nowNanos + CHECK_NANOS;
         if (nowNanos < nextTickNanos) {
             heap.limitGrowth();
         } else {

@@ -251,9 +251,14 @@ public final class Tree {
         return state.guests;
     }
 
+    /** Returns the entry at the path of a guest's configuration, or null if there is none. */
+    public @Nullable Entry fileOf(Guest guest) {
+        return GuestList.fileOf(guest, state.table());
+    }
+
     /** Returns a copy of a guest's configuration file, or an empty array if there is none. */
     public byte[] configurationOf(Guest guest) {
-        Entry file = GuestList.fileOf(guest, state.table());
+        Entry file = fileOf(guest);
         return file == null ? new byte[0] : file.content();
     }
 

@@ -3,39 +3,28 @@ package org.quorate.pmxcfs.ipc;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import org.quorate.clusterfs.tree.Guest;
 import org.quorate.clusterfs.tree.Tree;
 
-/** Keeps the answers about the properties of all guests until the tree changes. It belongs to the thread that holds the tree's lock. */
+/** Keeps the properties of all guests for the latest lists of names. It belongs to the thread that holds the tree's lock. */
 final class GuestPropertyCache {
     /** Proxmox's daemons ask for only a few different lists of names. */
-    private static final int MOST_ANSWERS = 4;
+    private static final int MOST_TABLES = 4;
 
     /** A longer answer does not fit into the buffer of Proxmox's clients. */
     private static final int MOST_BYTES = 1 << 20;
 
-    private final SequencedMap<List<String>, byte[]> answers = new LinkedHashMap<>();
-    private long modifications;
+    private final SequencedMap<List<String>, GuestPropertyTable> tables = new LinkedHashMap<>();
 
     /** Returns the properties of all guests. The array must not be modified. */
     byte[] ofAll(Tree tree, List<String> names) {
-        if (modifications != tree.modifications()) {
-            modifications = tree.modifications();
-            answers.clear();
+        GuestPropertyTable known = tables.remove(names);
+        GuestPropertyTable table = known == null ? new GuestPropertyTable(names) : known;
+        byte[] answer = table.answer(tree);
+        if (answer.length <= MOST_BYTES) {
+            tables.putLast(names, table);
         }
-        byte[] answer = answers.get(names);
-        if (answer == null) {
-            GuestPropertyFinder properties = new GuestPropertyFinder(names);
-            for (Guest guest : tree.guests().guests()) {
-                properties.add(guest.vmid(), tree.configurationOf(guest));
-            }
-            answer = properties.text();
-            if (answer.length <= MOST_BYTES) {
-                answers.put(names, answer);
-            }
-            if (answers.size() > MOST_ANSWERS) {
-                answers.pollFirstEntry();
-            }
+        if (tables.size() > MOST_TABLES) {
+            tables.pollFirstEntry();
         }
         return answer;
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.clusterfs.status.JsonText;
@@ -20,9 +21,6 @@ final class GuestPropertyFinder {
     /** For each name, the position at which it was first requested. A name that is requested twice is shown twice. */
     private final int[] firstPositions;
 
-    private final StringBuilder text = new StringBuilder("{\n");
-    private boolean hasGuest;
-
     /** Creates a search for these property names, which are shown in the same order. */
     GuestPropertyFinder(List<String> names) {
         this.names = names.stream().map(GuestPropertyFinder::escaped).toList();
@@ -30,26 +28,28 @@ final class GuestPropertyFinder {
         this.firstPositions = names.stream().mapToInt(names::indexOf).toArray();
     }
 
-    /** Adds the properties found in a guest's configuration, if there are any. */
-    void add(long vmid, byte[] configuration) {
+    /** Returns a guest's part of an answer, which is empty if its configuration has none of the properties. */
+    String describe(long vmid, byte[] configuration) {
         @Nullable String[] values = find(configuration);
-        boolean hasProperty = false;
+        StringJoiner text = new StringJoiner(",", "\"" + vmid + "\":{", "}").setEmptyValue("");
         for (int i = 0; i < firstPositions.length; i++) {
             String value = values[firstPositions[i]];
             if (value != null) {
-                if (hasProperty) {
-                    text.append(",\"");
-                } else {
-                    text.append(hasGuest ? ",\n\"" : "\"").append(vmid).append("\":{\"");
-                }
-                text.append(names.get(i)).append("\": \"").append(value).append('"');
-                hasProperty = true;
+                text.add("\"" + names.get(i) + "\": \"" + value + "\"");
             }
         }
-        if (hasProperty) {
-            text.append('}');
-            hasGuest = true;
+        return text.toString();
+    }
+
+    /** Joins results of {@link #describe}. */
+    static byte[] answer(List<String> guests) {
+        StringJoiner text = new StringJoiner(",\n", "{\n", "\n}\n");
+        for (String guest : guests) {
+            if (!guest.isEmpty()) {
+                text.add(guest);
+            }
         }
+        return text.toString().getBytes(ISO_8859_1);
     }
 
     /**
@@ -109,9 +109,5 @@ final class GuestPropertyFinder {
                 JsonText.escaped(SurrogateEscape.decode(value.getBytes(ISO_8859_1)))
                         .getBytes(UTF_8),
                 ISO_8859_1);
-    }
-
-    byte[] text() {
-        return (text + "\n}\n").getBytes(ISO_8859_1);
     }
 }

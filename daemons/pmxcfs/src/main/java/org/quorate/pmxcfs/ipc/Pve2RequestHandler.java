@@ -219,8 +219,7 @@ final class Pve2RequestHandler {
         if (configuration.length == 0) {
             return Pve2Response.refused(Errno.EIO);
         }
-        GuestPropertyFinder properties = new GuestPropertyFinder(names.get());
-        properties.add(vmid, configuration);
-        return Pve2Response.of(properties.text());
+        String properties = new GuestPropertyFinder(names.get()).describe(vmid, configuration);
+        return Pve2Response.of(GuestPropertyFinder.answer(List.of(properties)));
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.pmxcfs.ipc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,11 +83,12 @@ class CachedAnswersTest {
 
     private static byte[] search(Tree tree, List<String> names) {
         GuestPropertyFinder finder = new GuestPropertyFinder(names);
+        List<String> guests = new ArrayList<>();
         for (Guest guest : tree.guests().guests()) {
             Entry file = tree.find(TreePath.of("nodes/" + guest.node() + "/lxc/" + guest.vmid() + ".conf"));
-            finder.add(guest.vmid(), file == null ? new byte[0] : file.content());
+            guests.add(finder.describe(guest.vmid(), file == null ? new byte[0] : file.content()));
         }
-        return finder.text();
+        return GuestPropertyFinder.answer(guests);
     }
 
     private static void makeDirectories(Tree tree) {
