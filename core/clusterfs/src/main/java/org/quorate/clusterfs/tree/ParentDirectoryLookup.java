@@ -17,6 +17,10 @@ record ParentDirectoryLookup(@Nullable Errno refusal, Entry directory) {
         if (!parent.isDirectory()) {
             return refused(state, Errno.ENOTDIR);
         }
+        if (path.parent().raw().equals(".") && state.table().child(parent, path.base()) != null) {
+            // The path "./name" leads to no entry, so the callers would add a second one with that name.
+            return refused(state, Errno.EEXIST);
+        }
         return path.base().isPermitted() ? new ParentDirectoryLookup(null, parent) : refused(state, Errno.EACCES);
     }
 

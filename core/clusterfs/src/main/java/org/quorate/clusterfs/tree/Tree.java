@@ -278,6 +278,7 @@ public final class Tree {
      * Logs that data belonging to the tree could not be stored, and fails the tree as if a change could not be stored.
      */
     public void failToStore(StoreException reason) {
+        staging.onCommit(false);
         state.failToStore(reason);
     }
 

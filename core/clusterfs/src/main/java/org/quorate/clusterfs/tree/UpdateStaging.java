@@ -28,6 +28,7 @@ final class UpdateStaging {
         return update.spooledIn(spool);
     }
 
+    /** Reports the outcome of storing the leader's tree, or a failure to store what must precede it. */
     void onCommit(boolean isStored) {
         isSuspended = !isStored && (isSuspended || isUsed);
     }

@@ -150,6 +150,25 @@ class TreeLimitsTest {
         }
     }
 
+    /** Only a faulty member sends such a path, because the kernel resolves the dot. */
+    @Test
+    void aLeadingDotDoesNotDuplicateAName() throws Exception {
+        Tree tree = Tree.create(TreeStore.NONE, LogSink.NONE, STAMP);
+        assertThat(tree.apply(new Operation.MakeDirectory(path("nodes")), STAMP).errno())
+                .isNull();
+        assertThat(tree.apply(new Operation.Create(path("file")), STAMP).errno())
+                .isNull();
+        List<Entry> before = tree.entries();
+
+        for (Operation operation : List.of(
+                new Operation.MakeDirectory(path("./nodes")),
+                new Operation.Create(path("./nodes")),
+                new Operation.Rename(path("file"), path("./nodes")))) {
+            assertThat(tree.apply(operation, STAMP).errno()).as("%s", operation).isEqualTo(Errno.EEXIST);
+        }
+        assertThat(tree.entries()).isEqualTo(before);
+    }
+
     /** pmxcfs admits everything. Rather than run out of memory, the tree stops changing and logs that once. */
     @Test
     void whatTheGroupDeliversIsTakenWhileThereIsMemory() throws Exception {

@@ -481,6 +481,9 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
     private void forget(CpgGroupSession membership) {
         membership.stopSending();
         if (current.remove(membership.group(), membership)) {
+            // Its join may run on a later connection. A member whose events are ignored would block every exchange of
+            // the group.
+            commands.add(() -> leave(membership));
             writing.connectionLost(membership.group());
         }
     }
@@ -536,8 +539,9 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
             return;
         }
         log.log(membership.group().domain(), Level.CRIT, reason);
-        over(membership);
+        // Disconnecting comes first, because leaving would wait for a corosync that does not answer.
         commands.add(this::disconnect);
+        over(membership);
     }
 
     /** Leaves both groups and disconnects. */

@@ -15,7 +15,7 @@ final class GuestPropertyTable {
     private record Row(Guest guest, long inode, long version, String text) {
         boolean isValidFor(Guest current, Tree tree) {
             Entry file = tree.byInode(inode);
-            return file != null && file.version() == version && guest.version() == current.version();
+            return file != null && file.version() == version && guest.equals(current);
         }
     }
 

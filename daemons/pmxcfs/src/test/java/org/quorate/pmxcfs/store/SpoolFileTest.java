@@ -97,20 +97,13 @@ class SpoolFileTest {
     @Test
     void anExchangeThatFailedWithTheSpoolIsRepeatedInMemory() throws Exception {
         List<Long> spooled = new ArrayList<>();
-        DiskOperations disk = new DiskOperations() {
-            @Override
-            void write(FileChannel file, byte[] bytes, long position) throws IOException {
-                spooled.add(position);
-                super.write(file, bytes, position);
-            }
-        };
         TreeStore store = change -> {
             if (!spooled.isEmpty()) {
                 throw new StoreException("database or disk is full");
             }
         };
         Tree tree = filled(Tree.create(store, log, STAMP), "old");
-        tree.spoolAbove(0, new SpoolFile(directory.resolve("config.db"), () -> {}, log, disk));
+        tree.spoolAbove(0, recordingSpool(spooled));
 
         List<Boolean> outcomes = new ArrayList<>();
         for (String content : List.of("new", "new", "newer")) {
@@ -123,6 +116,34 @@ class SpoolFileTest {
         }
         // After a success the spool is used again.
         assertThat(outcomes).containsExactly(false, true, false);
+    }
+
+    /** The copy of a diverged tree and the commit log are written before the commit, while the spool is full. */
+    @Test
+    void aFailureBeforeTheCommitSuspendsTheSpoolToo() throws Exception {
+        List<Long> spooled = new ArrayList<>();
+        Tree tree = filled(Tree.create(TreeStore.NONE, log, STAMP), "old");
+        tree.spoolAbove(0, recordingSpool(spooled));
+        Tree leader = filled(Tree.create(TreeStore.NONE, log, STAMP), "new");
+        assertThat(leader.entries().stream().map(tree::stage).toList()).isEqualTo(leader.entries());
+        assertThat(spooled).hasSize(3);
+
+        tree.failToStore(new StoreException("No space left on device"));
+        tree.releaseMemory();
+
+        assertThat(leader.entries().stream().map(tree::stage).toList()).isEqualTo(leader.entries());
+        assertThat(spooled).hasSize(3);
+    }
+
+    /** Returns a spool that adds the position of each write to the list. */
+    private SpoolFile recordingSpool(List<Long> positions) {
+        return new SpoolFile(directory.resolve("config.db"), () -> {}, log, new DiskOperations() {
+            @Override
+            void write(FileChannel file, byte[] bytes, long position) throws IOException {
+                positions.add(position);
+                super.write(file, bytes, position);
+            }
+        });
     }
 
     @Test

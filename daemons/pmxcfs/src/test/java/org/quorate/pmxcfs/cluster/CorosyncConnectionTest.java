@@ -1,0 +1,130 @@
+package org.quorate.pmxcfs.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.client.Cluster;
+import org.quorate.client.ClusterException;
+import org.quorate.client.ClusterMap;
+import org.quorate.client.Group;
+import org.quorate.client.GroupListener;
+import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.node.ReplicatedTreeWriter;
+import org.quorate.clusterfs.replication.ClockReading;
+import org.quorate.clusterfs.replication.ReplicationSettings;
+import org.quorate.clusterfs.status.NodeStatus;
+import org.quorate.clusterfs.tree.Stamp;
+import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.TreeStore;
+import org.quorate.config.cmap.CmapValue;
+
+@Timeout(120)
+class CorosyncConnectionTest {
+    private static final int GROUPS = 2;
+
+    @TempDir
+    private Path directory;
+
+    /** The groups of which the fake corosync counts this process as a member. */
+    private final Map<String, GroupListener> members = new ConcurrentHashMap<>();
+
+    /** Whether each join was accepted. Like corosync, the fake refuses a process that is a member already. */
+    private final BlockingQueue<Boolean> joins = new LinkedBlockingQueue<>();
+
+    private final Semaphore connections = new Semaphore(1);
+
+    private static <T> T fake(Class<T> type, InvocationHandler calls) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+    }
+
+    private ClusterMap configuration() {
+        CmapValue keyFile = CmapValue.string(directory.resolve("authkey").toString());
+        return fake(ClusterMap.class, (_, method, arguments) -> switch (method.getName()) {
+            case "get" -> Optional.of(keyFile).filter(_ -> arguments[0].equals("totem.keyfile"));
+            case "entries" -> new TreeMap<>();
+            default -> null;
+        });
+    }
+
+    private Cluster connect() {
+        connections.acquireUninterruptibly();
+        return fake(Cluster.class, (_, method, arguments) -> switch (method.getName()) {
+            case "localNode" -> 1;
+            case "configuration" -> configuration();
+            case "join" -> join((String) arguments[0], (GroupListener) arguments[1]);
+            case "close" -> {
+                members.clear();
+                yield null;
+            }
+            default -> null;
+        });
+    }
+
+    private Group join(String name, GroupListener listener) {
+        boolean isNew = members.putIfAbsent(name, listener) == null;
+        joins.add(isNew);
+        if (!isNew) {
+            throw new ClusterException("CS_ERR_EXIST");
+        }
+        return fake(
+                Group.class,
+                (_, method, _) -> method.getName().equals("close") ? members.remove(name, listener) : true);
+    }
+
+    private List<Boolean> nextJoins(int count) throws InterruptedException {
+        List<Boolean> accepted = new ArrayList<>();
+        while (accepted.size() < count) {
+            accepted.add(joins.take());
+        }
+        return accepted;
+    }
+
+    private synchronized void runAsOwner(Runnable task) {
+        task.run();
+    }
+
+    /**
+     * Each group reports the loss of corosync. If corosync is back at once, the second report closes the new connection, whose joins then run
+     * on a third one.
+     */
+    @Test
+    void aJoinOfAnEarlierConnectionLeavesNoMemberBehind() throws Exception {
+        ReplicatedTreeWriter writer = new ReplicatedTreeWriter(
+                Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, 0, 0)),
+                null,
+                (_, _) -> "",
+                new NodeStatus("a", 0, 1, LogSink.NONE),
+                "a",
+                _ -> {},
+                ReplicationSettings.DEFAULT,
+                () -> new ClockReading(0, 0),
+                LogSink.NONE);
+        ClusterIdentityFile home =
+                new ClusterIdentityFile(directory.resolve("cluster"), true, () -> new byte[0], LogSink.NONE);
+        try (var _ = new CorosyncConnection(
+                        this::connect, writer, this::runAsOwner, () -> {}, 1, false, home, LogSink.NONE)
+                .start()) {
+            assertThat(nextJoins(GROUPS)).containsOnly(true);
+
+            List.copyOf(members.values()).forEach(group -> group.onLost(new ClusterException("corosync has exited")));
+            connections.release(Integer.MAX_VALUE);
+
+            assertThat(nextJoins(2 * GROUPS)).containsOnly(true);
+            assertThat(members).hasSize(GROUPS);
+        }
+    }
+}
