@@ -10,6 +10,7 @@ public enum GuestType {
     LXC("lxc");
 
     private final String directory;
+    private final String word = name().toLowerCase(Locale.ROOT);
 
     GuestType(String directory) {
         this.directory = directory;
@@ -22,7 +23,7 @@ public enum GuestType {
 
     /** Returns the type as {@code .vmlist} shows it. */
     public String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return word;
     }
 
     static @Nullable GuestType ofDirectory(String directory) {
