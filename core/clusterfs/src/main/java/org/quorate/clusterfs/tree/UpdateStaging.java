@@ -10,7 +10,7 @@ final class UpdateStaging {
 
     /**
      * The spool shares its disk with the database, and may have taken the space that a commit needed. The exchanges after such a failure
-     * stay in memory, because they would otherwise fail in the same way for ever.
+     * stay in memory, because they would otherwise fail in the same way forever.
      */
     private boolean isSuspended;
 
