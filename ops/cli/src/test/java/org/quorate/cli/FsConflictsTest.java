@@ -258,7 +258,7 @@ final class FsConflictsTest {
                 client.put(path, "later".getBytes(UTF_8));
             }
 
-            assertThat(review.restore(List.of(), client, _ -> {}))
+            assertThat(review.restore(List.of(), client, (_, _) -> true, _ -> {}))
                     .hasSize(3)
                     .allMatch(line -> line.contains("was changed while this command ran"));
         }

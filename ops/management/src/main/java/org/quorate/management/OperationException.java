@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +55,7 @@ public final class OperationException extends IOException {
     /** Identifies the errors for which a caller has its own advice. A code is not sent to other nodes. */
     public enum Code {
         OTHER,
+        HA_SERVICES,
         NODE_EXISTS,
         NODE_ID_UNUSABLE,
         LINK_ADDRESSES_UNUSABLE
@@ -100,6 +103,8 @@ public final class OperationException extends IOException {
                 new OperationException(denied.getFile() + ": Permission denied"
                         + (String.valueOf(denied.getFile()).startsWith("/etc/pve/") ? " - no quorum?" : ""));
             case FileAlreadyExistsException there -> new OperationException(there.getFile() + ": File exists");
+            case DirectoryNotEmptyException full -> new OperationException(full.getFile() + ": Directory not empty");
+            case NotDirectoryException file -> new OperationException(file.getFile() + ": Not a directory");
             case ClosedByInterruptException _ -> new OperationException("interrupted");
             case IOException other ->
                 new OperationException(Objects.requireNonNullElse(other.getMessage(), other.toString()));

@@ -57,7 +57,7 @@ public final class TreeImportExport {
     }
 
     /** Copies a directory's files into the tree, and returns the paths that were written, or would be in a dry run. */
-    public static List<String> read(FileSystemClient client, Path directory, boolean dryRun)
+    public static List<String> read(FileSystemClient client, Path directory, boolean dryRun, RestoreFilter filter)
             throws IOException, RefusedException {
         if (!Files.isDirectory(directory)) {
             throw new IOException(directory + " is not a directory");
@@ -73,13 +73,15 @@ public final class TreeImportExport {
             String name = RawFileNames.relative(directory, path);
             Listing.@Nullable Line old = present.get(name);
             if (Files.isDirectory(path)) {
-                if (old == null) {
+                if (old == null && filter.admits(name, new byte[0])) {
                     written.add(name + "/");
                     makeDirectory(client, name, dryRun);
                 }
             } else if (Files.isRegularFile(path)) {
                 byte[] content = Files.readAllBytes(path);
-                if (old == null || old.size() != content.length || !Arrays.equals(client.read(name), content)) {
+                boolean differs =
+                        old == null || old.size() != content.length || !Arrays.equals(client.read(name), content);
+                if (differs && filter.admits(name, content)) {
                     written.add(name);
                     put(client, name, content, dryRun);
                 }

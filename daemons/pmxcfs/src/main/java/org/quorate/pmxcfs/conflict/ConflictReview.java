@@ -5,9 +5,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.pmxcfs.backup.DatabaseTreeView;
+import org.quorate.pmxcfs.backup.RestoreFilter;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.RefusedException;
 import org.quorate.pmxcfs.control.TreeSnapshot;
@@ -64,7 +67,8 @@ public final class ConflictReview {
      * @return a line with the reason for each path that was skipped
      * @throws RefusedException before any change if the trees do not differ at a path; later if the file system refuses a write
      */
-    public List<String> restore(List<String> paths, FileSystemClient client, Consumer<String> progress)
+    public List<String> restore(
+            List<String> paths, FileSystemClient client, RestoreFilter filter, Consumer<String> progress)
             throws IOException, RefusedException {
         List<MergeConflict> chosen = new ArrayList<>();
         if (paths.isEmpty()) {
@@ -73,7 +77,13 @@ public final class ConflictReview {
         for (String path : paths) {
             chosen.addAll(namedBy(path));
         }
+        chosen.removeIf(each -> !filter.admits(each.path(), keptContent(each)));
         return new ConflictRestorer(kept, current, client, progress).run(chosen);
+    }
+
+    private static byte @Nullable [] keptContent(MergeConflict conflict) {
+        Entry entry = conflict.kept();
+        return entry == null ? null : entry.isDirectory() ? new byte[0] : entry.content();
     }
 
     private List<MergeConflict> namedBy(String path) throws RefusedException {

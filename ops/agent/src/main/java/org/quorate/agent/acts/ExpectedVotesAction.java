@@ -29,6 +29,9 @@ final class ExpectedVotesAction implements DashboardAction {
             effects.add("/etc/pve can then be written without " + NodelistEntry.names(preview.absent())
                     + ". Do not lower the expected votes there too, or you cause a split brain.");
         }
+        if (preview.danger().isEmpty()) {
+            new ExpectedVotesOverride(LinuxManagedHost.INSTANCE).haWarning().ifPresent(effects::add);
+        }
         return new ActionPlan(
                 "pvecm expected " + expected,
                 effects,

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
@@ -169,7 +170,10 @@ public final class FsCommand implements Callable<Integer> {
             } catch (IOException unreadable) {
                 throw new CommandFailure("cannot read the content: " + unreadable.getMessage());
             }
-            return run(client -> client.put(path(path), content));
+            return run(client -> {
+                HaRestoreRules.requireReplaceable(TreeView.of(client), path(path));
+                client.put(path(path), content);
+            });
         }
     }
 
@@ -212,7 +216,10 @@ public final class FsCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
-            return run(client -> client.rename(path(from), path(to)));
+            return run(client -> {
+                HaRestoreRules.requireReplaceable(TreeView.of(client), path(to));
+                client.rename(path(from), path(to));
+            });
         }
     }
 
@@ -362,7 +369,8 @@ public final class FsCommand implements Callable<Integer> {
     @Command(
             name = "import",
             description = "Copy a directory's files into the cluster file system. Identical files are skipped,"
-                    + " and files that exist only in the cluster are kept.")
+                    + " and files that exist only in the cluster are kept."
+                    + " Locks and the runtime state of the HA manager are never imported.")
     static final class Import extends FsSubcommand {
         @Option(names = "--dry-run", description = "Only show what would be written.")
         private boolean dryRun;
@@ -373,7 +381,8 @@ public final class FsCommand implements Callable<Integer> {
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
             return run(client -> {
-                List<String> written = TreeImportExport.read(client, directory, dryRun);
+                List<String> written =
+                        TreeImportExport.read(client, directory, dryRun, new HaRestoreRules(TreeView.of(client)));
                 written.forEach(System.out::println);
                 System.out.println(written.size() + (dryRun ? " would be written" : " written"));
             });
@@ -436,6 +445,12 @@ public final class FsCommand implements Callable<Integer> {
                         + " Use the highest version that 'quorate fs verify' shows on the other nodes.")
         private @Nullable Long newerThan;
 
+        @Option(
+                names = "--ha-is-stopped",
+                description = "Restore although the current database shows HA services that may be running."
+                        + " Use it only if you have verified that no node runs any.")
+        private boolean isHaStopped;
+
         @Parameters(paramLabel = "FILE", description = "The backup file.")
         private Path file = Path.of("");
 
@@ -446,6 +461,11 @@ public final class FsCommand implements Callable<Integer> {
             }
             BackupRestorer backupRestorer = new BackupRestorer(target.database(), newerThan);
             try {
+                Optional<String> obstacle = isHaStopped ? Optional.empty() : haObstacle();
+                if (obstacle.isPresent() && !dryRun) {
+                    throw new CommandFailure(obstacle.get() + " Nothing was changed.");
+                }
+                obstacle.ifPresent(text -> System.err.println("The restore would be refused. " + text));
                 List<String> lines = dryRun
                         ? backupRestorer.dryRun(file, target::runningView)
                         : backupRestorer.run(file, LocalDateTime.now(ZoneId.systemDefault()));
@@ -453,6 +473,20 @@ public final class FsCommand implements Callable<Integer> {
                 return ExitCode.OK;
             } catch (RefusedException | IOException failed) {
                 throw new CommandFailure(String.valueOf(failed.getMessage()));
+            }
+        }
+
+        private Optional<String> haObstacle() throws IOException, CommandFailure {
+            if (!Files.exists(target.database())) {
+                return Optional.empty();
+            }
+            try (TreeView current = TreeView.stored(target.database())) {
+                return HaRestoreRules.obstacleToRollback(current);
+            } catch (RefusedException damaged) {
+                // A damaged database is the usual reason for a restore, and must not prevent it.
+                System.err.println(
+                        "The current database cannot be read, so check yourself that no node runs an HA service.");
+                return Optional.empty();
             }
         }
     }

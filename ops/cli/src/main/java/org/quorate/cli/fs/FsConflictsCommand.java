@@ -127,10 +127,11 @@ final class FsConflictsCommand implements Callable<Integer> {
             List<String> named =
                     paths.stream().map(path -> path.replaceAll("^/+|/+$", "")).toList();
             int[] changes = new int[1];
-            List<String> skipped = ConflictReview.of(file, now, database).restore(named, client, line -> {
-                changes[0]++;
-                System.out.println(line);
-            });
+            List<String> skipped = ConflictReview.of(file, now, database)
+                    .restore(named, client, new HaRestoreRules(TreeView.of(client)), line -> {
+                        changes[0]++;
+                        System.out.println(line);
+                    });
             System.out.printf(
                     "%d %s made. Tree %d stays until you delete it with --discard.%n",
                     changes[0], changes[0] == 1 ? "change" : "changes", file.number());

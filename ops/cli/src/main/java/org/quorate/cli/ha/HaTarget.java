@@ -22,6 +22,7 @@ import org.quorate.ha.daemons.linux.Pve2StatusService;
 import org.quorate.ha.daemons.linux.PveClusterView;
 import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.LoadFigures;
+import org.quorate.ha.spi.Machine;
 import org.quorate.management.OperationException;
 import org.quorate.management.ha.HaHost;
 import org.quorate.management.linux.LinuxHaAgents;
@@ -114,7 +115,8 @@ public final class HaTarget {
                 new PmxcfsClusterLogWriter(daemon.clientSockets().toString()),
                 Optional::empty,
                 () -> ringOf(daemon),
-                new LinuxHaAgents());
+                new LinuxHaAgents(),
+                Machine.PLAIN::bootId);
     }
 
     private static List<Integer> ringOf(LocalClusterDaemon daemon) throws OperationException {

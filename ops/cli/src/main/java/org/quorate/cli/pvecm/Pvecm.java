@@ -130,7 +130,7 @@ public final class Pvecm {
             case INVITE -> invite(validatedParameters.number("minutes", INVITATION_MINUTES));
             case EXPECTED ->
                 terminal.wantsClassic()
-                        ? quorumtool("-e", validatedParameters.text("expected"))
+                        ? expectClassically(validatedParameters.text("expected"))
                         : change(() -> new ExpectedVotesOverride(managedHost)
                                 .set(
                                         validatedParameters.number("expected", 0),
@@ -217,6 +217,14 @@ public final class Pvecm {
                         conf.totem("transport", "knet"),
                         conf.totem("secauth", "off")));
         return quorumtool("-siH");
+    }
+
+    private int expectClassically(String votes) throws IOException {
+        int status = quorumtool("-e", votes);
+        if (status == 0) {
+            new ExpectedVotesOverride(managedHost).haWarning().ifPresent(terminal::warn);
+        }
+        return status;
     }
 
     private int quorumtool(String... options) throws IOException {

@@ -206,7 +206,8 @@ public final class HaFixture {
                 clusterLog::add,
                 () -> watchdogProblem,
                 () -> ring,
-                agents());
+                agents(),
+                () -> "boot-node1");
     }
 
     private HaAgents agents() {

@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.change.ExpectedVotesOverride;
+import org.quorate.management.change.NodeRename;
 import org.quorate.management.change.QdeviceCertificateSync;
+import org.quorate.management.ha.HaManagerUnits;
 import org.quorate.management.host.ClusterWideLock;
 import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
@@ -99,6 +101,10 @@ public final class NodeReconciler {
                 "linking root's ssh keys to the cluster's list",
                 () -> ifFree(
                         inherited.canSettle() && !JoinRecoveryLog.isPending(managedHost), () -> inherited.settle(log)));
+        HaManagerUnits manager = new HaManagerUnits(managedHost);
+        attempt(
+                "starting the HA manager again",
+                () -> ifFree(manager.areStopped() && !new NodeRename(managedHost).isUnfinished(), manager::resume));
         attempt("restoring the expected votes", () -> new ExpectedVotesOverride(managedHost).withdrawIfPossible(log));
         attempt("removing a node whose join has stalled", this::watchPendingJoin);
         attempt("deleting temporary files", this::deleteTemporaryFiles);

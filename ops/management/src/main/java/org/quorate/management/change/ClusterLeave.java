@@ -6,11 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.store.PveStore;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.ha.HaManagerUnits;
+import org.quorate.management.ha.HaNodeReferences;
+import org.quorate.management.ha.HaPreconditions;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.JoinBackup;
 import org.quorate.management.host.LocalOperationLock;
@@ -62,6 +67,8 @@ public final class ClusterLeave {
             }
             String name = managedHost.name();
             EditableCorosyncConf conf = etcPve.conf();
+            new HaPreconditions(managedHost).requireNoLocalServices();
+            new HaManagerUnits(managedHost).stop(operator);
             // The files are read before the cluster archives this node's directory.
             Map<Path, byte[]> kept = keptFiles(name);
             boolean isRemoved = new StartupConfigFetcher(managedHost).removal().isPresent()
@@ -70,11 +77,18 @@ public final class ClusterLeave {
             // Guests may have migrated in the meantime, and no guest may end up on both sides.
             kept.keySet().removeIf(EtcPve::isGuest);
             kept.putAll(keptFiles(name));
+            for (Path guest : new HaNodeReferences(managedHost, operator).managedGuests(name)) {
+                if (kept.remove(guest) != null) {
+                    operator.warn(guest + " stays with the cluster, whose HA manager recovers that guest");
+                }
+            }
             new InheritedSshKeys(managedHost).record();
             new SshKeys(managedHost).unshareKnownHosts();
             new QdeviceCertificateSync(managedHost).switchOff();
             restartStandalone(kept, conf, operator);
             new StartupConfigFetcher(managedHost).forgetRemoval();
+            // The manager unblocks the units that it has managed, and then exits.
+            new HaManagerUnits(managedHost).resume();
             operator.print("node '" + name + "' is now standalone"
                     + (isRemoved
                             ? ""
@@ -136,6 +150,9 @@ public final class ClusterLeave {
                 EtcPve.PRIVATE.resolve("lock"),
                 EtcPve.PRIVATE.resolve("removed-nodes"),
                 EtcPve.ROOT.resolve("ha"),
+                EtcPve.ROOT.resolve(PveStore.LEASE_KEY),
+                EtcPve.ROOT.resolve(PveStore.lrmStatusPath(name)),
+                EtcPve.ROOT.resolve(SectionFormat.FENCE_DEVICES.path()),
                 own.resolve("pve-ssl.key")));
         Map<Path, byte[]> kept = new TreeMap<>();
         for (Path file : files.filesBelow(EtcPve.ROOT)) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.quorate.client.VoteInfo;
 import org.quorate.host.StandardPaths;
@@ -11,6 +12,7 @@ import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.ha.HaAbsentNodes;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.spi.CorosyncControl;
@@ -26,12 +28,16 @@ public final class ExpectedVotesOverride {
 
     private static final int WRITABLE_SECONDS = 30;
 
+    /** A reload takes the quorum within one rotation of the token. */
+    private static final int RECOUNT_SECONDS = 20;
+
+    private final ManagedHost managedHost;
     private final FileAccess files;
     private final EtcPve etcPve;
     private final CorosyncControl corosyncControl;
 
     public ExpectedVotesOverride(ManagedHost managedHost) {
-
+        this.managedHost = managedHost;
         this.files = managedHost.files();
         this.etcPve = managedHost.etcPve();
         this.corosyncControl = managedHost.ring();
@@ -80,7 +86,11 @@ public final class ExpectedVotesOverride {
                         + " can be quorate without this node. If they are only unreachable, this causes a split brain:"
                         + " both sides accept writes, and one side's changes are removed from /etc/pve when they reconnect."
                         + " Between Quorate nodes, the side with a real quorum wins,"
-                        + " and 'quorate fs conflicts' can restore this side's changes.\nAre they switched off?"
+                        + " and 'quorate fs conflicts' can restore this side's changes."
+                        + (new HaAbsentNodes(managedHost).needsConfirmations()
+                                ? " Their HA services are started here, and would then run twice."
+                                : "")
+                        + "\nAre they switched off?"
                 : "";
         return new Preview(present, all, quorum, absent, danger);
     }
@@ -93,6 +103,35 @@ public final class ExpectedVotesOverride {
             throw new OperationException("refused because it could cause a split brain;"
                     + " if you have verified that the other nodes are off, pass --others-are-off");
         }
+        apply(expected, preview, operator);
+        if (othersAreOff || !preview.danger.isEmpty()) {
+            new HaAbsentNodes(managedHost).confirmOff(preview.absent, operator);
+        } else {
+            haWarning().ifPresent(operator::warn);
+        }
+    }
+
+    /** Returns what the operator must do for the HA services if this partition has quorum only by lowered votes. */
+    public Optional<String> haWarning() throws IOException {
+        HaAbsentNodes ha = new HaAbsentNodes(managedHost);
+        if (!ha.needsConfirmations()) {
+            return Optional.empty();
+        }
+        EditableCorosyncConf conf = etcPve.conf();
+        VoteInfo votes = corosyncControl.votes();
+        List<NodelistEntry> absent = corosyncControl.notCounted(conf);
+        return absent.isEmpty() || 2 * votes.totalVotes() > conf.votes() + votes.deviceVotes()
+                ? Optional.empty()
+                : Optional.of(HaAbsentNodes.warning(absent));
+    }
+
+    /** Lowers the votes after a new corosync.conf has reset them. The operator has declared the absent nodes to be off. */
+    void lowerAfterReload(int expected, OperatorConsole operator) throws IOException {
+        boolean _ = managedHost.time().waitUntil(RECOUNT_SECONDS, () -> !corosyncControl.isQuorate());
+        apply(expected, outlook(expected), operator);
+    }
+
+    private void apply(int expected, Preview preview, OperatorConsole operator) throws IOException {
         boolean isLowered = expected < preview.all;
         if (isLowered) {
             files.write(LOWERED, Integer.toString(preview.present));

@@ -10,6 +10,9 @@ import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodeAdditionPlanner;
 import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.conf.VoteChangePlanner;
+import org.quorate.management.ha.HaAbsentNodes;
+import org.quorate.management.ha.HaNodeReferences;
+import org.quorate.management.ha.HaPreconditions;
 import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
@@ -70,8 +73,11 @@ public final class NodeRemoval {
                         splitWarning(node) + "\nStart it first. If it is switched off, answer 'yes' to 'pvecm delnode "
                                 + node.name() + "'.");
             }
+            requireNoHaDuties(node);
+            boolean keepsLoweredVotes = needsLoweredVotes(node);
             managedHost.logToCluster("deleting node " + node.name() + " from cluster", operator);
             evict(node, change, operator);
+            new HaNodeReferences(managedHost, operator).remove(node.name());
             if (!operator.wantsClassic()) {
                 new SshKeys(managedHost).forget(node, operator);
                 new ClusterCertificates(managedHost).replaceTicketKey(operator);
@@ -84,7 +90,39 @@ public final class NodeRemoval {
             }
             NodeAdditionPlanner.singleFailureWarning(change.publish(conf -> conf.remove(node.name())))
                     .ifPresent(frailty -> operator.advise("note: " + frailty));
+            if (keepsLoweredVotes) {
+                new ExpectedVotesOverride(managedHost)
+                        .lowerAfterReload(corosyncControl.votes().totalVotes(), operator);
+            }
         }
+    }
+
+    private void requireNoHaDuties(NodelistEntry node) throws IOException {
+        HaPreconditions ha = new HaPreconditions(managedHost);
+        if (corosyncControl.members().contains(node.id())) {
+            ha.requireEvacuated(node.name());
+            ha.requireClosedWatchdog(node.name());
+        } else {
+            ha.requireRecovered(node.name());
+        }
+    }
+
+    /** Returns whether HA services depend on lowered votes, which the removal resets, and on the word that the other nodes are off. */
+    private boolean needsLoweredVotes(NodelistEntry node) throws IOException {
+        EditableCorosyncConf conf = etcPve.conf();
+        List<NodelistEntry> absent = corosyncControl.absent(conf).stream()
+                .filter(other -> other.id() != node.id())
+                .toList();
+        if (absent.isEmpty()
+                || 2 * absent.stream().mapToInt(NodelistEntry::votes).sum() < conf.votes() - node.votes()) {
+            return false;
+        }
+        HaAbsentNodes ha = new HaAbsentNodes(managedHost);
+        if (ha.needsConfirmations() && ha.unconfirmed(absent).isEmpty()) {
+            return true;
+        }
+        new HaPreconditions(managedHost).requireQuorumDispensable();
+        return false;
     }
 
     private NodelistEntry find(String name) throws IOException {
@@ -131,6 +169,8 @@ public final class NodeRemoval {
             }
             etcPve.awaitWritable(RING_SECONDS);
         }
+        // The master may have placed a service on the node while it lost its votes.
+        requireNoHaDuties(node);
         operator.print("Killing node " + Integer.toUnsignedString(node.id()));
         if (isRunning) {
             corosyncControl.kill(node.id(), "removed by pvecm delnode; run 'pvecm leave' here");

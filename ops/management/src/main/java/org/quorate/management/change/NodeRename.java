@@ -5,11 +5,15 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
+import org.quorate.ha.store.PveStore;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.ha.HaManagerUnits;
+import org.quorate.management.ha.HaNodeReferences;
+import org.quorate.management.ha.HaPreconditions;
 import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
@@ -38,29 +42,53 @@ public final class NodeRename {
         this.etcPve = managedHost.etcPve();
     }
 
+    /** Returns whether a rename was interrupted. The HA manager then stays stopped, because the node's name is not settled. */
+    public boolean isUnfinished() throws IOException {
+        return files.exists(FORMER);
+    }
+
     public void run(String name, OperatorConsole operator) throws IOException {
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator)) {
-            boolean isBegun = files.exists(FORMER) && name.equals(managedHost.name());
+            boolean isBegun = isUnfinished() && name.equals(managedHost.name());
             String old = isBegun ? files.text(FORMER) : managedHost.name();
+            HaManagerUnits manager = new HaManagerUnits(managedHost);
             if (!isBegun || etcPve.requireCluster().node(old).isPresent()) {
                 if (isBegun) {
+                    manager.stop(operator);
                     setHostName(old);
                 }
+                requirePossible(old, name, operator);
+                manager.stop(operator);
+                // The master may have placed a service here meanwhile. After a refusal, quorate-api starts the manager
+                // again.
+                new HaPreconditions(managedHost).requireEvacuated(old);
                 renameInRing(old, name, operator);
+            } else {
+                manager.stop(operator);
             }
-            operator.print("moving " + EtcPve.NODES.resolve(old) + " to " + EtcPve.NODES.resolve(name));
-            etcPve.moveAll(EtcPve.NODES.resolve(old), EtcPve.NODES.resolve(name));
+            moveFiles(old, name, operator);
             managedHost.programs().must("systemctl", "restart", "pve-cluster");
             etcPve.awaitWritable(START_SECONDS);
+            manager.resume();
             new NodeFileGenerator(managedHost).update(true, "", operator);
             new SshKeys(managedHost).forgetFormerName(old, operator);
             files.delete(FORMER);
             operator.print("node '" + old + "' is now '" + name
-                    + "'. Files that refer to the old name, such as storage.cfg and HA rules, were not changed.");
+                    + "'. Other files that refer to the old name, such as storage.cfg, were not changed.");
         }
     }
 
-    private void renameInRing(String old, String name, OperatorConsole operator) throws IOException {
+    private void moveFiles(String old, String name, OperatorConsole operator) throws IOException {
+        // After a reboot in the middle of a rename, the manager has already reported under the new name.
+        if (files.exists(EtcPve.ROOT.resolve(PveStore.lrmStatusPath(name)))) {
+            files.deleteIfExists(EtcPve.ROOT.resolve(PveStore.lrmStatusPath(old)));
+        }
+        operator.print("moving " + EtcPve.NODES.resolve(old) + " to " + EtcPve.NODES.resolve(name));
+        etcPve.moveAll(EtcPve.NODES.resolve(old), EtcPve.NODES.resolve(name));
+        new HaNodeReferences(managedHost, operator).rename(old, name);
+    }
+
+    private void requirePossible(String old, String name, OperatorConsole operator) throws IOException {
         EditableCorosyncConf before = etcPve.requireCluster();
         if (before.node(name).isPresent() || files.exists(EtcPve.NODES.resolve(name))) {
             throw new OperationException(
@@ -73,6 +101,12 @@ public final class NodeRename {
                     "the name '" + name + "' does not resolve to this machine\n" + managedHost.hostsAdvice(name));
         }
         new ConfigRolloutVerifier(managedHost).requireOnline(before);
+        new HaPreconditions(managedHost).requireEvacuated(old);
+        new HaNodeReferences(managedHost, operator).requireRenamable(old, name);
+    }
+
+    private void renameInRing(String old, String name, OperatorConsole operator) throws IOException {
+        EditableCorosyncConf before = etcPve.requireCluster();
         try (CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, operator)) {
             files.replace(FORMER, old, "rw-------");
             try {

@@ -16,6 +16,8 @@ import org.quorate.management.ParameterSchema;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.ha.HaAbsentNodes;
+import org.quorate.management.ha.HaPreconditions;
 import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
@@ -130,6 +132,9 @@ public final class QdeviceSetup {
         etcPve.requireQuorum();
         QnetdInvitation invitation = invitation();
         boolean isSecond = validatedParameters.isOn("second");
+        if (!isSecond && needsDeviceForQuorum()) {
+            new HaPreconditions(managedHost).requireQuorumDispensable();
+        }
         try (CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, operator)) {
             if (etcPve.conf().version() != conf.version()) {
                 throw new OperationException("corosync.conf was changed in the meantime; run the command again");
@@ -151,6 +156,13 @@ public final class QdeviceSetup {
                 .absent(conf)
                 .forEach(node -> operator.print(
                         "node '" + node.name() + "' is offline; it will set up its QDevice when it is back online"));
+    }
+
+    /** With an odd number of nodes the QDevice gets all votes but one, and otherwise a single vote. */
+    private boolean needsDeviceForQuorum() throws OperationException {
+        int nodes = conf.nodes().size();
+        int absent = corosyncControl.absent(conf).size();
+        return nodes % 2 == 1 ? absent > 0 : 2 * absent >= nodes;
     }
 
     private QnetdInvitation invitation() throws IOException {
@@ -272,6 +284,9 @@ public final class QdeviceSetup {
         if (!conf.hasQuorumDevice() && !managedHost.files().exists(REMOVING)) {
             throw new OperationException("No QDevice configured!");
         }
+        if (conf.nodes().size() == 2 && new HaAbsentNodes(managedHost).needsConfirmations()) {
+            operator.advise("note: without a QDevice, the HA services of two nodes do not fail over by themselves");
+        }
         List<RemoteHost> nodes =
                 onlineNodes("If you have verified that the missing nodes are switched off, pass --others-are-off.");
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator)) {
@@ -280,6 +295,16 @@ public final class QdeviceSetup {
                 managedHost.files().replace(REMOVING, share.isInTree() ? SHARED : "", "rw-------");
                 if (validatedParameters.isOn("others-are-off")) {
                     standInForDevice();
+                    // Without the QDevice these nodes may be a minority, which keeps its HA services only if the others
+                    // are known to be off.
+                    new HaAbsentNodes(managedHost)
+                            .confirmOff(
+                                    conf.nodes().stream()
+                                            .filter(node -> nodes.stream()
+                                                    .noneMatch(online ->
+                                                            online.name().equals(node.name())))
+                                            .toList(),
+                                    operator);
                 }
             } else if (needsFewerVotes) {
                 new ExpectedVotesOverride(managedHost).set(nodes.size(), true, operator);
@@ -288,8 +313,7 @@ public final class QdeviceSetup {
                 if (conf.hasQuorumDevice()) {
                     change.publish(EditableCorosyncConf::removeQuorumDevice);
                     if (needsFewerVotes) {
-                        boolean _ = managedHost.time().waitUntil(VOTE_SECONDS, () -> !corosyncControl.isQuorate());
-                        new ExpectedVotesOverride(managedHost).set(nodes.size(), true, operator);
+                        new ExpectedVotesOverride(managedHost).lowerAfterReload(nodes.size(), operator);
                     }
                 }
                 etcPve.awaitWritable(VOTE_SECONDS);

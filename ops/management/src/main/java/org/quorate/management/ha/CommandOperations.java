@@ -7,6 +7,8 @@ import java.util.SortedMap;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.placement.CompiledRules;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.management.OperationException;
@@ -80,6 +82,10 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
             throw unknown(node);
         }
         requireAbsent(files.members, node);
+        if (!files.members.presence().containsKey(node)) {
+            requireNotRenamed(node);
+            requireAwaited(status, node);
+        }
         if (!files.members.isQuorate()) {
             throw new HaException("cannot confirm that node '" + node + "' is off, because this node has no quorum;"
                     + " if all absent nodes are powered off, lower the expected votes with 'pvecm expected' first");
@@ -102,15 +108,56 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         }
     }
 
+    /** A machine that was renamed without {@code pvecm rename} runs the services of its former name until it reboots. */
+    private void requireNotRenamed(String node) {
+        LrmStatus former = files.requiredLrmStatus(node);
+        for (String member : files.members.presence().keySet()) {
+            if (isSameMachine(former, member)
+                    && (files.members.presence().getOrDefault(member, false) || isInRing(member))) {
+                throw new HaException(
+                        "'" + node + "' is the former name of node '" + member
+                                + "', which is running and may still have the services. Reboot that node, and then run this command again");
+            }
+        }
+        if (Math.abs(host.time().instant().getEpochSecond() - former.timestamp()) <= HaStatusEntries.MAX_AGE_SECONDS) {
+            throw new HaException(
+                    "an HA manager has reported as '" + node + "' within the last " + HaStatusEntries.MAX_AGE_SECONDS
+                            + " s, so the machine may be running under another name. If it is off, run this command again after that time");
+        }
+    }
+
+    /** Returns whether the member wrote this status, and is not known to have rebooted since. */
+    private boolean isSameMachine(LrmStatus former, String member) {
+        GuardReport then = former.guard();
+        if (then == null) {
+            return false;
+        }
+        GuardReport now = files.requiredLrmStatus(member).guard();
+        String boot = member.equals(files.members.localNode()) ? files.bootId() : now == null ? "" : now.boot();
+        return !boot.isEmpty() && boot.equals(then.boot());
+    }
+
+    private static void requireAwaited(ManagerStatus status, String node) {
+        boolean isAwaited = status.requestsFencingOf(node)
+                || !status.servicesOn(node).isEmpty()
+                || (status.fencing != null && status.fencing.unprobed().contains(node));
+        if (!isAwaited) {
+            throw new HaException("node '" + node + "' was renamed or removed, and nothing waits for it");
+        }
+    }
+
     /** A node whose pmxcfs has stopped is offline for the file system, but its corosync shows that it has power. */
     private void requireOutsideRing(String node) {
+        if (isInRing(node)) {
+            throw new HaException("node '" + node
+                    + "' is in corosync's ring at this moment, so it is not powered off; start pve-cluster there");
+        }
+    }
+
+    private boolean isInRing(String node) {
         OptionalInt id = ClusterMembers.idOf(host.files(), node);
         try {
-            if (id.isPresent() && host.ring().members().contains(id.getAsInt())) {
-                throw new HaException(
-                        "node '" + node + "' is in corosync's ring at this moment, so it is not powered off;"
-                                + " start pve-cluster there");
-            }
+            return id.isPresent() && host.ring().members().contains(id.getAsInt());
         } catch (OperationException e) {
             throw new HaException("cannot check that node '" + node + "' is absent - " + e.text(), e);
         }

@@ -2,11 +2,14 @@ package org.quorate.management.ha;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.Rule;
@@ -17,9 +20,11 @@ import org.quorate.ha.placement.CompiledRules;
 import org.quorate.ha.placement.RuleChecks;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.OffConfirmation;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.PveStore;
+import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.peer.ApiJson;
@@ -37,6 +42,44 @@ final class HaFiles {
         this.console = console;
         this.members = ClusterMembers.read(host.files());
         this.store = new PveStore(host.files(), members::guestHomes, host.clock(), console::warn);
+    }
+
+    /** Runs a query on the present files, and turns its failure into a message for the operator. */
+    static <T> T query(HaHost host, OperatorConsole console, Function<HaFiles, T> work) throws OperationException {
+        try {
+            return work.apply(new HaFiles(host, console));
+        } catch (HaException e) {
+            throw new OperationException(String.valueOf(e.getMessage()));
+        } catch (UncheckedIOException e) {
+            throw OperationException.of(e);
+        }
+    }
+
+    static void use(HaHost host, OperatorConsole console, Consumer<HaFiles> work) throws OperationException {
+        HaFiles _ = query(host, console, files -> {
+            work.accept(files);
+            return files;
+        });
+    }
+
+    HaAssignments assignments() {
+        return new HaAssignments(store.readResources(), store.readManagerStatus());
+    }
+
+    boolean isLocked(String lock) {
+        return host.files().modificationTime("priv/lock/" + lock).isPresent();
+    }
+
+    String bootId() {
+        return host.bootId().get();
+    }
+
+    /** Returns whether this node's manager takes the node to be off. */
+    boolean isConfirmedOff(String node) {
+        OffConfirmation confirmation = store.readConfirmations().get(node);
+        return confirmation != null
+                && !members.presence().getOrDefault(node, false)
+                && confirmation.holdsFor(requiredLrmStatus(node));
     }
 
     /** Returns the parameter {@code sid}, in which a bare number stands for the guest that has it. */
@@ -111,7 +154,7 @@ final class HaFiles {
     HaSnapshot snapshot() {
         ManagerStatus status = store.readManagerStatus();
         SortedMap<String, LrmStatus> lrms = new TreeMap<>();
-        status.nodes.keySet().forEach(node -> lrms.put(node, lrmStatus(node)));
+        shownNodes(status).forEach(node -> lrms.put(node, lrmStatus(node)));
         Map<String, String> comments = new TreeMap<>();
         for (SectionFormat format : List.of(SectionFormat.RESOURCES, SectionFormat.UNITS)) {
             store.read(format)
@@ -130,11 +173,19 @@ final class HaFiles {
                 store.readFenceDevices().keySet());
     }
 
+    /** The master remembers a renamed or removed node for an hour. That is of interest only while it has services. */
+    private List<String> shownNodes(ManagerStatus status) {
+        return status.nodes.keySet().stream()
+                .filter(node -> members.presence().containsKey(node)
+                        || !status.servicesOn(node).isEmpty())
+                .toList();
+    }
+
     /** One node's damaged file must not hide the state of the others. */
     private LrmStatus lrmStatus(String node) {
         try {
             LrmStatus status = store.readLrmStatus(node);
-            if (status.equals(LrmStatus.MISSING)) {
+            if (status.equals(LrmStatus.MISSING) && members.presence().containsKey(node)) {
                 console.warn(unreadable(node));
             }
             return status;
@@ -168,7 +219,7 @@ final class HaFiles {
         all.putObject("quorum").put("node", members.localNode()).put("quorate", members.isQuorate() ? "1" : "0");
         for (String node : nodes) {
             JsonNode lrm = ClusterMembers.json(host.files(), PveStore.lrmStatusPath(node));
-            if (!lrm.isObject()) {
+            if (!lrm.isObject() && members.presence().containsKey(node)) {
                 console.warn(unreadable(node));
             }
             all.withObjectProperty("lrm_status")

@@ -1,6 +1,9 @@
 package org.quorate.management.ha;
 
+import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
@@ -23,6 +26,7 @@ import org.quorate.management.spi.HostClock;
  *
  * @param zone the time zone in which the status shows times
  * @param watchdogProblem supplies why the node has no usable watchdog and what to do, or nothing if it has one
+ * @param bootId supplies the id of the node's present boot
  */
 public record HaHost(
         ClusterFileSystem files,
@@ -31,7 +35,10 @@ public record HaHost(
         ClusterLogWriter clusterLog,
         Supplier<Optional<String>> watchdogProblem,
         Ring ring,
-        HaAgents agents) {
+        HaAgents agents,
+        Supplier<String> bootId) {
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
     /** Asks corosync for the ids of the nodes in its ring. */
     @FunctionalInterface
     public interface Ring {
@@ -46,7 +53,16 @@ public record HaHost(
                 machine.clusterLog(),
                 WatchdogAvailability::problem,
                 machine.ring()::members,
-                new LinuxHaAgents());
+                new LinuxHaAgents(),
+                () -> bootIdOf(machine));
+    }
+
+    private static String bootIdOf(ManagedHost machine) {
+        try {
+            return machine.files().text(BOOT_ID).strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     HaClock clock() {

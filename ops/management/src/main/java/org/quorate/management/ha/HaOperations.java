@@ -1,10 +1,7 @@
 package org.quorate.management.ha;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.UncheckedIOException;
 import java.util.Map;
-import java.util.function.Function;
-import org.quorate.ha.HaException;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
@@ -38,7 +35,7 @@ public final class HaOperations {
     /** Validates the parameters, runs the operation, and returns the data of its answer. That of most changes is JSON's null. */
     public JsonNode run(HaRequest request, Map<String, String> parameters) throws OperationException {
         ValidatedParameters valid = request.check(parameters);
-        return withFiles(files -> {
+        return HaFiles.query(host, console, files -> {
             if (request.isChange()) {
                 return change(request, valid, files);
             }
@@ -50,7 +47,14 @@ public final class HaOperations {
     public DryRun dryRun(HaRequest request, Map<String, String> parameters) throws OperationException {
         DryRunFileSystem files = new DryRunFileSystem(host.files());
         HaHost inMemory = new HaHost(
-                files, host.time(), host.zone(), _ -> {}, host.watchdogProblem(), host.ring(), host.agents());
+                files,
+                host.time(),
+                host.zone(),
+                _ -> {},
+                host.watchdogProblem(),
+                host.ring(),
+                host.agents(),
+                host.bootId());
         return new DryRun(new HaOperations(inMemory, console).run(request, parameters), files.written());
     }
 
@@ -60,17 +64,7 @@ public final class HaOperations {
     }
 
     public HaSnapshot snapshot() throws OperationException {
-        return withFiles(HaFiles::snapshot);
-    }
-
-    private <T> T withFiles(Function<HaFiles, T> work) throws OperationException {
-        try {
-            return work.apply(new HaFiles(host, console));
-        } catch (HaException e) {
-            throw new OperationException(String.valueOf(e.getMessage()));
-        } catch (UncheckedIOException e) {
-            throw OperationException.of(e);
-        }
+        return HaFiles.query(host, console, HaFiles::snapshot);
     }
 
     private Object query(HaRequest request, ValidatedParameters parameters, HaFiles files) {

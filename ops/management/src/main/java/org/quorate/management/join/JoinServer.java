@@ -18,6 +18,8 @@ import org.quorate.management.ValidatedParameters;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodeAdditionPlanner;
 import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.ha.HaNodeReferences;
+import org.quorate.management.ha.HaPreconditions;
 import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
@@ -57,6 +59,9 @@ public final class JoinServer {
             NodelistEntry node = NodeAdditionPlanner.plan(etcPve.conf(), parameters);
             requireNoOtherJoin("");
             if (etcPve.conf().node(node.name()).isPresent()) {
+                if (!managedHost.ring().members().contains(node.id())) {
+                    new HaPreconditions(managedHost).requireReplaceable(node.name());
+                }
                 operator.print("forcing overwrite of configured node '" + node.name() + "'");
             }
             etcPve.makeNodeDirectories(node.name());
@@ -144,6 +149,13 @@ public final class JoinServer {
                         "votes",
                         frailty,
                         "add another node, or use any small machine as a QDevice with 'pvecm qdevice setup'"));
+        if (new HaNodeReferences(managedHost, operator).hasFenceDevice(node.name())) {
+            table.note(
+                    "fence device",
+                    node.name() + " keeps the fence device of the former machine",
+                    "correct it if this is other hardware, and run 'ha-manager fence-test " + node.name()
+                            + "' after the join");
+        }
         if (conf.hasQuorumDevice() && !parameters.isOn("replace")) {
             table.fail(
                     "votes",
@@ -168,6 +180,7 @@ public final class JoinServer {
             case NODE_ID_UNUSABLE -> "omit --nodeid to get the lowest free node id";
             case LINK_ADDRESSES_UNUSABLE ->
                 "specify one unused address of this machine for each link of the cluster: --link0 ADDRESS ...";
+            case HA_SERVICES -> "see 'ha-manager status' on a cluster node";
             case OTHER -> "compare with " + EtcPve.COROSYNC_CONF + " of the cluster";
         };
     }
@@ -181,6 +194,7 @@ public final class JoinServer {
                 throw new OperationException(
                         "the node '" + name + "' is running; switch it off permanently before you replace it");
             }
+            new HaPreconditions(managedHost).requireReplaceable(name);
             return known;
         }
         if (abandoned(name).filter(earlier -> earlier.isWithoutVotes(conf)).isPresent()) {

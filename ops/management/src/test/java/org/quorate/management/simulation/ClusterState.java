@@ -16,6 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.ha.status.OffConfirmationsJson;
+import org.quorate.ha.store.PveStore;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.keys.ClusterCertificates;
@@ -69,7 +71,8 @@ record ClusterState(Map<String, String> facts) {
 
     private static String services(FakeNode node) {
         String text = node.hostName + ", on " + node.isOn + ", writable " + node.pmxcfs.isWritable() + ", cluster mode "
-                + node.pmxcfs.isInClusterMode() + ", device " + node.units.isDeviceRunning();
+                + node.pmxcfs.isInClusterMode() + ", device " + node.units.isDeviceRunning() + ", HA manager "
+                + node.ha.name();
         FakeCorosync corosync = node.corosync;
         if (corosync == null) {
             return text;
@@ -102,6 +105,9 @@ record ClusterState(Map<String, String> facts) {
     private static String describe(String path, String content, Map<String, FakeFileEntry> entries, Set<String> old) {
         if (path.endsWith("corosync.conf")) {
             return VERSION.matcher(content).replaceFirst("");
+        }
+        if (path.endsWith(PveStore.CONFIRMATIONS)) {
+            return OffConfirmationsJson.parse(content).keySet().toString();
         }
         if (path.contains("authorized_keys") || path.endsWith("known_hosts")) {
             return content.lines().sorted().collect(Collectors.joining("\n"));

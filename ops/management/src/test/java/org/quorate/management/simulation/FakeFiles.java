@@ -49,6 +49,9 @@ final class FakeFiles implements FileAccess {
     }
 
     private @Nullable FakeFileEntry find(String path) {
+        if (path.equals(MOUNT + ".members") && isInTree(path)) {
+            return FakeFileEntry.file(node.pmxcfs.members(), now());
+        }
         return path.equals(LOCAL) && isInTree(path)
                 ? FakeFileEntry.link(MOUNT + "nodes/" + node.hostName, now())
                 : entriesOf(path).get(path);

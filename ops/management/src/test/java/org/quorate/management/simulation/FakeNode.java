@@ -49,6 +49,7 @@ final class FakeNode {
     final FakeFiles files = new FakeFiles(this, this);
     final FakePmxcfs pmxcfs = new FakePmxcfs(this);
     final FakeSystemd units = new FakeSystemd(this);
+    final FakeHaManager ha = new FakeHaManager(this);
     final FakeEnvironment environment = new FakeEnvironment(this);
     final Map<Path, Object> locks = new HashMap<>();
     final List<FakeNetwork.Socket> sockets = new ArrayList<>();
@@ -83,6 +84,7 @@ final class FakeNode {
             putDirectory(directory);
         }
         put("/etc/hostname", name + '\n');
+        put(FakeHaManager.BOOT_ID, "boot-" + label);
         put("/etc/hosts", "127.0.0.1 localhost\n");
         put("/etc/ssh/sshd_config", "#PermitRootLogin prohibit-password\n");
         put("/etc/ssh/ssh_host_rsa_key.pub", "ssh-rsa AAAAhost" + label + '\n');
@@ -112,6 +114,7 @@ final class FakeNode {
         hostName = files.content(Path.of("/etc/hostname")).strip();
         disk.subMap("/run/pve-cluster/", "/run/pve-cluster0").clear();
         pmxcfs.start();
+        ha.start();
         boolean _ = units.startCorosync(catchesUp);
     }
 
@@ -120,6 +123,7 @@ final class FakeNode {
         processes.forEach(FakeProcess::die);
         processes.clear();
         fingerprint = "self-signed";
+        ha.stop();
         pmxcfs.stop();
         units.stop("corosync");
     }
@@ -154,6 +158,8 @@ final class FakeNode {
         if (!isOn || isInUpkeep) {
             return;
         }
+        ha.autostart();
+        ha.report();
         FakeProcess _ = service();
         if (changesAtUpkeep == cluster.changes && cluster.now().isBefore(nextUpkeep)) {
             return;

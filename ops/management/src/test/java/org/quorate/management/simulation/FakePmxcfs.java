@@ -1,5 +1,6 @@
 package org.quorate.management.simulation;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -7,10 +8,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.peer.ApiJson;
 import org.quorate.management.simulation.FakeFileEntry.Tree;
 import org.quorate.management.spi.FileAccess;
 
@@ -20,6 +23,7 @@ final class FakePmxcfs {
     static final String CLUSTER_MARKER = "/var/lib/pve-cluster/cluster";
 
     private static final String CONF = EtcPve.COROSYNC_CONF.toString();
+    private static final Pattern LISTED = Pattern.compile("name: (\\S+)\\s+nodeid: (\\d+)");
     private static final Duration RELOAD_DELAY = Duration.ofSeconds(1);
     private static final Duration TAKEOVER_DELAY = Duration.ofSeconds(15);
 
@@ -41,6 +45,25 @@ final class FakePmxcfs {
 
     boolean isInClusterMode() {
         return isMounted() && isInClusterMode;
+    }
+
+    /** Returns the content of {@code .members}. */
+    String members() {
+        ObjectNode json = ApiJson.object().put("nodename", node.hostName);
+        if (isInClusterMode) {
+            json.putObject("cluster").put("quorate", isWritable() ? 1 : 0);
+            LISTED.matcher(node.files.content(EtcPve.COROSYNC_CONF))
+                    .results()
+                    .forEach(listed -> json.withObjectProperty("nodelist")
+                            .putObject(listed.group(1))
+                            .put("id", Integer.parseInt(listed.group(2)))
+                            .put(
+                                    "online",
+                                    group().stream().anyMatch(member -> member.node.hostName.equals(listed.group(1)))
+                                            ? 1
+                                            : 0));
+        }
+        return json.toString();
     }
 
     Tree tree() {

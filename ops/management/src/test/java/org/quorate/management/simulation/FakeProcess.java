@@ -169,6 +169,10 @@ final class FakeProcess {
             hasHadEffect |= changes != node.cluster.changes;
         }
         requireAlive();
+        if (role != Role.UNIT && changes != node.cluster.changes) {
+            node.cluster.nodes.forEach(each -> each.ha.report());
+            node.cluster.nodes.forEach(HaChecker::check);
+        }
         if (fault == InjectedFault.ERROR_AFTER_EFFECT) {
             return fail(method, arguments);
         }

@@ -24,6 +24,9 @@ record FakeProgramRunner(FakeNode node) implements ProgramRunner {
     public Subprocess.ProcessResult run(byte[] input, List<String> words) throws IOException {
         switch (words.getFirst()) {
             case "systemctl" -> {
+                if (words.contains("is-active") && words.contains(FakeHaManager.UNIT)) {
+                    return exit(node.ha.name().isEmpty() ? 3 : 0, "");
+                }
                 return exit(node.units.systemctl(words.subList(1, words.size())) ? 0 : 1, "");
             }
             case "sh" -> {

@@ -55,6 +55,9 @@ final class FakeSystemd {
         if (units.contains("pve-cluster")) {
             node.pmxcfs.start();
         }
+        if (units.contains(FakeHaManager.UNIT)) {
+            node.ha.start();
+        }
         // pve-cluster wants corosync, but does not fail with it.
         boolean hasCorosync = (!units.contains("pve-cluster") && !units.contains("corosync")) || startCorosync(true);
         return (hasCorosync || !units.contains("corosync")) && (!units.contains(DEVICE) || startDevice());
@@ -112,6 +115,7 @@ final class FakeSystemd {
                 node.corosync = null;
                 isDeviceRunning = false;
             }
+            case FakeHaManager.UNIT -> node.ha.stop();
             case DEVICE -> isDeviceRunning = false;
             default -> throw new AssertionError("the unit " + unit + " is not simulated");
         }

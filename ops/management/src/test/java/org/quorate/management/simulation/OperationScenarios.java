@@ -10,6 +10,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.store.PveStore;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -60,7 +66,8 @@ final class OperationScenarios {
                         joins(beforeB, two, beforeC, three),
                         removals(two, three),
                         changes(three),
-                        devices(two))
+                        devices(two),
+                        withHaServices(two, three))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -179,11 +186,7 @@ final class OperationScenarios {
                 on("a", (managedHost, _) -> managedHost.etcPve().write(EtcPve.PRIVATE.resolve("pve-root-ca.key"), "")));
         Map<String, String> third = Map.of("a", "10.0.2.1", "b", "10.0.2.2", "c", "10.0.2.3");
         return List.of(
-                OperationScenario.of(
-                        "rename",
-                        named,
-                        "a",
-                        on("b", (managedHost, operator) -> new NodeRename(managedHost).run("second", operator))),
+                OperationScenario.of("rename", named, "a", rename("b", "second")),
                 OperationScenario.of("address add", three, "b", address(change -> change.add(2, third))),
                 OperationScenario.of(
                         "address change", three, "b", address(change -> change.move(1, Map.of("b", "10.0.2.2")))),
@@ -192,10 +195,7 @@ final class OperationScenarios {
                                 "expected --others-are-off",
                                 switchedOff(switchedOff(three, "b"), "c"),
                                 "",
-                                on(
-                                        "a",
-                                        (managedHost, operator) ->
-                                                new ExpectedVotesOverride(managedHost).set(1, true, operator)))
+                                expectOneVote(true))
                         .assertingOff("b", "c"),
                 OperationScenario.of("rotate authkey", three, "b", rotateAuthkey("a")),
                 OperationScenario.of("rotate ca", three, "b", rotateCa()),
@@ -204,12 +204,7 @@ final class OperationScenarios {
     }
 
     private static List<OperationScenario> devices(FakeCluster two) {
-        Operation byInvitation = cluster -> {
-            String secret = HexFormat.of().formatHex(Secrets.random(cluster.random, 20));
-            cluster.qnetdInvitations.add(secret);
-            return setUpDevice("invite", "qnetd1/lab/" + FakeCluster.QNETD + "/5403/" + "0".repeat(64) + '/' + secret)
-                    .run(cluster);
-        };
+        Operation byInvitation = inviteDevice();
         Operation bySsh = setUpDevice("address", FakeCluster.QNETD);
         Operation removeAgain = cluster -> {
             FakeNode first = cluster.node("a");
@@ -244,6 +239,71 @@ final class OperationScenarios {
                         .assertingOff("b"));
     }
 
+    private static List<OperationScenario> withHaServices(FakeCluster two, FakeCluster three) {
+        FakeCluster managed = withHaGuest(three, "a");
+        managed.addName("second", managed.node("b"));
+        FakeCluster lastNode = switchedOff(withHaGuest(after(two, inviteDevice()), "a"), "b");
+        return List.of(
+                OperationScenario.of("rename with HA", managed, "a", rename("b", "second")),
+                OperationScenario.of("delnode with HA", managed, "b", delnode("b")),
+                leave("leave with HA", managed, "c", "a"),
+                OperationScenario.of(
+                                "replace with HA",
+                                withMachine(switchedOff(managed, "b"), "new-b", "b", 2),
+                                "a",
+                                replace("new-b"))
+                        .endingByItself()
+                        .assertingOff("b"),
+                OperationScenario.of(
+                                "expected --others-are-off with HA",
+                                switchedOff(switchedOff(managed, "b"), "c"),
+                                "",
+                                expectOneVote(true))
+                        .assertingOff("b", "c"),
+                OperationScenario.of(
+                                "qdevice remove --others-are-off with HA",
+                                lastNode,
+                                "",
+                                removeDevice("others-are-off", "1"))
+                        .assertingOff("b"));
+    }
+
+    /** Returns a cluster whose HA manager runs vm:500 on a node. A rule, a group and a fence device name the node b. */
+    static FakeCluster withHaGuest(FakeCluster start, String label) {
+        ManagerStatus status = new ManagerStatus();
+        status.services.put("vm:500", new ServiceEntry(ServiceState.STARTED, label, "uid"));
+        return after(
+                start,
+                write("a", SectionFormat.RESOURCES.path(), "vm: 500\n"),
+                write("a", PveStore.guestPath("vm:500", label)),
+                write("a", PveStore.MANAGER_STATUS, ManagerStatusJson.format(status)),
+                write("a", SectionFormat.RULES.path(), "node-affinity: near\n\tnodes a,b:2,bb\n\tresources vm:500\n"),
+                write("a", SectionFormat.GROUPS.path(), "group: pair\n\tnodes a,b\n"),
+                write("a", SectionFormat.FENCE_DEVICES.path(), "node: b\n\tagent fence_ipmilan\n"));
+    }
+
+    static Operation inviteDevice() {
+        return cluster -> {
+            String secret = HexFormat.of().formatHex(Secrets.random(cluster.random, 20));
+            cluster.qnetdInvitations.add(secret);
+            return setUpDevice("invite", "qnetd1/lab/" + FakeCluster.QNETD + "/5403/" + "0".repeat(64) + '/' + secret)
+                    .run(cluster);
+        };
+    }
+
+    static Operation rename(String label, String name) {
+        return on(label, (managedHost, operator) -> new NodeRename(managedHost).run(name, operator));
+    }
+
+    static Operation replace(String label) {
+        return join(label, true, Map.of());
+    }
+
+    static Operation expectOneVote(boolean othersAreOff) {
+        return on(
+                "a", (managedHost, operator) -> new ExpectedVotesOverride(managedHost).set(1, othersAreOff, operator));
+    }
+
     static Operation on(String label, FakeNode.Command command) {
         return cluster -> cluster.node(label).run(command);
     }
@@ -272,7 +332,7 @@ final class OperationScenarios {
         return node.pmxcfs.isInClusterMode() && !node.disk.containsKey("/var/lib/pve-cluster/join.json");
     }
 
-    private static Operation delnode(String name) {
+    static Operation delnode(String name) {
         return on("a", (managedHost, operator) -> new NodeRemoval(managedHost).run(name, operator));
     }
 
@@ -306,13 +366,16 @@ final class OperationScenarios {
         return on("a", (managedHost, operator) -> new QdeviceSetup(managedHost, given(options), operator).setUp());
     }
 
-    private static Operation removeDevice(String... options) {
+    static Operation removeDevice(String... options) {
         return on("a", (managedHost, operator) -> new QdeviceSetup(managedHost, given(options), operator).remove());
     }
 
     private static Operation write(String label, String file) {
-        return on(
-                label, (managedHost, _) -> managedHost.etcPve().write(EtcPve.ROOT.resolve(file), "content of " + file));
+        return write(label, file, "content of " + file);
+    }
+
+    static Operation write(String label, String file, String content) {
+        return on(label, (managedHost, _) -> managedHost.etcPve().write(EtcPve.ROOT.resolve(file), content));
     }
 
     static FakeCluster after(FakeCluster start, Operation... operations) {

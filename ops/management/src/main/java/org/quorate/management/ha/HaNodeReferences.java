@@ -1,0 +1,124 @@
+package org.quorate.management.ha;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.quorate.ha.config.PropertyValues;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.Section;
+import org.quorate.ha.config.SectionFile;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.store.PveStore;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.ManagedHost;
+
+/** Keeps the HA configuration in line with a node that is renamed, removed or replaced. Each change can be repeated. */
+public final class HaNodeReferences {
+    private static final List<SectionFormat> FORMATS =
+            List.of(SectionFormat.RULES, SectionFormat.GROUPS, SectionFormat.FENCE_DEVICES);
+
+    private final ManagedHost managedHost;
+    private final OperatorConsole operator;
+
+    public HaNodeReferences(ManagedHost managedHost, OperatorConsole operator) {
+        this.managedHost = managedHost;
+        this.operator = operator;
+    }
+
+    private SectionFile read(SectionFormat format) throws IOException {
+        // The master and ha-manager report the faults of these files.
+        return format.parse(managedHost.files().text(EtcPve.ROOT.resolve(format.path())), _ -> {});
+    }
+
+    private static List<String> naming(SectionFile file, String node) {
+        return file.sections().stream()
+                .filter(section -> file.format() == SectionFormat.FENCE_DEVICES
+                        ? section.id().equals(node)
+                        : PropertyValues.priorities(section.get("nodes").orElse(""))
+                                .containsKey(node))
+                .map(Section::id)
+                .toList();
+    }
+
+    /** Throws if {@link #rename} would lose a part of a file, or if the node would inherit the settings of a former one. */
+    public void requireRenamable(String old, String name) throws IOException {
+        for (SectionFormat format : FORMATS) {
+            SectionFile file = read(format);
+            Path path = EtcPve.ROOT.resolve(format.path());
+            if (!naming(file, name).isEmpty()) {
+                throw new OperationException(path + " already refers to a node '" + name + "'; remove it there first");
+            }
+            if (!naming(file, old).isEmpty() && file.hasIncompleteSection()) {
+                throw new OperationException(path
+                        + " has an incomplete section, so the node cannot be renamed in it; correct the file first");
+            }
+        }
+    }
+
+    public void rename(String old, String name) throws IOException {
+        for (SectionFormat format : FORMATS) {
+            if (!naming(read(format), old).isEmpty()) {
+                change(
+                        format,
+                        file -> file.withSections(file.sections().stream()
+                                .map(section -> renamed(format, section, old, name))
+                                .toList()));
+                operator.print("renamed the node in " + EtcPve.ROOT.resolve(format.path()));
+            }
+        }
+    }
+
+    private static Section renamed(SectionFormat format, Section section, String old, String name) {
+        if (format == SectionFormat.FENCE_DEVICES) {
+            return section.id().equals(old) ? new Section(section.type(), name, section.properties()) : section;
+        }
+        return section.get("nodes")
+                .map(nodes -> PropertyValues.list(nodes).stream()
+                        .map(item -> (item + ':').startsWith(old + ':') ? name + item.substring(old.length()) : item)
+                        .collect(Collectors.joining(",")))
+                .map(nodes -> section.with("nodes", nodes))
+                .orElse(section);
+    }
+
+    public boolean hasFenceDevice(String node) throws IOException {
+        return read(SectionFormat.FENCE_DEVICES).get(node).isPresent();
+    }
+
+    /** Removes the node's fence device, which would switch the wrong machine off for a later node of that name. */
+    public void remove(String node) throws IOException {
+        if (hasFenceDevice(node)) {
+            change(SectionFormat.FENCE_DEVICES, file -> file.without(node));
+            operator.advise("removed the fence device of node '" + node + "'");
+        }
+        // Only the operator knows where a service may run instead.
+        for (SectionFormat format : List.of(SectionFormat.RULES, SectionFormat.GROUPS)) {
+            List<String> ids = naming(read(format), node);
+            if (!ids.isEmpty()) {
+                operator.advise("note: " + EtcPve.ROOT.resolve(format.path()) + " still names the node in "
+                        + String.join(", ", ids));
+            }
+        }
+    }
+
+    /** Returns the files of the node's guests that the HA manager recovers to other nodes. */
+    public List<Path> managedGuests(String node) throws IOException {
+        return read(SectionFormat.RESOURCES).sections().stream()
+                .map(section -> Resource.of(section, null))
+                .filter(Resource::isManaged)
+                .map(resource -> EtcPve.ROOT.resolve(PveStore.guestPath(resource.sid(), node)))
+                .toList();
+    }
+
+    private void change(SectionFormat format, UnaryOperator<SectionFile> edit) throws OperationException {
+        HaFiles.use(
+                HaHost.of(managedHost),
+                operator,
+                files -> files.change(
+                        "cannot update " + EtcPve.ROOT.resolve(format.path()) + ": ",
+                        () -> files.store.write(edit.apply(files.store.read(format)))));
+    }
+}

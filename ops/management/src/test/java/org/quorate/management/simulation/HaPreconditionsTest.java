@@ -1,0 +1,135 @@
+package org.quorate.management.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.management.simulation.OperationScenarios.add;
+import static org.quorate.management.simulation.OperationScenarios.after;
+import static org.quorate.management.simulation.OperationScenarios.delnode;
+import static org.quorate.management.simulation.OperationScenarios.expectOneVote;
+import static org.quorate.management.simulation.OperationScenarios.inviteDevice;
+import static org.quorate.management.simulation.OperationScenarios.removeDevice;
+import static org.quorate.management.simulation.OperationScenarios.rename;
+import static org.quorate.management.simulation.OperationScenarios.replace;
+import static org.quorate.management.simulation.OperationScenarios.switchedOff;
+import static org.quorate.management.simulation.OperationScenarios.withHaGuest;
+import static org.quorate.management.simulation.OperationScenarios.withMachine;
+import static org.quorate.management.simulation.OperationScenarios.write;
+
+import java.nio.file.DirectoryNotEmptyException;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.status.GuardState;
+import org.quorate.management.OperationException;
+import org.quorate.management.change.ClusterLeave;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.simulation.OperationScenario.Operation;
+
+/** The operations of {@code pvecm} keep HA services managed, or refuse without a change. */
+class HaPreconditionsTest {
+    private static final FakeCluster TWO = after(
+            withMachine(after(OperationScenarios.firstMachine(), OperationScenarios.create()), "b", "b", 2), add("b"));
+    private static final FakeCluster THREE = after(withMachine(TWO, "c", "c", 3), add("c"));
+    private static final Operation LEAVE =
+            OperationScenarios.on("b", (managedHost, operator) -> new ClusterLeave(managedHost).run(true, operator));
+
+    private static void assertRefused(FakeCluster start, Operation operation, String... reasons) {
+        start.idle();
+        Set<String> old = ClusterState.contents(start);
+        ClusterState before = ClusterState.of(start, old);
+        start.transcript.clear();
+        assertThat(operation.run(start)).isFalse();
+        assertThat(String.join("\n", start.transcript)).contains(reasons);
+        assertThat(ClusterState.of(start, old).differencesFrom(before)).isEmpty();
+    }
+
+    private static String file(FakeCluster cluster, String label, String path) {
+        return cluster.node(label).files.content(EtcPve.ROOT.resolve(path));
+    }
+
+    @Test
+    void aNodeWithAServiceIsNeitherRenamedNorRemoved() {
+        FakeCluster cluster = withHaGuest(THREE, "b");
+        cluster.addName("second", cluster.node("b"));
+        for (Operation operation : List.of(rename("b", "second"), delnode("b"), LEAVE)) {
+            assertRefused(cluster, operation, "vm:500", "node-maintenance enable b");
+        }
+    }
+
+    @Test
+    void theManagerAndItsConfigurationFollowARename() {
+        FakeCluster cluster = withHaGuest(THREE, "a");
+        cluster.addName("bb", cluster.node("b"));
+        cluster.addName("second", cluster.node("b"));
+        assertRefused(cluster, rename("b", "bb"), "rules.cfg already refers to a node 'bb'");
+        cluster = after(cluster, rename("b", "second"));
+        assertThat(cluster.node("b").ha.name()).isEqualTo("second");
+        assertThat(file(cluster, "a", "nodes/b/lrm_status")).isEmpty();
+        assertThat(file(cluster, "a", "ha/rules.cfg")).contains("nodes a,bb,second:2\n");
+        assertThat(file(cluster, "a", "ha/groups.cfg")).contains("nodes a,second\n");
+        assertThat(file(cluster, "a", SectionFormat.FENCE_DEVICES.path())).startsWith("node: second\n");
+    }
+
+    @Test
+    void aDirectoryThatIsNotEmptyIsReportedWithTheReason() {
+        assertThat(OperationException.of(new DirectoryNotEmptyException("/etc/pve/nodes/b")))
+                .hasMessage("/etc/pve/nodes/b: Directory not empty");
+    }
+
+    @Test
+    void aRemovalResetsNoNodeAndLeavesNoFenceDevice() {
+        FakeCluster cluster = withHaGuest(THREE, "a");
+        assertRefused(
+                after(
+                        cluster,
+                        write("b", "nodes/b/lrm_status", cluster.node("b").ha.status(GuardState.ARMED))),
+                delnode("b"),
+                "systemctl stop quorate-ha");
+        assertThat(file(after(cluster, delnode("b")), "a", SectionFormat.FENCE_DEVICES.path()))
+                .isEmpty();
+    }
+
+    @Test
+    void anAbsentNodeWithAServiceIsReplacedOnlyIfConfirmedOff() {
+        assertRefused(switchedOff(withHaGuest(THREE, "b"), "b"), delnode("b"), "vm:500", "ha-manager confirm-off b");
+        FakeCluster cluster = withMachine(switchedOff(withHaGuest(TWO, "b"), "b"), "new-b", "b", 2);
+        assertRefused(cluster, replace("new-b"), "vm:500", "--others-are-off");
+        assertThat(after(cluster, expectOneVote(true), replace("new-b")).transcript)
+                .anyMatch(line -> line.contains("fence-test b"));
+    }
+
+    @Test
+    void aNodeWithoutQuorumLeavesOnlyAfterARebootAndWithoutItsHaGuests() {
+        FakeCluster cluster = switchedOff(withHaGuest(TWO, "b"), "a");
+        assertRefused(cluster, LEAVE, "vm:500", "reboot");
+        cluster.node("b").put(FakeHaManager.BOOT_ID, "next");
+        cluster = after(cluster, LEAVE);
+        assertThat(file(cluster, "b", "nodes/b/qemu-server/500.conf")).isEmpty();
+        assertThat(file(cluster, "b", SectionFormat.FENCE_DEVICES.path())).isEmpty();
+    }
+
+    @Test
+    void loweredVotesConfirmNothingUnlessTheOperatorDoes() {
+        FakeCluster cluster = after(switchedOff(withHaGuest(TWO, "a"), "b"), expectOneVote(false));
+        assertThat(cluster.transcript).anyMatch(line -> line.endsWith("run now: ha-manager confirm-off b"));
+        assertThat(HaChecker.confirmedOff(cluster.node("a"))).isEmpty();
+        assertRefused(cluster, inviteDevice(), "would lose quorum", "disarm-ha freeze");
+    }
+
+    @Test
+    void aSurvivorKeepsItsQuorumWhileItRemovesTheLostNodes() {
+        FakeCluster cluster =
+                after(switchedOff(switchedOff(withHaGuest(THREE, "a"), "b"), "c"), expectOneVote(true), delnode("b"));
+        assertThat(HaChecker.confirmedOff(cluster.node("a"))).contains("c");
+        assertThat(cluster.node("a").pmxcfs.isWritable()).isTrue();
+    }
+
+    @Test
+    void theAbsentNodeIsConfirmedOffBeforeTheQdeviceGoes() {
+        FakeCluster cluster = after(
+                switchedOff(withHaGuest(after(TWO, inviteDevice()), "a"), "b"), removeDevice("others-are-off", "1"));
+        assertThat(String.join("\n", cluster.transcript))
+                .containsSubsequence("'b' is confirmed to be off", "Quorum needs 1 of 1");
+        assertThat(HaChecker.confirmedOff(cluster.node("a"))).containsExactly("b");
+    }
+}
