@@ -9,4 +9,11 @@ public final class HaException extends RuntimeException {
     public HaException(String message, Throwable cause) {
         super(message, cause);
     }
+
+    /** Throws an exception with this message unless the condition holds. */
+    public static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new HaException(message);
+        }
+    }
 }

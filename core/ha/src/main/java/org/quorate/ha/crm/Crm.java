@@ -7,13 +7,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
-import org.quorate.ha.HaTimes;
 import org.quorate.ha.Keyword;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.LockWatch;
-import org.quorate.ha.fencing.Pace;
 import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.fencing.RoundScheduler;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
@@ -58,7 +57,7 @@ public final class Crm {
     private final PartitionAuthority authority;
     private final ManagerLock lock;
     private final LeaseMode leases;
-    private final Pace pace;
+    private final RoundScheduler scheduler;
     private final MasterSuccession succession;
     private State state = State.STARTUP;
     private Demand demand = Demand.UNHEALTHY;
@@ -76,7 +75,7 @@ public final class Crm {
         authority = new PartitionAuthority(env);
         lock = new ManagerLock(env, lockWatch);
         leases = new LeaseMode(env);
-        pace = new Pace(env, leases, HURRIED_ROUND_MILLIS);
+        scheduler = new RoundScheduler(env, leases, HURRIED_ROUND_MILLIS);
         succession = new MasterSuccession(env, leases, lockWatch, authority);
         enter(State.WAIT_FOR_QUORUM);
     }
@@ -101,31 +100,27 @@ public final class Crm {
 
     /** Returns how many milliseconds of the wait after a round may pass before {@link #isRoundDue} is asked. */
     public long pollMillis() {
-        return pace.pollMillis();
+        return scheduler.pollMillis();
     }
 
     /** Returns whether the next round is to begin before its time. */
     public boolean isRoundDue() {
-        return pace.isRoundDue() || (master != null && managedLastRound && master.canRecover());
+        return scheduler.isRoundDue() || (master != null && managedLastRound && master.canRecover());
     }
 
     /** Does one round, and returns the milliseconds to wait before the next one. */
     public long round() {
         long start = env.clock().monotonicMillis();
-        pace.roundBegins(start);
+        scheduler.roundBegins(start);
         managedLastRound = false;
         boolean refreshed = env.refresh();
         leases.update();
-        if (refreshed && env.isSafe()) {
+        if (refreshed && env.policy().demandsProof()) {
             observe();
         }
         changeState(refreshed);
         work(refreshed);
-        long elapsed = env.clock().monotonicMillis() - start;
-        if (elapsed > 3 * HaTimes.ROUND) {
-            log.warn("loop took too long (" + elapsed / 1000 + " seconds)");
-        }
-        return Math.max(0, (state == State.MASTER ? HaTimes.ROUND : HaTimes.IDLE_ROUND) - elapsed);
+        return env.restOfRound(start, state == State.MASTER);
     }
 
     /** Every CRM times the locks, so that a new master need not start from zero. */
@@ -170,7 +165,9 @@ public final class Crm {
     }
 
     private boolean expectsReset() {
-        GuardReport guard = env.isSafe() ? env.store().readLrmStatus(env.node()).guard() : null;
+        GuardReport guard = env.policy().demandsProof()
+                ? env.store().readLrmStatus(env.node()).guard()
+                : null;
         return guard == null
                 || (guard.state() != GuardState.RELEASED && !guard.state().isLeased());
     }
@@ -197,7 +194,7 @@ public final class Crm {
         demand = readDemand(refreshed);
         if (demand != Demand.WORK && demand != Demand.CLEANUP) {
             enter(State.WAIT_FOR_QUORUM);
-        } else if (env.isSafe() && (exitRequested || !canBeMaster())) {
+        } else if (env.policy().guardsEveryRound() && (exitRequested || !canBeMaster())) {
             enter(State.SLAVE);
         } else {
             succession.removeLockOfLostMaster();
@@ -232,7 +229,7 @@ public final class Crm {
     private void becomeMaster() {
         try {
             guardIfNeeded();
-            if (env.isSafe()) {
+            if (env.policy().hasTerms()) {
                 env.store()
                         .claimTerm(
                                 env.node(),
@@ -253,12 +250,13 @@ public final class Crm {
     private void stayMaster(boolean refreshed) {
         Locks.Outcome outcome = lock.take();
         // If the lock was free in between, another master may have outdated what this one remembers.
-        if (outcome == Locks.Outcome.REFUSED || (outcome == Locks.Outcome.ACQUIRED && env.isSafe())) {
+        if (outcome == Locks.Outcome.REFUSED
+                || (outcome == Locks.Outcome.ACQUIRED && !env.policy().trustsLocks())) {
             enter(State.LOST_MANAGER_LOCK);
             return;
         }
         try {
-            if (env.isSafe() && !env.store().holdsTerm()) {
+            if (env.policy().hasTerms() && !env.store().holdsTerm()) {
                 throw new HaException("another CRM has ended its term");
             }
             if (leases.isOn() && !canBeMaster()) {
@@ -296,7 +294,7 @@ public final class Crm {
         }
         // Under the safe policy, no round that can assign services runs without the watchdog, not even the one that
         // arms HA again.
-        if (!disarmed || (env.isSafe() && (env.store().hasCommands() || !isRecordedAsDisarmed()))) {
+        if (!disarmed || (env.policy().guardsEveryRound() && (env.store().hasCommands() || !isRecordedAsDisarmed()))) {
             lock.guard();
         }
     }
@@ -339,11 +337,12 @@ public final class Crm {
 
     private void manage(Master present) {
         try {
-            if (env.isSafe()) {
+            if (env.policy().demandsProof()) {
                 // Taking the lock may have waited for a new membership, or for the files of other nodes.
                 env.view().refresh();
             }
-            present.round(lock.renewedAtMillis(), lock.isGuarded() || !env.isSafe());
+            present.round(
+                    lock.renewedAtMillis(), lock.isGuarded() || !env.policy().guardsEveryRound());
             managedLastRound = true;
         } catch (HaException failure) {
             log.error("got unexpected error - " + failure.getMessage());
@@ -357,7 +356,7 @@ public final class Crm {
             lock.unguard();
         }
         if (present.isBusy()) {
-            pace.hurry();
+            scheduler.hurry();
         }
     }
 

@@ -70,7 +70,7 @@ final class Disarming {
                     + "' (changed while disarmed)");
             entry.node = home;
         }
-        if (round.env.isSafe()) {
+        if (round.env.policy().tracksCustody()) {
             // Nothing that an LRM reported before says anything about what the operator did meanwhile.
             entry.custody = Custody.UNKNOWN;
             entry.running = false;
@@ -84,8 +84,9 @@ final class Disarming {
         status.services.forEach((sid, entry) -> {
             boolean fenced = entry.state == ServiceState.FENCE || entry.state == ServiceState.RECOVERY;
             // A move for a start must end too: its LRM may be carrying it out, and the result would be lost.
-            boolean moving =
-                    entry.state.isMove() && (entry.state != ServiceState.REQUEST_START_BALANCE || round.env.isSafe());
+            boolean moving = entry.state.isMove()
+                    && (entry.state != ServiceState.REQUEST_START_BALANCE
+                            || round.env.policy().completesTransitions());
             if (fenced || moving) {
                 log.log(
                         fenced ? Level.WARNING : Level.INFO,
@@ -120,7 +121,8 @@ final class Disarming {
 
     /** An LRM reports the mode {@code disarm} as soon as it knows of the request, and not at all in maintenance. Its guard says more. */
     private boolean hasReleased(String node) {
-        GuardReport guard = round.env.isSafe() ? round.reports.of(node).guard() : null;
+        GuardReport guard =
+                round.env.policy().demandsProof() ? round.reports.of(node).guard() : null;
         if (guard != null && round.env.view().members().getOrDefault(node, false)) {
             return guard.state() == GuardState.RELEASED && round.reports.modeOf(node) != LrmMode.ACTIVE;
         }

@@ -83,7 +83,7 @@ final class Fencing {
             env.log().notifyFencing(node, false, "Try to fence node '" + node + "'");
             env.event(HaEvent.Kind.FENCE_REQUESTED, "", node, "Node " + node + " is absent, and is being fenced.");
         }
-        if (env.isSafe() && !isProven(round, node, asOfMillis)) {
+        if (env.policy().demandsProof() && !isProven(round, node, asOfMillis)) {
             return false;
         }
         // A node with a lease does not use its lock. If the master took it, the node could not go back to locks for two
@@ -111,7 +111,7 @@ final class Fencing {
         if (env.locks().take(Locks.agent(node)) != Locks.Outcome.REFUSED) {
             return true;
         }
-        if (!env.isSafe()) {
+        if (!env.policy().demandsProof()) {
             return false;
         }
         env.clock().sleep(LOCK_REMOVAL_MILLIS);

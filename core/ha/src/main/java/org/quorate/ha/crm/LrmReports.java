@@ -48,7 +48,7 @@ final class LrmReports {
         try {
             return env.store().readLrmStatus(node);
         } catch (HaException failure) {
-            if (!env.isSafe()) {
+            if (!env.policy().outlastsErrors()) {
                 throw failure;
             }
             // One damaged file must not stop the management of all other nodes.
@@ -85,6 +85,7 @@ final class LrmReports {
 
     boolean canHost(String sid, String node) {
         boolean isSilent = silenceOf(node) > HaTimes.FENCE_DELAY;
-        return !env.isSafe() || HostFitness.obstacle(sid, of(node), isSilent).isEmpty();
+        return !env.policy().checksHostFitness()
+                || HostFitness.obstacle(sid, of(node), isSilent).isEmpty();
     }
 }

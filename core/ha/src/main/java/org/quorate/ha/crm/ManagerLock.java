@@ -10,7 +10,6 @@ import org.quorate.ha.spi.Locks;
 
 /** The CRM's hold on the manager lock, and the watchdog that resets a master which hangs while it has the lock (spec 75 §3.1). */
 final class ManagerLock {
-    private static final int TRIES = 6;
 
     private final HaEnvironment env;
     private final LockWatch watch;
@@ -34,19 +33,20 @@ final class ManagerLock {
 
     /** Tries for up to five seconds, and updates an open watchdog on success. */
     Locks.Outcome take() {
-        for (int attempt = 0; attempt < TRIES; attempt++) {
+        for (int attempt = 0; attempt < Locks.TRIES; attempt++) {
             if (attempt > 0) {
                 env.clock().sleep(1000);
             }
             long start = env.clock().monotonicMillis();
             try {
-                if (env.isSafe() && isAnotherMasterAlive(start)) {
+                if (!env.policy().trustsLocks() && isAnotherMasterAlive(start)) {
                     return Locks.Outcome.REFUSED;
                 }
                 Locks.Outcome outcome = env.locks().take(Locks.MASTER);
                 if (outcome != Locks.Outcome.REFUSED) {
                     renewedAtMillis = start;
-                    ownStamp = env.isSafe() ? env.locks().stamp(Locks.MASTER) : ownStamp;
+                    ownStamp =
+                            env.policy().trustsLocks() ? ownStamp : env.locks().stamp(Locks.MASTER);
                     updateWatchdog();
                     return outcome;
                 }

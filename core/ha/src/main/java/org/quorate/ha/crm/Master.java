@@ -112,12 +112,17 @@ final class Master {
         wantsToMoveGuests = false;
         SortedMap<String, Boolean> members = env.view().members();
         boolean membersChanged = !members.keySet().equals(status.nodes.keySet());
-        reports.read(env.isSafe() ? union(status.nodes.keySet(), members.keySet()) : status.nodes.keySet());
+        reports.read(
+                env.policy().checksHostFitness()
+                        ? union(status.nodes.keySet(), members.keySet())
+                        : status.nodes.keySet());
         nodes.update(members);
         NodeState own = status.stateOf(env.node());
         // Under the safe policy a node can wait in the state fence without being reset, and may be the only one left to
         // end that.
-        if (own != NodeState.ONLINE && own != NodeState.MAINTENANCE && !(own == NodeState.FENCE && env.isSafe())) {
+        if (own != NodeState.ONLINE
+                && own != NodeState.MAINTENANCE
+                && !(own == NodeState.FENCE && env.policy().demandsProof())) {
             env.log().info("master seems offline");
             return;
         }
@@ -236,7 +241,7 @@ final class Master {
         try {
             return env.store().takeCommands();
         } catch (HaException failure) {
-            if (!env.isSafe()) {
+            if (!env.policy().outlastsErrors()) {
                 throw failure;
             }
             // A node that died with the lock of the commands must not delay its own recovery.
@@ -247,7 +252,9 @@ final class Master {
 
     private boolean isConfirmedOff(String node) {
         try {
-            return env.isSafe() && !env.view().members().getOrDefault(node, false) && authority.isConfirmedOff(node);
+            return env.policy().demandsProof()
+                    && !env.view().members().getOrDefault(node, false)
+                    && authority.isConfirmedOff(node);
         } catch (HaException failure) {
             env.log()
                     .warn("unable to read whether node '" + node + "' is confirmed to be off - "
@@ -285,7 +292,7 @@ final class Master {
     private void write(long renewedAtMillis) {
         status.masterNode = env.node();
         status.timestamp = env.clock().epochSeconds();
-        if (env.isSafe()) {
+        if (env.policy().demandsProof()) {
             updateRelaxation();
             status.fencing = new FencingReport(relaxation, fencing.waiting(), unprobed, !needsWatchdog());
             if (env.clock().monotonicMillis() - renewedAtMillis > HaTimes.CLIENT_TIMEOUT) {
@@ -295,7 +302,7 @@ final class Master {
         isReplaceable |= status.isMasterReplaceable();
         env.store().writeManagerStatus(status);
         isReplaceable = status.isMasterReplaceable();
-        if (env.isSafe()) {
+        if (env.policy().demandsProof()) {
             judge.statusWritten(status);
         }
     }

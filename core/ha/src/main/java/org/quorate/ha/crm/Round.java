@@ -77,7 +77,7 @@ final class Round {
     /** Returns whether this master may give a service a node without the consent of its former one. With two_node, each side has a master. */
     boolean mayAssign() {
         if (mayAssign == null) {
-            mayAssign = !env.isSafe() || hasAuthority(env.view().votes());
+            mayAssign = !env.policy().demandsProof() || hasAuthority(env.view().votes());
             if (!mayAssign) {
                 log.warn("no service is placed, because " + FenceWait.NO_MAJORITY.reason());
             }
@@ -105,7 +105,7 @@ final class Round {
     }
 
     void setCustody(ServiceEntry entry, Custody custody) {
-        if (env.isSafe()) {
+        if (env.policy().tracksCustody()) {
             entry.custody = custody;
         }
     }

@@ -89,7 +89,7 @@ final class ServiceSteps {
         String home = round.resource(sid).home();
         boolean working =
                 entry.state.isMove() || entry.state == ServiceState.STARTED || entry.state == ServiceState.REQUEST_STOP;
-        return round.env.isSafe()
+        return round.env.policy().followsGuestFile()
                 && working
                 && result.orElse(JobResult.SUCCESS) != JobResult.SUCCESS
                 && home != null
@@ -105,8 +105,8 @@ final class ServiceSteps {
     private void requestStart() {
         if (round.settings.rebalanceOnStart()) {
             // Proxmox moves the service to a node without a name if it finds none (spec 75 §16).
-            String node =
-                    round.select(sid, entry, NodeSelector.Preference.BEST).orElse(round.env.isSafe() ? entry.node : "");
+            String node = round.select(sid, entry, NodeSelector.Preference.BEST)
+                    .orElse(round.env.policy().checksHostFitness() ? entry.node : "");
             boolean stays = node.equals(entry.node);
             log.info("service " + sid + ": re-balance selected " + (stays ? "current" : "new") + " node " + node
                     + " for startup");
@@ -173,7 +173,7 @@ final class ServiceSteps {
                 return;
             }
         }
-        if (round.env.isSafe()
+        if (round.env.policy().tracksCustody()
                 && entry.custody == Custody.UNKNOWN
                 && wanted != RequestedState.STARTED
                 && round.status.isOnline(entry.node)) {
@@ -242,7 +242,8 @@ final class ServiceSteps {
         if (nodeState != NodeState.ONLINE) {
             fenceIfLost();
             // Proxmox goes on even from the state fence, and so orders a lost node to move the service.
-            if (nodeState != NodeState.MAINTENANCE || (entry.state == ServiceState.FENCE && round.env.isSafe())) {
+            if (nodeState != NodeState.MAINTENANCE
+                    || (entry.state == ServiceState.FENCE && round.env.policy().completesTransitions())) {
                 return;
             }
             entry.maintenanceNode = entry.node;
@@ -354,7 +355,8 @@ final class ServiceSteps {
     private void frozen() {
         LrmMode mode = round.reports.modeOf(entry.node);
         // Proxmox leaves the services frozen if their node comes back from a reboot straight into maintenance.
-        if (mode == LrmMode.ACTIVE || (mode == LrmMode.MAINTENANCE && round.env.isSafe())) {
+        if (mode == LrmMode.ACTIVE
+                || (mode == LrmMode.MAINTENANCE && round.env.policy().completesTransitions())) {
             round.change(sid, entry, round.onward(sid));
         }
     }
@@ -367,7 +369,7 @@ final class ServiceSteps {
     }
 
     private void recovery() {
-        if (round.env.isSafe()
+        if (round.env.policy().followsGuestFile()
                 && !ServiceIds.isHostService(sid)
                 && !entry.node.equals(round.resource(sid).home())) {
             followGuest();

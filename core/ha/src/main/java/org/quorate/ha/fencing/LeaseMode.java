@@ -38,7 +38,7 @@ public final class LeaseMode {
 
     /** Returns whether this daemon can have anything to do with leases. */
     public boolean isPossible() {
-        return env.isSafe() && !env.guard().equals(GuardLink.NONE);
+        return env.policy().demandsProof() && !env.guard().equals(GuardLink.NONE);
     }
 
     /** Reads the files and asks the guard. The daemon calls this at the start of each round. What cannot be read stays as it was. */

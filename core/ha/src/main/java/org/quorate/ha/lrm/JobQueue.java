@@ -110,7 +110,8 @@ final class JobQueue {
     /** Queues the job in place of a waiting one of its service. */
     void add(Job job) {
         // Proxmox drops a job whose service is busy, even the stop for a shutdown.
-        if (!begun.containsKey(job.sid()) || (job.uid().isEmpty() && env.isSafe())) {
+        if (!begun.containsKey(job.sid())
+                || (job.uid().isEmpty() && env.policy().completesTransitions())) {
             Slot former = waiting.get(job.sid());
             waiting.put(job.sid(), new Slot(job, former == null ? 0 : former.waits));
         }
@@ -203,7 +204,7 @@ final class JobQueue {
         waiting.remove(slot.job.sid());
         // The operator may act on a service as soon as it is ignored or removed, before the master has dropped its
         // entry.
-        if (env.isSafe() && (resource == null || !resource.isManaged())) {
+        if (env.policy().sparesUnmanagedServices() && (resource == null || !resource.isManaged())) {
             return;
         }
         begun.put(slot.job.sid(), slot);
@@ -244,7 +245,9 @@ final class JobQueue {
         }
         // Without a result, the next round tries again. Proxmox reports it, and its master then gives up a service that
         // still runs, because one query of its state has failed.
-        boolean mayRepeat = exitCode == JobResult.NOT_EXECUTED && !job.state().isMove() && env.isSafe();
+        boolean mayRepeat = exitCode == JobResult.NOT_EXECUTED
+                && !job.state().isMove()
+                && env.policy().outlastsErrors();
         if (mayRepeat && failedQueries.merge(sid, 1, Integer::sum) < MAX_FAILED_QUERIES) {
             return;
         }

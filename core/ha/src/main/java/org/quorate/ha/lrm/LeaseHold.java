@@ -164,12 +164,17 @@ final class LeaseHold {
                         .map(Roster::votes)
                         .filter(known.votes()::equals)
                         .isPresent();
-        return obstacle == LeaseObstacle.NONE && (hasVotes || (answersForServices() && promise() != GuardState.LEASED));
+        return obstacle == LeaseObstacle.NONE && (hasVotes || (protectsServices() && promise() != GuardState.LEASED));
     }
 
     /** Returns whether the guard has been given services, and has not been released from them. */
-    boolean answersForServices() {
+    boolean protectsServices() {
         return known != null && known.phase() != GuardStatus.Phase.IDLE;
+    }
+
+    /** Without manager_status, the LRM cannot say which of the guard's services run. */
+    boolean hasUnlistedServices() {
+        return protectsServices() && !isContained() && env.store().readManagerStatus().masterNode == null;
     }
 
     boolean isContained() {
@@ -351,6 +356,6 @@ final class LeaseHold {
         registered.stream()
                 .filter(service -> service.onIsolation() == OnIsolation.FREEZE)
                 .forEach(service -> frozen.add(service.sid()));
-        return answersForServices() ? env.machine().sharedStorageOf(frozen) : new TreeMap<>();
+        return protectsServices() ? env.machine().sharedStorageOf(frozen) : new TreeMap<>();
     }
 }

@@ -1,12 +1,11 @@
 package org.quorate.ha.lrm;
 
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import org.quorate.base.BrokenInvariantException;
 import org.quorate.ha.HaException;
-import org.quorate.ha.HaTimes;
 import org.quorate.ha.fencing.LeaseMode;
-import org.quorate.ha.fencing.Pace;
 import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.fencing.RoundScheduler;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
@@ -22,12 +21,12 @@ import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceState;
 
 /**
- * The local resource manager, which starts, stops and moves the services of one node while it holds that node's agent lock (spec 75 §7).
+ * The local resource manager, which starts, stops and moves the services of one node while a lease or a lock protects them (spec 75 §7).
  * All methods must be called on one thread.
  */
-public final class Lrm {
-    private static final int MAX_IDLE_ROUNDS = 60;
-    private static final long RESTART_PATIENCE_MILLIS = 90_000;
+public final class Lrm implements LocalManager {
+    static final int MAX_IDLE_ROUNDS = 60;
+    static final long RESTART_PATIENCE_MILLIS = 90_000;
     private static final long HURRIED_ROUND_MILLIS = 2000;
 
     private final HaEnvironment env;
@@ -39,24 +38,18 @@ public final class Lrm {
     private final RejoinGate gate;
     private final LeaseMode leases;
     private final LeaseHold lease;
-    private final Pace pace;
+    private final RoundScheduler scheduler;
     private final InstructionWatch instructions;
     private final ClusterShutdown clusterShutdown;
-    private final Protection protection;
+    private final StatusPublisher publisher;
+    private final ProtectionSwitch protection;
     private ManagerStatus status = new ManagerStatus();
     private LrmState state = LrmState.WAIT_FOR_AGENT_LOCK;
     private LrmMode mode = LrmMode.ACTIVE;
     private long stateSinceMillis;
-    private long exitRequestedAtMillis;
+    private Exit exit = new Exit.Running();
     private int idleRounds;
-    private boolean hasWritten;
     private boolean needed = true;
-    private boolean exitRequested;
-    private boolean restarts;
-    private boolean stopsServices;
-    private boolean detaches;
-    private boolean awaitsOtherNodes;
-    private boolean ended;
 
     public Lrm(HaEnvironment env, ResourceDriver driver, Workers workers) {
         this.env = env;
@@ -68,63 +61,60 @@ public final class Lrm {
         leases = new LeaseMode(env);
         gate = new RejoinGate(env, authority, leases);
         lease = new LeaseHold(env, leases, services, gate);
-        pace = new Pace(env, leases, HURRIED_ROUND_MILLIS);
+        scheduler = new RoundScheduler(env, leases, HURRIED_ROUND_MILLIS);
         instructions = new InstructionWatch(env);
         clusterShutdown = new ClusterShutdown(env);
-        protection = env.isSafe()
-                ? new SafeProtection(env, authority, services, lease, this::statusWith)
-                : new ProxmoxProtection(env, this::statusWith);
+        publisher = new StatusPublisher(env, authority, services, lease, this::statusWith);
+        protection = new ProtectionSwitch(env, authority, services, lease, publisher);
         log.info("status change startup => " + state.word());
     }
 
-    private LrmStatus statusWith(@Nullable GuardReport report) {
+    private LrmStatus statusWith(GuardReport report) {
         return new LrmStatus(state, mode, env.clock().epochSeconds(), queue.results(), report);
     }
 
-    /** Returns whether the LRM has ended. It then gets no further round. */
+    @Override
     public boolean hasEnded() {
-        return ended;
+        return exit instanceof Exit.Ended;
     }
 
     /** Returns whether the last round found a working cluster without any resource, and the LRM holds nothing. */
     public boolean isIdle() {
-        return !needed && state == LrmState.WAIT_FOR_AGENT_LOCK && queue.isEmpty() && !lease.answersForServices();
+        return !needed && state == LrmState.WAIT_FOR_AGENT_LOCK && queue.isEmpty() && !lease.protectsServices();
     }
 
-    /** Returns whether the LRM has got past the write with which it begins. */
-    public boolean hasWrittenFirstStatus() {
-        return hasWritten;
-    }
-
-    /** Skips that write. In Proxmox's simulator, only the first LRM of all makes it (spec 75 §8.3). */
-    public void skipFirstStatus() {
-        hasWritten = true;
-    }
-
-    /** Asks the LRM to end once it has dealt with its services as the shutdown policy says (spec 75 §7.4). Only the first request counts. */
+    @Override
     public void requestExit(ExitReason reason) {
-        if (exitRequested) {
+        if (!(exit instanceof Exit.Running)) {
             return;
         }
-        if (reason == ExitReason.DETACH
-                && lease.answersForServices()
-                && !lease.needsExtension()
-                && !protection.hasOpenWatchdog()) {
+        if (reason == ExitReason.DETACH && protection.isLeaseOnly() && !lease.needsExtension()) {
             log.info("the services stay with the guard, which keeps its lease");
-            exitRequested = true;
-            detaches = true;
+            advance(new Exit.Detaching());
             lease.detach();
             return;
         }
-        restarts = reason == ExitReason.RESTART || reason == ExitReason.DETACH;
-        exit(ExitPlan.of(restarts ? ExitReason.RESTART : reason, mode, env));
+        boolean isRestart = reason == ExitReason.RESTART || reason == ExitReason.DETACH;
+        drain(ExitPlan.of(isRestart ? ExitReason.RESTART : reason, mode, env), isRestart);
     }
 
-    private void exit(ExitPlan plan) {
-        exitRequestedAtMillis = env.clock().monotonicMillis();
-        exitRequested = true;
-        stopsServices = plan.stopsServices();
-        if (stopsServices) {
+    private void advance(Exit next) {
+        BrokenInvariantException.require(
+                next.equals(exit) || exit.canBecome(next), "an LRM takes the steps of its exit in order", exit);
+        exit = next;
+    }
+
+    private boolean isDraining() {
+        return exit instanceof Exit.Draining;
+    }
+
+    private boolean stopsServices() {
+        return exit instanceof Exit.Draining draining && draining.plan().stopsServices();
+    }
+
+    private void drain(ExitPlan plan, boolean isRestart) {
+        advance(new Exit.Draining(plan, isRestart, env.clock().monotonicMillis()));
+        if (plan.stopsServices()) {
             if (lease.isContained() && !protection.abandon()) {
                 log.warn("the guard has not killed the frozen services yet");
             }
@@ -145,93 +135,98 @@ public final class Lrm {
         });
     }
 
-    /** Returns how many milliseconds of the wait after a round may pass before {@link #isRoundDue} is asked. */
+    @Override
     public long pollMillis() {
-        return pace.pollMillis();
+        return scheduler.pollMillis();
     }
 
-    /** Returns whether the next round is to begin before its time. */
+    @Override
     public boolean isRoundDue() {
-        return pace.isRoundDue() || queue.hasFinishedJob() || isUrgent();
+        return scheduler.isRoundDue() || queue.hasFinishedJob() || isUrgent();
     }
 
     private boolean isUrgent() {
-        return (lease.needsExtension() && pace.hasRested()) || instructions.hasNews();
+        return (lease.needsExtension() && scheduler.hasRested()) || instructions.hasNews();
     }
 
-    /**
-     * Does one round, and returns the milliseconds to wait before the next one.
-     *
-     * @throws HaException only under Proxmox's policy, whose LRM ends with its watchdog open after some errors (spec 75 §16)
-     */
+    @Override
     public long round() {
         long start = env.clock().monotonicMillis();
-        pace.roundBegins(start);
+        scheduler.roundBegins(start);
         boolean refreshed = env.refresh();
         lease.update();
-        if (detaches || awaitsOtherNodes) {
-            finishWaiting();
-            return HURRIED_ROUND_MILLIS / 2;
+        advance(
+                switch (exit) {
+                    case Exit.Running _, Exit.Draining _ -> manage(refreshed);
+                    case Exit.Detaching _ -> collectLastJobs();
+                    case Exit.AwaitingPeers _ -> awaitPeers();
+                    case Exit.Ended _ -> exit;
+                });
+        protection.checkInvariants();
+        if (isDraining() || lease.isContained()) {
+            scheduler.hurry();
         }
-        hasWritten = hasWritten || write();
-        if (!hasWritten) {
-            ended = exitRequested;
-            return HaTimes.IDLE_ROUND;
+        return exit instanceof Exit.Running || isDraining()
+                ? env.restOfRound(start, state == LrmState.ACTIVE && !isDraining())
+                : HURRIED_ROUND_MILLIS / 2;
+    }
+
+    private Exit endedIf(boolean isDone) {
+        return isDone ? new Exit.Ended() : exit;
+    }
+
+    private Exit manage(boolean refreshed) {
+        if (!publisher.hasWritten() && !write()) {
+            return endedIf(isDraining());
         }
         boolean current = read();
         instructions.noteHandled(status);
-        if (env.isSafe()) {
-            authority.notePresentNodes();
-            confine(refreshed && current);
-        }
-        if (!exitRequested && current && clusterShutdown.begins()) {
-            exit(ExitPlan.OF_CLUSTER);
+        authority.notePresentNodes();
+        confine(refreshed && current);
+        if (!isDraining() && current && clusterShutdown.begins()) {
+            drain(ExitPlan.OF_CLUSTER, false);
         }
         changeState();
-        switch (state) {
+        boolean isDrained = switch (state) {
             case WAIT_FOR_AGENT_LOCK -> workWaiting(refreshed && current);
             case ACTIVE -> workActive(refreshed);
             case MAINTENANCE -> workInMaintenance();
             case LOST_AGENT_LOCK -> workWithoutLock();
+        };
+        if (!clusterShutdown.isUnderWay()) {
+            return endedIf(isDrained);
         }
-        if (clusterShutdown.isUnderWay()) {
-            // A stop that takes too long must not end in a reset, after which the node would stay on.
-            awaitsOtherNodes =
-                    ended || (clusterShutdown.isNearlyOverdue() && protection.letGo()) || clusterShutdown.isOverdue();
-            ended = false;
-        }
-        if (exitRequested || lease.isContained()) {
-            pace.hurry();
-        }
-        long elapsed = env.clock().monotonicMillis() - start;
-        if (elapsed > 3 * HaTimes.ROUND) {
-            log.warn("loop took too long (" + elapsed / 1000 + " seconds)");
-        }
-        boolean hurried = exitRequested && env.isSafe();
-        return Math.max(0, (state == LrmState.ACTIVE && !hurried ? HaTimes.ROUND : HaTimes.IDLE_ROUND) - elapsed);
+        // A stop that takes too long must not end in a reset, after which the node would stay on.
+        boolean isReady =
+                isDrained || (clusterShutdown.isNearlyOverdue() && protection.release()) || clusterShutdown.isOverdue();
+        return isReady ? new Exit.AwaitingPeers() : exit;
     }
 
-    /** Ends the LRM when its last jobs are done, or when the other nodes are ready to power off. */
-    private void finishWaiting() {
-        if (detaches) {
-            if (lease.needsExtension() && !protection.renew()) {
-                log.warn("unable to extend the lease while the last jobs end");
-            }
-            try {
-                ended = queue.run(status, _ -> false, null);
-            } catch (HaException unmounted) {
-                log.warn("unable to collect the last jobs - " + unmounted.getMessage());
-                ended = !queue.hasRunningJob();
-            }
-            if (ended && hasWritten) {
-                write();
-            }
-        } else if (clusterShutdown.isOverdue() || clusterShutdown.areOthersDone()) {
-            if (!protection.abandon()) {
-                log.warn("some services have not stopped");
-            }
-            ended = clusterShutdown.powerOff();
+    private Exit collectLastJobs() {
+        if (lease.needsExtension() && !protection.renew()) {
+            log.warn("unable to extend the lease while the last jobs end");
         }
+        boolean isDone;
+        try {
+            isDone = queue.run(status, _ -> false, null);
+        } catch (HaException unmounted) {
+            log.warn("unable to collect the last jobs - " + unmounted.getMessage());
+            isDone = !queue.hasRunningJob();
+        }
+        if (isDone && publisher.hasWritten()) {
+            write();
+        }
+        return endedIf(isDone);
+    }
+
+    private Exit awaitPeers() {
+        if (!clusterShutdown.isOverdue() && !clusterShutdown.areOthersDone()) {
+            return exit;
+        }
+        if (!protection.abandon()) {
+            log.warn("some services have not stopped");
+        }
+        return endedIf(clusterShutdown.powerOff());
     }
 
     private boolean read() {
@@ -241,16 +236,15 @@ public final class Lrm {
             log.error("updating service status from manager failed: " + failure.getMessage());
             return false;
         }
-        if (!exitRequested) {
-            // The master waits for moves before it disarms. Proxmox's LRM does not, so that neither ever ends (spec 75
-            // §16).
-            boolean disarms = status.disarm != null && (!env.isSafe() || activeServices() == 0);
+        if (!isDraining()) {
+            // The master waits for moves before it disarms, so the LRM must finish them.
+            boolean disarms = status.disarm != null && activeServices() == 0;
             mode = status.isMaintenanceRequested(node)
                     ? LrmMode.MAINTENANCE
                     : disarms ? LrmMode.DISARM : LrmMode.ACTIVE;
-        } else if (restarts
+        } else if (exit instanceof Exit.Draining draining
+                && draining.isRestart()
                 && mode == LrmMode.MAINTENANCE
-                && env.isSafe()
                 && activeServices() > 0
                 && hasNothingToMove()) {
             log.notice("the remaining services cannot leave this node, freeze them");
@@ -272,7 +266,7 @@ public final class Lrm {
             return false;
         }
         try {
-            protection.writeStatus();
+            publisher.write();
             return true;
         } catch (HaException failure) {
             log.error("unable to write lrm status file - " + failure.getMessage());
@@ -298,9 +292,7 @@ public final class Lrm {
 
     /** Runs the queue, and returns whether it is done. */
     private boolean runQueue() {
-        if (!env.isSafe()) {
-            return queue.run(status, job -> protection.permits(job, status), null);
-        }
+
         if (queue.isEmpty()) {
             return true;
         }
@@ -314,12 +306,13 @@ public final class Lrm {
             if (env.view().isQuorate()) {
                 gate.update();
             }
-            protection.prepare(status);
+
             return queue.run(
                     status,
-                    job -> protection.permits(job, status)
-                            && (job.state() != ServiceState.STARTED || gate.admits(job.sid())),
-                    leases.isOn() ? () -> pace.isRoundDue() || isUrgent() : null);
+                    protection
+                            .permitsBy(status)
+                            .and(job -> job.state() != ServiceState.STARTED || gate.admits(job.sid())),
+                    leases.isOn() ? () -> scheduler.isRoundDue() || isUrgent() : null);
         } catch (HaException failure) {
             log.error("got unexpected error - " + failure.getMessage());
             return false;
@@ -328,11 +321,11 @@ public final class Lrm {
 
     private int activeServices() {
         // While HA is disarmed, the master neither freezes services for a restart nor moves them away for maintenance.
-        if (env.isSafe() && status.disarm != null) {
+        if (status.disarm != null) {
             return countOwn(ServiceState::isMove);
         }
         // It does neither with a service for which it finds no node. Such a service is proven not to run.
-        int stranded = env.isSafe() && exitRequested ? countOwn(each -> each == ServiceState.RECOVERY) : 0;
+        int stranded = isDraining() ? countOwn(each -> each == ServiceState.RECOVERY) : 0;
         return status.activeServicesOf(node) - stranded;
     }
 
@@ -344,7 +337,7 @@ public final class Lrm {
 
     /** Queues what the master asks for, but does not start again what was stopped for a shutdown. */
     private void fillQueue() {
-        queue.fill(status, entry -> !(stopsServices && env.isSafe()) || entry.state != ServiceState.STARTED);
+        queue.fill(status, entry -> !stopsServices() || entry.state != ServiceState.STARTED);
     }
 
     private void changeState() {
@@ -365,7 +358,7 @@ public final class Lrm {
                             HaEvent.Kind.AGENT_LOCK_LOST,
                             "",
                             node,
-                            lease.answersForServices() && !protection.hasOpenWatchdog()
+                            protection.isLeaseOnly()
                                     ? "The LRM starts nothing: the master has asked to fence the node."
                                     : "The LRM no longer updates its watchdog: the master has asked to fence the node.");
                     enter(LrmState.LOST_AGENT_LOCK);
@@ -398,14 +391,14 @@ public final class Lrm {
     }
 
     private void changeFromMaintenance() {
-        boolean disarms = mode == LrmMode.DISARM || (env.isSafe() && status.disarm != null);
+        boolean disarms = mode == LrmMode.DISARM || status.disarm != null;
         if (disarms && activeServices() == 0 && runQueue()) {
             goIdle("HA disarm requested during maintenance, releasing agent lock and watchdog");
         } else if (activeServices() > 0 || !runQueue()) {
             if (!protection.renew()) {
                 enter(LrmState.LOST_AGENT_LOCK);
-            } else if (mode != LrmMode.MAINTENANCE && env.isSafe()) {
-                // Proxmox's LRM stays in this state while it has services, and then never stops them for a shutdown.
+            } else if (mode != LrmMode.MAINTENANCE) {
+                // Only an active LRM stops its services for a shutdown.
                 enter(LrmState.ACTIVE);
             }
         } else if (mode != LrmMode.MAINTENANCE) {
@@ -415,51 +408,44 @@ public final class Lrm {
 
     private void goIdle(String message) {
         log.info(message);
-        if (protection.letGo()) {
+        if (protection.release()) {
             enter(LrmState.WAIT_FOR_AGENT_LOCK);
         }
     }
 
-    private void workWaiting(boolean hasStatus) {
-        if (env.isSafe()) {
-            // A service that went from the error state to disabled may still run.
-            queue.fill(status, entry -> entry.state == ServiceState.STOPPED && entry.custody == Custody.LRM);
-            // Stops need no lock. The write tells the master what they achieved, and a failed renewal may have left the
-            // watchdog open.
-            boolean keepsLease =
-                    lease.answersForServices() && !stopsServices && mode != LrmMode.DISARM && activeServices() > 0;
-            boolean done = runQueue() && !keepsLease && protection.letGo();
-            write();
-            // Without the files there is nobody to tell, and the last report covers whatever still runs.
-            ended = exitRequested
-                    && (done
-                            || (!hasStatus && queue.busyServices().isEmpty() && protection.abandon())
-                            || mustLeaveLease());
-        } else if (exitRequested) {
-            ended = true;
-        } else {
-            write();
-        }
+    /** Like the methods of the other states, this returns whether an LRM that is to end has dealt with its services. */
+    private boolean workWaiting(boolean hasStatus) {
+        // A service that went from the error state to disabled may still run.
+        queue.fill(status, entry -> entry.state == ServiceState.STOPPED && entry.custody == Custody.LRM);
+        boolean keepsLease =
+                lease.protectsServices() && !stopsServices() && mode != LrmMode.DISARM && activeServices() > 0;
+        // Stops need no lock, and a failed renewal may have left the watchdog open.
+        boolean done = runQueue() && !keepsLease && protection.release();
+        write();
+        // Without the files there is nobody to tell, and the last report covers whatever still runs.
+        return isDraining()
+                && (done || (!hasStatus && queue.busyServices().isEmpty() && protection.abandon()) || mustLeaveLease());
     }
 
-    /** Without quorum a lease cannot be ended. The manager may exit all the same, because the guard keeps the promise. No watchdog
-     * would end a shutdown that waits for quorum. */
+    /**
+     * Without quorum a lease cannot be ended. The manager may exit all the same, because the guard keeps the promise. No watchdog would
+     * end a shutdown that waits for quorum.
+     */
     private boolean mustLeaveLease() {
-        return lease.answersForServices()
-                && !protection.hasOpenWatchdog()
+        return exit instanceof Exit.Draining draining
+                && protection.isLeaseOnly()
                 && queue.busyServices().isEmpty()
-                && env.clock().monotonicMillis() - Math.max(exitRequestedAtMillis, stateSinceMillis)
+                && env.clock().monotonicMillis() - Math.max(draining.sinceMillis(), stateSinceMillis)
                         > RESTART_PATIENCE_MILLIS;
     }
 
-    private void workActive(boolean refreshed) {
+    private boolean workActive(boolean refreshed) {
+        boolean isDrained = false;
         try {
             if (read()) {
-                // An LRM that has just regained its lock is active for one round, although it is to wait until its
-                // services have moved.
-                boolean draining = mode == LrmMode.MAINTENANCE && env.isSafe();
-                if (exitRequested && !draining) {
-                    finishForExit();
+                // An LRM that has just regained its lock is active for a round, although its services are to move.
+                if (isDraining() && mode != LrmMode.MAINTENANCE) {
+                    isDrained = finishForExit();
                 } else if (!refreshed) {
                     log.notice("temporary inconsistent cluster state (cfs restart?), skip round");
                 } else {
@@ -471,10 +457,11 @@ public final class Lrm {
             log.error("got unexpected error - " + failure.getMessage());
         }
         write();
+        return isDrained;
     }
 
-    private void finishForExit() {
-        if (mode == LrmMode.RESTART && env.isSafe()) {
+    private boolean finishForExit() {
+        if (mode == LrmMode.RESTART) {
             // The master freezes no service that moves, so the LRM would wait forever if it did not finish the move.
             status.servicesOn(node).forEach((sid, entry) -> {
                 if (entry.state.isMove() && !queue.results().containsKey(entry.uid)) {
@@ -487,57 +474,51 @@ public final class Lrm {
             queueStops();
         }
         if (!runQueue()) {
-            return;
+            return false;
         }
         if (mode == LrmMode.RESTART) {
-            ended = activeServices() == 0 && protection.letGo();
-        } else {
-            // After a failed stop, the watchdog stays open and resets the node.
-            ended = queue.hasFailedStop() || protection.letGo();
+            return activeServices() == 0 && protection.release();
         }
+        // After a failed stop, the watchdog stays open and resets the node.
+        return queue.hasFailedStop() || protection.release();
     }
 
-    private void workInMaintenance() {
+    private boolean workInMaintenance() {
         if (!read()) {
-            if (env.isSafe()) {
-                return;
-            }
-            throw new HaException("the LRM cannot go on without the manager's status");
+            return false;
         }
-        if (activeServices() == 0 && runQueue() && protection.letGo() && exitRequested) {
-            ended = true;
-        } else {
+        boolean isDrained = activeServices() == 0 && runQueue() && protection.release() && isDraining();
+        if (!isDrained) {
             fillQueue();
-            if (runQueue() && stopsServices && env.isSafe() && hasNothingToMove()) {
+            if (runQueue() && stopsServices() && hasNothingToMove()) {
                 // A move may have taken the place of a stop, and then have failed.
                 queueStops();
-                ended = runQueue() && (queue.hasFailedStop() || protection.letGo());
+                isDrained = runQueue() && (queue.hasFailedStop() || protection.release());
             }
         }
         write();
+        return isDrained;
     }
 
-    private void workWithoutLock() {
-        boolean done = env.isSafe() && runQueue();
-        if (env.isSafe()) {
-            write();
+    private boolean workWithoutLock() {
+        boolean done = runQueue();
+        write();
+        if (!isDraining()) {
+            return false;
         }
-        if (!exitRequested) {
-            return;
-        }
-        // When a whole cluster shuts down, the slowest node loses quorum. It needs no reset if it can stop its services
-        // in time.
-        boolean stopped = stopsServices && done && !queue.hasFailedStop();
+        // When a whole cluster shuts down, the slowest node loses quorum. It needs no reset if it stops in time.
+        boolean stopped = stopsServices() && done && !queue.hasFailedStop();
         if (((stopped || activeServices() == 0) && protection.abandon()) || mustLeaveLease()) {
-            ended = true;
-            return;
+            return true;
         }
         log.error(
                 "got shutdown request in state 'lost_agent_lock' - detected " + activeServices() + " running services");
-        if (mode == LrmMode.RESTART && env.clock().monotonicMillis() - stateSinceMillis > RESTART_PATIENCE_MILLIS) {
+        boolean givesUp =
+                mode == LrmMode.RESTART && env.clock().monotonicMillis() - stateSinceMillis > RESTART_PATIENCE_MILLIS;
+        if (givesUp) {
             log.error("lost agent lock and restart request for over 90 seconds - giving up!");
-            ended = true;
         }
+        return givesUp;
     }
 
     private void enter(LrmState next) {

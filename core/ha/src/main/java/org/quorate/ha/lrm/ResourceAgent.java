@@ -51,7 +51,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         }
         // A guest that has just migrated away counts as stopped for a shutdown. Proxmox fails that stop, and so resets
         // the node.
-        boolean needsHome = !ServiceIds.isHostService(sid) && !(job.uid().isEmpty() && policy == HaPolicy.SAFE);
+        boolean needsHome = !ServiceIds.isHostService(sid) && !(job.uid().isEmpty() && policy.followsGuestFile());
         if (needsHome && !node.equals(resource.home())) {
             log.error("service '" + sid + "' not on this node");
             return JobResult.WRONG_NODE;

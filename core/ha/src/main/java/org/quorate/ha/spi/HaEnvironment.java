@@ -3,6 +3,7 @@ package org.quorate.ha.spi;
 import org.quorate.base.RandomSource;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaPolicy;
+import org.quorate.ha.HaTimes;
 import org.quorate.ha.config.HaSettings;
 
 /**
@@ -35,10 +36,6 @@ public record HaEnvironment(
         this(policy, view, store, locks, watchdog, clock, log, random, GuardLink.NONE, Machine.PLAIN);
     }
 
-    public boolean isSafe() {
-        return policy == HaPolicy.SAFE;
-    }
-
     /** Returns the name of this node. */
     public String node() {
         return view.localNode();
@@ -51,7 +48,7 @@ public record HaEnvironment(
             return true;
         } catch (HaException failure) {
             // Proxmox's simulator has no such line.
-            if (isSafe()) {
+            if (policy.outlastsErrors()) {
                 log.warn("cluster file system update failed - " + failure.getMessage());
             }
             return false;
@@ -70,5 +67,14 @@ public record HaEnvironment(
 
     public void event(HaEvent.Kind kind, String sid, String node, String text) {
         log.event(new HaEvent(kind, sid, node, text));
+    }
+
+    /** Returns the milliseconds that are left of the round that began at this time, and warns if it took far too long. */
+    public long restOfRound(long startMillis, boolean isActive) {
+        long elapsed = clock.monotonicMillis() - startMillis;
+        if (elapsed > 3 * HaTimes.ROUND) {
+            log.warn("loop took too long (" + elapsed / 1000 + " seconds)");
+        }
+        return Math.max(0, (isActive ? HaTimes.ROUND : HaTimes.IDLE_ROUND) - elapsed);
     }
 }

@@ -7,6 +7,9 @@ import org.quorate.ha.HaException;
 public interface Locks {
     String MASTER = "ha_manager_lock";
 
+    /** How often a daemon tries for its lock in one round, a second apart. */
+    int TRIES = 6;
+
     /** The result of one try. */
     enum Outcome {
         REFUSED,

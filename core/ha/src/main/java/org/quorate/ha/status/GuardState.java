@@ -18,4 +18,8 @@ public enum GuardState implements Keyword {
     public boolean isLeased() {
         return this == LEASED || this == LEASED_WITHOUT_RESET;
     }
+
+    public boolean isArmed() {
+        return this == ARMED || this == ARMED_WITHOUT_MAJORITY;
+    }
 }

@@ -19,7 +19,8 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.crm.Crm;
 import org.quorate.ha.lrm.ExitReason;
-import org.quorate.ha.lrm.Lrm;
+import org.quorate.ha.lrm.LocalManager;
+import org.quorate.ha.lrm.ProxmoxLrm;
 
 /** Runs Quorate's CRM and LRM in the loop of Proxmox's simulator, so that their logs can be compared (spec 75 §8.3). */
 final class Simulator {
@@ -36,7 +37,7 @@ final class Simulator {
         Crm crm;
 
         @Nullable
-        Lrm lrm;
+        LocalManager lrm;
 
         boolean restartsLrm;
 
@@ -53,7 +54,7 @@ final class Simulator {
         void startLrm() {
             lrm = lrm != null
                     ? lrm
-                    : new Lrm(
+                    : LocalManager.of(
                             lrmSide.environment(random),
                             new ReplayGuests(hardware, machine, lrmSide),
                             new InlineWorkers());
@@ -153,15 +154,15 @@ final class Simulator {
     }
 
     private void runLrm(Node node) {
-        Lrm lrm = node.lrm;
+        LocalManager lrm = node.lrm;
         if (lrm == null || skips(node, "lrm")) {
             return;
         }
-        if (lrmHasWritten) {
-            lrm.skipFirstStatus();
+        if (lrmHasWritten && lrm instanceof ProxmoxLrm proxmox) {
+            proxmox.skipFirstStatus();
         }
         round(node.lrmSide, lrm::round);
-        lrmHasWritten = lrm.hasWrittenFirstStatus();
+        lrmHasWritten = lrm instanceof ProxmoxLrm proxmox && proxmox.hasWrittenFirstStatus();
         if (!lrm.hasEnded()) {
             return;
         }

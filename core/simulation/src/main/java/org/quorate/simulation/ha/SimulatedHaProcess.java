@@ -13,7 +13,7 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.HaPolicy;
 import org.quorate.ha.crm.Crm;
 import org.quorate.ha.lrm.ExitReason;
-import org.quorate.ha.lrm.Lrm;
+import org.quorate.ha.lrm.LocalManager;
 import org.quorate.ha.spi.GuardLink;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
@@ -56,7 +56,7 @@ final class SimulatedHaProcess {
 
     private void runLrm() {
         SimulatedMount mount = mount("lrm");
-        Lrm lrm = new Lrm(
+        LocalManager lrm = LocalManager.of(
                 environment("lrm", mount, machine::setGuarded), new ModelDriver(all, machine, mount, workers), workers);
         loop(
                 lrm::round,

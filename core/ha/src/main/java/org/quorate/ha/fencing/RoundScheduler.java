@@ -10,7 +10,7 @@ import org.quorate.ha.spi.HaEnvironment;
  * Shortens the rounds of a daemon while a failover may be under way. Rounds write to {@code /etc/pve}, so a calm cluster keeps Proxmox's
  * 10 s. Nothing here matters for safety.
  */
-public final class Pace {
+public final class RoundScheduler {
     private static final long CALM_POLL_MILLIS = 1000;
     private static final long HURRIED_POLL_MILLIS = 200;
 
@@ -25,7 +25,7 @@ public final class Pace {
     private long hurriedUntil;
     private long roundBeganAt;
 
-    public Pace(HaEnvironment env, LeaseMode leases, long hurriedRoundMillis) {
+    public RoundScheduler(HaEnvironment env, LeaseMode leases, long hurriedRoundMillis) {
         this.env = env;
         this.leases = leases;
         this.hurriedRoundMillis = hurriedRoundMillis;

@@ -1,0 +1,32 @@
+package org.quorate.ha.lrm;
+
+/** How far an LRM has got on its way to the end of its process. */
+sealed interface Exit {
+    /** Nobody has asked the LRM to end. */
+    record Running() implements Exit {}
+
+    /**
+     * The LRM waits until its services are stopped, frozen or moved.
+     *
+     * @param isRestart whether only the manager ends, while the node stays up
+     * @param sinceMillis when the LRM was asked to end
+     */
+    record Draining(ExitPlan plan, boolean isRestart, long sinceMillis) implements Exit {}
+
+    /** The LRM collects its last jobs, and leaves the services to the guard. */
+    record Detaching() implements Exit {}
+
+    /** In a shutdown of the cluster, the node keeps the quorum up until the other nodes have stopped their services. */
+    record AwaitingPeers() implements Exit {}
+
+    record Ended() implements Exit {}
+
+    default boolean canBecome(Exit next) {
+        return switch (this) {
+            case Running _ -> next instanceof Draining || next instanceof Detaching;
+            case Draining _ -> next instanceof AwaitingPeers || next instanceof Ended;
+            case Detaching _, AwaitingPeers _ -> next instanceof Ended;
+            case Ended _ -> false;
+        };
+    }
+}

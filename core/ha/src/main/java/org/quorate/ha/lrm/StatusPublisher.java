@@ -1,0 +1,153 @@
+package org.quorate.ha.lrm;
+
+import static org.quorate.ha.HaException.require;
+
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.quorate.ha.HaTimes;
+import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.VoteStatus;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.ManagerStatus;
+
+/**
+ * Writes lrm_status, and tracks which of its promises a master may read. While the file says {@code released}, nothing runs but what it
+ * lists. {@link LockProtection} and {@link LeaseProtection} keep the other promises. Methods that use the files throw {@link HaException}
+ * if they fail.
+ */
+final class StatusPublisher {
+    private final HaEnvironment env;
+    private final PartitionAuthority authority;
+    private final LocalServices services;
+    private final LeaseHold lease;
+    private final Function<GuardReport, LrmStatus> status;
+    private final long startedAtMillis;
+
+    /** What the next write reports. */
+    private GuardState intended = GuardState.RELEASED;
+
+    /** What a master is certain to read. It is {@code RELEASED} whenever a write of that may have arrived. */
+    private GuardState published = GuardState.RELEASED;
+
+    private boolean promisedReset;
+    private boolean hasWritten;
+
+    StatusPublisher(
+            HaEnvironment env,
+            PartitionAuthority authority,
+            LocalServices services,
+            LeaseHold lease,
+            Function<GuardReport, LrmStatus> status) {
+        this.env = env;
+        this.authority = authority;
+        this.services = services;
+        this.lease = lease;
+        this.status = status;
+        startedAtMillis = env.clock().monotonicMillis();
+    }
+
+    GuardState intended() {
+        return intended;
+    }
+
+    GuardState published() {
+        return published;
+    }
+
+    boolean isPublished() {
+        return published == intended;
+    }
+
+    boolean hasWritten() {
+        return hasWritten;
+    }
+
+    /** Returns whether a master may still read {@code armed}, and take the node for reset after the bound. */
+    boolean hasPromisedReset() {
+        return promisedReset;
+    }
+
+    /** Sets what the next write promises. The caller must keep that promise already. */
+    void intend(GuardState state) {
+        intended = state;
+    }
+
+    /** Ends the promise without a write, after which no job relies on it. */
+    void retract() {
+        intended = GuardState.RELEASED;
+        published = GuardState.RELEASED;
+    }
+
+    void write() {
+        if (!hasWritten && lease.protectsServices()) {
+            // The guard has kept the promise of the previous LRM.
+            intended = lease.promise();
+        }
+        GuardState state = intended;
+        require(state != GuardState.RELEASED || !lease.hasUnlistedServices(), "no master has written its status");
+        if (state != published) {
+            published = GuardState.RELEASED;
+        }
+        promisedReset |= state == GuardState.ARMED;
+        SortedSet<String> running = state == GuardState.RELEASED ? services.mayRun() : new TreeSet<>();
+        GuardReport report = new GuardReport(
+                state,
+                state.isArmed() || env.watchdog().isAvailable(),
+                running,
+                services.probes(),
+                services.strays(),
+                env.machine().bootId(),
+                lease.report());
+        require(
+                hasWritten || running.isEmpty() || !isResetPending(),
+                "the previous LRM died with its watchdog open, so the node is about to be reset");
+        env.store().writeLrmStatus(env.node(), status.apply(report));
+        hasWritten = true;
+        // A write in a minority with lowered votes never reaches the master of the majority, so it changes no promise.
+        boolean changes = state != published || (promisedReset && state != GuardState.ARMED);
+        if (changes && authority.isHeld(env.view().votes())) {
+            published = state;
+            promisedReset = state == GuardState.ARMED;
+        }
+    }
+
+    /** The predecessor's promise is still true, and replacing it would keep the master from recovering the services after the reset. */
+    private boolean isResetPending() {
+        if (env.clock().monotonicMillis() - startedAtMillis > HaTimes.RESET_BOUND) {
+            return false;
+        }
+        GuardReport former = env.store().readLrmStatus(env.node()).guard();
+        return former != null && former.state() == GuardState.ARMED;
+    }
+
+    /** Writes lrm_status, and returns a status that shows that no fence request was written before. */
+    ManagerStatus barrier() {
+        write();
+        ManagerStatus current = env.store().readManagerStatus();
+        require(!current.requestsFencingOf(env.node()), "the master has asked to fence the node");
+        requireAuthority();
+        require(isPublished(), "the partition lost its majority while the status was being written");
+        return current;
+    }
+
+    /** Returns the votes, if this partition may renew the published promise. */
+    VoteStatus requireAuthority() {
+        VoteStatus votes = env.view().votes();
+        boolean needsNoMajority =
+                (published == GuardState.ARMED_WITHOUT_MAJORITY || published == GuardState.LEASED_WITHOUT_RESET)
+                        && votes.relaxation().isConfigured();
+        require(
+                needsNoMajority || authority.isHeld(votes),
+                "the partition has no majority of the configured votes; if the absent nodes are off, run 'ha-manager confirm-off' for each");
+        return votes;
+    }
+
+    @Override
+    public String toString() {
+        return "intended " + intended.word() + ", published " + published.word();
+    }
+}
