@@ -29,4 +29,9 @@ public record ClusterOptions(boolean usesLeases, int failoverSeconds, int port, 
                 section.number("lease-port", DEFAULT_PORT),
                 section.flag("lease-in-vms", false));
     }
+
+    /** Returns whether the operator has asked for no failover time, so that nothing happens sooner than with Proxmox's manager. */
+    public boolean isPatient() {
+        return LeaseTimes.isPatient(failoverSeconds);
+    }
 }

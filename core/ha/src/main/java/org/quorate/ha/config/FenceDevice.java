@@ -3,6 +3,7 @@ package org.quorate.ha.config;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 
 /**
  * The device that can switch a node off.
@@ -21,6 +22,13 @@ public record FenceDevice(String node, String agent, Map<String, String> paramet
                 section.get("agent").orElse(""),
                 parameters,
                 section.get("delay").isPresent() ? OptionalInt.of(section.number("delay", 0)) : OptionalInt.empty());
+    }
+
+    /** Returns a text that changes when the device is pointed elsewhere. The password has no part in it. */
+    public String fingerprint() {
+        Map<String, String> target = new TreeMap<>(parameters);
+        target.keySet().removeIf(key -> key.contains("passw"));
+        return Integer.toHexString((agent + target).hashCode());
     }
 
     /** Leaves out the parameters, which are secret. */

@@ -48,7 +48,7 @@ public final class PropertyValues {
                 SectionFormat.refuseId("group", value)
                         .ifPresent(reason -> require(false, "invalid format - " + reason));
             case ServiceOptions.ON_ISOLATION -> {
-                requireOneOf(value, "freeze", "kill", "reset");
+                requireOneOf(value, "auto", "freeze", "kill", "reset");
                 require(
                         !value.equals("freeze")
                                 || !(type.equals(ServiceIds.ADDRESS_TYPE) || type.equals(ServiceIds.OCF_TYPE)),

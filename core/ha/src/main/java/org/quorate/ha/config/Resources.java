@@ -8,7 +8,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
-import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ServiceIds;
 
 /**
@@ -74,6 +73,6 @@ public record Resources(SortedMap<String, Resource> bySid, String digest, StartO
 
     /** Returns whether the service gets a fencing token. A guest has no environment, and needs one only to be thawed. */
     public boolean needsToken(String sid) {
-        return ServiceIds.isHostService(sid) || order.onIsolation(sid) == OnIsolation.FREEZE;
+        return ServiceIds.isHostService(sid) || order.onIsolation(sid).mayFreeze();
     }
 }

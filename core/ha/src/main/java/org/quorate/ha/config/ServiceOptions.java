@@ -38,7 +38,7 @@ public record ServiceOptions(
     static ServiceOptions of(String type, Section section) {
         // A container mounts its file systems in a namespace of its own, where the guard cannot verify that they are
         // gone.
-        OnIsolation usual = type.equals("ct") ? OnIsolation.RESET : OnIsolation.KILL;
+        OnIsolation usual = type.equals("ct") ? OnIsolation.RESET : OnIsolation.AUTO;
         return new ServiceOptions(
                 section.get(ON_ISOLATION)
                         .flatMap(word -> Keyword.find(OnIsolation.class, word))

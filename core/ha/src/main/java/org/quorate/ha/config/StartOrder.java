@@ -61,11 +61,18 @@ public final class StartOrder {
         Resource resource = resources.get(sid);
         OnIsolation wanted =
                 resource == null ? OnIsolation.KILL : resource.options().onIsolation();
+        List<OnIsolation> below = before.stream()
+                .filter(each -> !ServiceIds.isAddress(each))
+                .map(this::onIsolation)
+                .toList();
         boolean canFreeze = !ServiceIds.isAddress(sid)
                 && !ServiceIds.isOcf(sid)
-                && before.stream()
-                        .allMatch(each -> ServiceIds.isAddress(each) || onIsolation(each) == OnIsolation.FREEZE);
-        containments.put(sid, wanted == OnIsolation.FREEZE && !canFreeze ? OnIsolation.KILL : wanted);
+                && below.stream().allMatch(OnIsolation::mayFreeze);
+        if (wanted.mayFreeze() && !canFreeze) {
+            containments.put(sid, OnIsolation.KILL);
+        } else {
+            containments.put(sid, wanted.mayFreeze() && below.contains(OnIsolation.AUTO) ? OnIsolation.AUTO : wanted);
+        }
     }
 
     private void collectGroup(String first) {

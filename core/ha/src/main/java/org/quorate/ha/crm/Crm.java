@@ -13,6 +13,7 @@ import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.LockWatch;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.fencing.RoundScheduler;
+import org.quorate.ha.fencing.StatusReader;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
@@ -57,6 +58,7 @@ public final class Crm {
     private final PartitionAuthority authority;
     private final ManagerLock lock;
     private final LeaseMode leases;
+    private final StatusReader statuses;
     private final RoundScheduler scheduler;
     private final MasterSuccession succession;
     private State state = State.STARTUP;
@@ -72,9 +74,11 @@ public final class Crm {
         this.env = env;
         log = env.log();
         lockWatch = new LockWatch(env);
-        authority = new PartitionAuthority(env);
-        lock = new ManagerLock(env, lockWatch);
         leases = new LeaseMode(env);
+        statuses = new StatusReader(env, leases);
+        authority = new PartitionAuthority(env, leases);
+        lock = new ManagerLock(env, lockWatch);
+
         scheduler = new RoundScheduler(env, leases, HURRIED_ROUND_MILLIS);
         succession = new MasterSuccession(env, leases, lockWatch, authority);
         enter(State.WAIT_FOR_QUORUM);
@@ -115,8 +119,11 @@ public final class Crm {
         managedLastRound = false;
         boolean refreshed = env.refresh();
         leases.update();
-        if (refreshed && env.policy().demandsProof()) {
-            observe();
+        if (env.policy().demandsProof()) {
+            authority.notePresentNodes(refreshed);
+            if (refreshed) {
+                observe();
+            }
         }
         changeState(refreshed);
         work(refreshed);
@@ -125,7 +132,7 @@ public final class Crm {
 
     /** Every CRM times the locks, so that a new master need not start from zero. */
     private void observe() {
-        authority.notePresentNodes();
+
         SortedMap<String, Boolean> members = env.view().members();
         try {
             lockWatch.observe(Locks.MASTER);
@@ -152,8 +159,11 @@ public final class Crm {
     private Demand readDemand(boolean refreshed) {
         String reading = "manager status";
         try {
-            ManagerStatus status = env.store().readManagerStatus();
-            if (!env.view().isQuorate() || !refreshed || (status.hasServiceInFence(env.node()) && expectsReset())) {
+            StatusReader.Reading found = statuses.read();
+            ManagerStatus status = found.status();
+            if (!env.view().isQuorate()
+                    || !refreshed
+                    || (found.isBinding() && status.hasServiceInFence(env.node()) && expectsReset())) {
                 return Demand.UNHEALTHY;
             }
             reading = "service config";
@@ -237,7 +247,7 @@ public final class Crm {
                                 env.view().members().keySet());
             }
             enter(State.MASTER);
-            master = new Master(env, lockWatch, authority, leases);
+            master = new Master(env, lockWatch, authority, leases, statuses.read());
             env.event(HaEvent.Kind.BECAME_MASTER, "", env.node(), "Node " + env.node() + " is now the HA master.");
         } catch (HaException failure) {
             log.error("unable to become master - " + failure.getMessage());

@@ -123,7 +123,7 @@ final class Disarming {
     private boolean hasReleased(String node) {
         GuardReport guard =
                 round.env.policy().demandsProof() ? round.reports.of(node).guard() : null;
-        if (guard != null && round.env.view().members().getOrDefault(node, false)) {
+        if (guard != null && round.env.view().isPresent(node)) {
             return guard.state() == GuardState.RELEASED && round.reports.modeOf(node) != LrmMode.ACTIVE;
         }
         return !status.isOnline(node) || round.reports.modeOf(node) == LrmMode.DISARM;

@@ -1,10 +1,12 @@
 package org.quorate.ha.crm;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.ha.HaException;
@@ -33,6 +35,9 @@ final class Fencing {
 
     private final PowerFencing power;
 
+    /** The nodes whose expired lease a round has seen already. */
+    private final Set<String> expired = new HashSet<>();
+
     Fencing(HaEnvironment env, ManagerStatus status, TakeoverJudge judge, PowerFencing power) {
         this.power = power;
         this.env = env;
@@ -47,7 +52,9 @@ final class Fencing {
     /** Returns whether a node waits for nothing but a lease that has expired since the last round. */
     boolean hasNewProof() {
         return waiting.entrySet().stream()
-                .anyMatch(each -> each.getValue() == FenceWait.LEASE && judge.hasLeaseExpired(each.getKey()));
+                .anyMatch(each -> (each.getValue() == FenceWait.LEASE || each.getValue() == FenceWait.POWER_FAILED)
+                        && !expired.contains(each.getKey())
+                        && judge.hasLeaseExpired(each.getKey()));
     }
 
     /**
@@ -69,7 +76,12 @@ final class Fencing {
             }
         }
         for (String node : List.copyOf(status.nodes.keySet())) {
-            if (status.stateOf(node) == NodeState.FENCE && !fenced.containsKey(node)) {
+            if (fenced.containsKey(node)) {
+                continue;
+            }
+            if (power.isRival(node, round.reports.modeOf(node))) {
+                changed |= fence(round, node, asOfMillis);
+            } else if (status.stateOf(node) == NodeState.FENCE) {
                 env.log().notice("node '" + node + "' in fence state but no services to-fence! admin interference?!");
                 changed |= fence(round, node, asOfMillis);
             }
@@ -123,14 +135,22 @@ final class Fencing {
         SortedMap<String, ServiceEntry> services = status.servicesOn(node);
         services.values().removeIf(entry -> entry.state != ServiceState.FENCE);
         boolean isLeased = round.reports.isLeased(node);
-        if (isLeased && !round.nodes.isLost(node) && !power.isBusyWith(node)) {
+        boolean isBack = services.isEmpty()
+                ? round.nodes.isWorking(node)
+                : isLeased
+                        && (round.nodes.isWorking(node) || round.leases.isRenewing(node))
+                        && !round.nodes.isLost(node);
+        if (isBack && !power.isBusyWith(node)) {
             withdraw(round, node, services);
             return false;
         }
         Optional<FenceWait> obstacle;
         try {
-            obstacle = judge.obstacle(node, services, asOfMillis)
-                    .map(wait -> wait.needsProof() ? power.advance(node, wait) : wait);
+            if (judge.hasLeaseExpired(node)) {
+                expired.add(node);
+            }
+            obstacle = judge.obstacle(node, services, asOfMillis, power.isOff(node))
+                    .map(wait -> power.advance(node, wait));
         } catch (HaException failure) {
             env.log().error("unable to decide whether node '" + node + "' is fenced - " + failure.getMessage());
             return false;
@@ -166,11 +186,19 @@ final class Fencing {
                 "Node " + node + " came back before it could be fenced, and keeps its services.");
     }
 
+    /** Forgets all requests of a status that has turned out to be old. */
+    void reset(Round round) {
+        List.copyOf(status.nodes.keySet()).stream()
+                .filter(node -> status.stateOf(node) == NodeState.FENCE)
+                .forEach(node -> end(round, node));
+    }
+
     /** A node that is present comes online in the next round, in which placement counts it too. */
     private void end(Round round, String node) {
         round.nodes.set(node, NodeState.UNKNOWN);
         judge.requestEnded(node);
         power.forget(node);
         waiting.remove(node);
+        expired.remove(node);
     }
 }

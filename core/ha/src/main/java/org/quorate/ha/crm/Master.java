@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.ServiceIds;
@@ -23,12 +24,14 @@ import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.LockWatch;
 import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.fencing.StatusReader;
 import org.quorate.ha.fencing.TakeoverJudge;
 import org.quorate.ha.placement.Balancer;
 import org.quorate.ha.placement.CompiledRules;
 import org.quorate.ha.placement.NodeSelector;
 import org.quorate.ha.placement.Usage;
 import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.Disarm;
 import org.quorate.ha.status.FenceWait;
@@ -51,6 +54,12 @@ final class Master {
     private final Fencing fencing;
     private final LeaseMode leases;
     private final Balancer balancer;
+    private final FenceDeviceMonitor devices;
+    private @Nullable StatusRebuild rebuild;
+
+    /** Whether the version of the status has a term that this master has begun. */
+    private boolean hasOwnTerm;
+
     private String scheduler;
     private CompiledRules rules = CompiledRules.of(List.of(), 0);
     private String compiledDigests = "";
@@ -63,18 +72,33 @@ final class Master {
     /** Whether a successor may have read that this master can be replaced at once. */
     private boolean isReplaceable;
 
-    Master(HaEnvironment env, LockWatch locks, PartitionAuthority authority, LeaseMode leases) {
+    Master(
+            HaEnvironment env,
+            LockWatch locks,
+            PartitionAuthority authority,
+            LeaseMode leases,
+            StatusReader.Reading inherited) {
         this.leases = leases;
         this.env = env;
         this.authority = authority;
-        status = env.store().readManagerStatus();
+        status = inherited.status();
+        if (!inherited.isOutdated() && env.policy().hasTerms()) {
+            status.version = leases.newest();
+        }
         isReplaceable = status.isMasterReplaceable() && leases.isPossible();
         status.fencing = null;
         reports = new LrmReports(env);
-        nodes = new NodeStates(env, status, leases, reports);
+        devices = new FenceDeviceMonitor(env, status, leases);
+        nodes = new NodeStates(
+                env,
+                status,
+                leases,
+                reports,
+                authority,
+                node -> isConfirmedOff(node) || devices.offSince(node).isPresent());
         groupMigration = new GroupMigration(env, status);
         judge = new TakeoverJudge(env, locks, authority, leases);
-        fencing = new Fencing(env, status, judge, new PowerFencing(env, authority, leases));
+        fencing = new Fencing(env, status, judge, new PowerFencing(env, authority, leases, status, devices));
         balancer = new Balancer(env.log());
         scheduler = env.settings().scheduler();
         if (!scheduler.equals("basic")) {
@@ -94,7 +118,7 @@ final class Master {
 
     /** Returns whether a round would now recover a service. */
     boolean canRecover() {
-        return wantsToMoveGuests || fencing.hasNewProof();
+        return wantsToMoveGuests || fencing.hasNewProof() || devices.hasNews();
     }
 
     boolean isFullyDisarmed() {
@@ -110,6 +134,12 @@ final class Master {
      */
     void round(long renewedAtMillis, boolean isGuarded) {
         wantsToMoveGuests = false;
+        if (env.policy().demandsProof()) {
+            devices.round();
+        }
+        if (env.policy().hasTerms()) {
+            advanceVersion();
+        }
         SortedMap<String, Boolean> members = env.view().members();
         boolean membersChanged = !members.keySet().equals(status.nodes.keySet());
         reports.read(
@@ -128,6 +158,61 @@ final class Master {
         }
         Round round = prepare(membersChanged);
         round.mayMoveGuests = isGuarded && !isReplaceable;
+        if (rebuild != null) {
+            advanceRebuild(round, rebuild);
+        } else if (!manage(round, renewedAtMillis, isGuarded)) {
+            return;
+        }
+        wantsToMoveGuests = round.wantsToMoveGuests;
+        isBusy = round.hasChanged || !unprobed.isEmpty() || fencing.waiting().containsValue(FenceWait.POWER);
+        write(renewedAtMillis);
+    }
+
+    /**
+     * Gives the next write its version, and begins a rebuild if a node has seen a newer one. A master that may have old files without
+     * knowing it keeps their version, because a new one would make them look current.
+     */
+    private void advanceVersion() {
+        boolean needsRebuild = status.version.isOlderThan(leases.newest()) || (status.isRebuilding && rebuild == null);
+        if (!mayAdvanceVersion()) {
+            HaException.require(
+                    !needsRebuild, "manager_status is out of date, and this partition may not rebuild it yet");
+            return;
+        }
+        if (needsRebuild) {
+            env.log()
+                    .warn(
+                            "manager_status is older than what a node has seen, asking all nodes which services they run");
+            status.isRebuilding = true;
+            rebuild = new StatusRebuild(env, authority, leases);
+        }
+        status.version = hasOwnTerm && !needsRebuild
+                ? status.version.next()
+                : status.version.max(leases.newest()).nextTerm(env.clock().epochSeconds());
+        hasOwnTerm = true;
+        leases.noteWriting(status.version);
+    }
+
+    private boolean mayAdvanceVersion() {
+        try {
+            VoteStatus votes = env.view().votes();
+            return (hasOwnTerm || authority.hasHeardOthers()) && authority.isHeld(votes) && authority.isUpToDate(votes);
+        } catch (HaException failure) {
+            env.log().warn("unable to read the votes - " + failure.getMessage());
+            return false;
+        }
+    }
+
+    private void advanceRebuild(Round round, StatusRebuild present) {
+        fencing.reset(round);
+        unprobed = present.advance(round);
+        if (!status.isRebuilding) {
+            rebuild = null;
+        }
+    }
+
+    /** Carries out the commands and moves the services on. Returns false if the status is not to be written. */
+    private boolean manage(Round round, long renewedAtMillis, boolean isGuarded) {
         CrmCommands commands = new CrmCommands(round);
         if (isGuarded || leases.isOn()) {
             takeCommands().forEach(commands::execute);
@@ -151,12 +236,10 @@ final class Master {
                 fullyDisarmed = disarming.advance(disarm);
             } else {
                 env.log().error("unknown disarm-mode '" + disarm.mode() + "', ignoring");
-                return;
+                return false;
             }
         }
-        wantsToMoveGuests = round.wantsToMoveGuests;
-        isBusy = round.hasChanged || !unprobed.isEmpty() || fencing.waiting().containsValue(FenceWait.POWER);
-        write(renewedAtMillis);
+        return true;
     }
 
     private static SortedSet<String> union(Set<String> some, Set<String> others) {
@@ -175,7 +258,7 @@ final class Master {
         Resources configured = env.store().readResources();
         Groups groups = env.store().readGroups();
         SortedMap<String, Resource> resources = new TreeMap<>(configured.bySid());
-        if (status.disarm == null) {
+        if (status.disarm == null || rebuild != null) {
             updateEntries(resources);
         }
         Usage usage = new Usage(status, scheduler, () -> env.view().loadFigures(scheduler), env.log());
@@ -252,9 +335,7 @@ final class Master {
 
     private boolean isConfirmedOff(String node) {
         try {
-            return env.policy().demandsProof()
-                    && !env.view().members().getOrDefault(node, false)
-                    && authority.isConfirmedOff(node);
+            return env.policy().demandsProof() && !env.view().isPresent(node) && authority.isConfirmedOff(node);
         } catch (HaException failure) {
             env.log()
                     .warn("unable to read whether node '" + node + "' is confirmed to be off - "
@@ -303,7 +384,11 @@ final class Master {
         env.store().writeManagerStatus(status);
         isReplaceable = status.isMasterReplaceable();
         if (env.policy().demandsProof()) {
+            leases.noteSeen(status.version);
             judge.statusWritten(status);
+        }
+        if (rebuild != null) {
+            rebuild.statusWritten();
         }
     }
 

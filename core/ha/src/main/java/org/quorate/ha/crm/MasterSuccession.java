@@ -65,7 +65,7 @@ final class MasterSuccession {
         LockWatch.Sighting lock = locks.observe(Locks.MASTER);
         long now = env.clock().monotonicMillis();
         boolean isLost = master.equals(env.node())
-                || !env.view().members().getOrDefault(master, false)
+                || !env.view().isPresent(master)
                 || now - lock.sinceMillis() >= SILENCE_MILLIS;
         if (!isLost || lock.stamp().isEmpty() || !status.isMasterReplaceable()) {
             lostSince = Long.MAX_VALUE;
@@ -73,7 +73,7 @@ final class MasterSuccession {
         }
         lostSince = Math.min(lostSince, now);
         List<String> candidates = env.view().members().keySet().stream()
-                .filter(node -> env.view().members().getOrDefault(node, false) && !node.equals(master))
+                .filter(node -> env.view().isPresent(node) && !node.equals(master))
                 .toList();
         // A CRM that finds its own node in the term has either died as master, or lost a race that the winner is about
         // to finish.

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.fencing.LeaseMode;
+import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.status.GuardReport;
@@ -22,18 +24,31 @@ final class NodeStates {
     /** After a containment, the manager of a node needs a restart and a few rounds before it asks for a lease again. */
     private static final long RESUME_MILLIS = 45_000;
 
+    /** A node that has been in the ring all along needs only the restart. */
+    private static final long RESTART_MILLIS = 10_000;
+
     private final HaEnvironment env;
     private final LeaseMode leases;
     private final LrmReports reports;
+    private final PartitionAuthority authority;
+    private final Predicate<String> isOff;
 
-    /** When each node in the ring last came into it, or renewed its lease. */
-    private final Map<String, Long> lastActive = new HashMap<>();
+    /** Until when each node in the ring may be without a lease. */
+    private final Map<String, Long> excusedUntil = new HashMap<>();
 
     private SortedMap<String, Boolean> working = new TreeMap<>();
     private final ManagerStatus status;
     private final Map<String, Long> lastPresent = new HashMap<>();
 
-    NodeStates(HaEnvironment env, ManagerStatus status, LeaseMode leases, LrmReports reports) {
+    NodeStates(
+            HaEnvironment env,
+            ManagerStatus status,
+            LeaseMode leases,
+            LrmReports reports,
+            PartitionAuthority authority,
+            Predicate<String> isOff) {
+        this.authority = authority;
+        this.isOff = isOff;
         this.leases = leases;
         this.reports = reports;
         this.env = env;
@@ -42,7 +57,7 @@ final class NodeStates {
 
     void update(SortedMap<String, Boolean> inRing) {
         SortedMap<String, Boolean> members = new TreeMap<>(inRing);
-        lastActive.keySet().removeIf(node -> !inRing.getOrDefault(node, false));
+        excusedUntil.keySet().removeIf(node -> !inRing.getOrDefault(node, false));
         members.replaceAll((node, present) -> present && !hasAbandonedServices(node));
         working = members;
         members.forEach((node, present) -> {
@@ -72,19 +87,23 @@ final class NodeStates {
                 && guard.lease() != null
                 && guard.state() == GuardState.RELEASED
                 && guard.running().isEmpty()
-                && !guard.canRunServices();
+                && (!guard.canRunServices() || reports.silenceOf(node) > HaTimes.FENCE_DELAY + HaTimes.ROUND);
         if (hasGivenUp && status.activeServicesOf(node) > 0 && !node.equals(env.node())) {
             return true;
         }
         if (!reports.isLeased(node) || node.equals(env.node())) {
-            lastActive.remove(node);
+            excusedUntil.remove(node);
             return false;
         }
         long now = env.clock().monotonicMillis();
+        long until = excusedUntil.computeIfAbsent(node, _ -> now + RESUME_MILLIS);
         if (leases.guard().isEmpty() || leases.isRenewing(node)) {
-            lastActive.put(node, now);
+            excusedUntil.put(node, Math.max(until, now + RESTART_MILLIS));
+            return false;
         }
-        return Math.min(now - lastActive.computeIfAbsent(node, _ -> now), reports.silenceOf(node)) >= RESUME_MILLIS;
+        return now >= until
+                && reports.silenceOf(node) >= RESUME_MILLIS
+                && (!leases.options().isPatient() || isLeaseEnding(node));
     }
 
     /** Returns whether the node is in the ring, and has not abandoned its services. */
@@ -126,13 +145,32 @@ final class NodeStates {
 
     /** Returns whether the node has been away for so long that its services are to be fenced. */
     boolean isLost(String node) {
+        if (!isWorking(node) && isOff.test(node)) {
+            return true;
+        }
         if (reports.isLeased(node) && leases.guard().isPresent()) {
-            return !isWorking(node) && !leases.isRenewing(node);
+            // A request notifies the operator and keeps the node from extending its lease, so by default it comes late.
+            return !isWorking(node)
+                    && !leases.isRenewing(node)
+                    && (!leases.options().isPatient()
+                            || isLeaseEnding(node)
+                            || authority.isAbsentFor(node, HaTimes.FENCE_DELAY));
         }
         // A request to fence a node with a watchdog resets it, so that node gets Proxmox's minute.
         GuardReport guard = reports.of(node).guard();
-        boolean isSafeToAsk = leases.isOn() && guard != null && guard.state() == GuardState.RELEASED;
-        return isAbsentFor(node, isSafeToAsk ? leases.options().failoverSeconds() * 1000L : HaTimes.FENCE_DELAY);
+        if (!leases.isOn() || guard == null || guard.state() != GuardState.RELEASED) {
+            return isAbsentFor(node, HaTimes.FENCE_DELAY);
+        }
+        boolean hasHandedOver = guard.running().isEmpty()
+                && !isWorking(node)
+                && (reports.modeOf(node) == LrmMode.SHUTDOWN || env.view().isPresent(node));
+        return hasHandedOver
+                || isAbsentFor(
+                        node, Math.min(HaTimes.FENCE_DELAY, leases.options().failoverSeconds() * 1000L));
+    }
+
+    private boolean isLeaseEnding(String node) {
+        return leases.remainingLease(node).orElse(0) <= 2 * HaTimes.ROUND;
     }
 
     private boolean isAbsentFor(String node, long millis) {

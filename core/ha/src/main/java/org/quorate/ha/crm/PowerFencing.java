@@ -1,11 +1,13 @@
 package org.quorate.ha.crm;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
+import org.quorate.ha.HaTimes;
 import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.PartitionAuthority;
@@ -14,15 +16,22 @@ import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.Machine;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.FenceWait;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.QuorumRelaxation;
 
 /**
- * Switches off a node of which nothing else proves that it runs no service. Success is recorded like the operator's confirmation. No
- * node is ever switched on.
+ * Switches off a node of which nothing else proves in time that it runs no service. Success is recorded like the operator's confirmation.
+ * No node is ever switched on.
  */
 final class PowerFencing {
-    /** With two_node, both sides fence. The node with the first name is spared for this long, so that it wins. */
-    static final int TWO_NODE_DELAY_SECONDS = 10;
+    /** With two_node, both sides fence. The node with more services, or else the first name, is spared for this long, so that it wins. */
+    private static final long HEAD_START_MILLIS = 10_000;
+
+    /** What the eviction from the ring, the agent and the start of the services take of the failover time. */
+    private static final long OVERHEAD_MILLIS = 17_000;
 
     private static final long RETRY_MILLIS = 15_000;
 
@@ -41,9 +50,18 @@ final class PowerFencing {
     private final HaEnvironment env;
     private final PartitionAuthority authority;
     private final LeaseMode leases;
+    private final ManagerStatus status;
+    private final FenceDeviceMonitor devices;
     private final Map<String, Attempt> attempts = new HashMap<>();
 
-    PowerFencing(HaEnvironment env, PartitionAuthority authority, LeaseMode leases) {
+    PowerFencing(
+            HaEnvironment env,
+            PartitionAuthority authority,
+            LeaseMode leases,
+            ManagerStatus status,
+            FenceDeviceMonitor devices) {
+        this.status = status;
+        this.devices = devices;
         this.env = env;
         this.authority = authority;
         this.leases = leases;
@@ -61,8 +79,30 @@ final class PowerFencing {
         attempts.remove(node);
     }
 
+    /** Returns whether the node's tested device has reported that it is off. */
+    boolean isOff(String node) {
+        return devices.offSince(node).isPresent();
+    }
+
     /**
-     * Takes the next step for a node that waits for a proof.
+     * Returns whether the absent peer of a cluster with two_node is about to switch this node off for its services. This node must then
+     * be quicker, although it may have nothing to recover.
+     */
+    boolean isRival(String node, LrmMode mode) {
+        if (!authority.isAbsentFor(node, leases.options().isPatient() ? HaTimes.FENCE_DELAY : 0)
+                || mode == LrmMode.RESTART
+                || mode == LrmMode.SHUTDOWN
+                || leases.isHeard(node)
+                || status.activeServicesOf(env.node()) == 0
+                || !env.store().readFenceDevices().keySet().containsAll(List.of(node, env.node()))) {
+            return false;
+        }
+        VoteStatus votes = env.view().votes();
+        return votes.relaxation() == QuorumRelaxation.TWO_NODE && !authority.isHeld(votes);
+    }
+
+    /**
+     * Takes the next step for a node that is not proven to run no service.
      *
      * @return what the node waits for now, which is {@code wait} if it cannot be switched off
      * @throws HaException if a file or the votes cannot be read
@@ -73,7 +113,7 @@ final class PowerFencing {
             return collect(node, attempt, attempt.outcome.get());
         }
         FenceDevice device = env.store().readFenceDevices().get(node);
-        if (device == null || env.view().members().getOrDefault(node, false) || mayBeHeard(node)) {
+        if (device == null || env.view().isPresent(node) || mayBeAlive(node)) {
             return wait;
         }
         VoteStatus votes = env.view().votes();
@@ -82,31 +122,94 @@ final class PowerFencing {
         if (!isDuel && !authority.isHeld(votes)) {
             return wait;
         }
+        if (isDuel && isOff(node)) {
+            confirm(node, devices.offSince(node).orElseThrow());
+            return FenceWait.POWER;
+        }
+        // A node that was switched off, and has booted while the cut lasts, must not shoot back.
+        if (isDuel && !authority.hasSeen(node)) {
+            return wait;
+        }
+        if (!isDue(node, wait, isDuel)) {
+            return wait.needsProof() ? FenceWait.POWER : wait;
+        }
         long now = env.clock().monotonicMillis();
         if (attempt == null) {
             attempt = new Attempt();
-            boolean isSpared = isDuel && node.compareTo(env.node()) < 0;
-            attempt.notBefore = now + 1000L * device.delaySeconds().orElse(isSpared ? TWO_NODE_DELAY_SECONDS : 0);
+            attempt.notBefore = now
+                    + (device.delaySeconds().isPresent()
+                            ? 1000L * device.delaySeconds().getAsInt()
+                            : isDuel ? headStartOf(node) : 0);
             attempts.put(node, attempt);
         }
         if (now >= attempt.notBefore) {
             env.log().notice("switching node '" + node + "' off with " + device.agent());
-            attempt.lrmTimestamp = env.store().readLrmStatus(node).timestamp();
+            attempt.lrmTimestamp = env.store().readLrmTimestamp(node);
             attempt.outcome = env.machine().switchOff(device);
         }
         return attempt.hasFailed ? FenceWait.POWER_FAILED : FenceWait.POWER;
     }
 
-    private boolean mayBeHeard(String node) {
-        return leases.guard().isEmpty() ? leases.isOn() : leases.isHeard(node);
+    /** By default, no node is switched off before Proxmox's manager would have reset it, or with two_node have run its services twice. */
+    private boolean isDue(String node, FenceWait wait, boolean isDuel) {
+        if (!leases.options().isPatient()) {
+            return wait.needsProof()
+                    || (wait == FenceWait.LEASE
+                            && devices.isTested(node)
+                            && authority.isAbsentFor(
+                                    node, leases.options().failoverSeconds() * 1000L - OVERHEAD_MILLIS));
+        }
+        GuardReport guard = env.store().readLrmStatus(node).guard();
+        boolean needsProof = wait.needsProof() || (guard != null && guard.state() == GuardState.LEASED_WITHOUT_RESET);
+        return needsProof
+                && (!env.view().members().containsKey(node)
+                        || authority.isAbsentFor(
+                                node, isDuel && !leases.isHeard(node) ? HaTimes.LOCK_LIFETIME : HaTimes.FENCE_DELAY));
+    }
+
+    private long headStartOf(String node) {
+        int surplus = status.activeServicesOf(node) - status.activeServicesOf(env.node());
+        if (surplus < 0 || (surplus == 0 && node.compareTo(env.node()) > 0) || leases.isHeard(node)) {
+            return 0;
+        }
+        // Calm rounds notice an absence later, and without leases the other side must wait for the manager lock first.
+        return HEAD_START_MILLIS
+                + (leases.options().isPatient() ? 2 * HaTimes.ROUND : 0)
+                + (leases.isOn() ? 0 : 2 * HaTimes.ROUND);
+    }
+
+    /** A guard that answers spares its node, unless it has given up the services and no manager has come back for a minute. */
+    private boolean mayBeAlive(String node) {
+        if (leases.guard().isEmpty()) {
+            return leases.isOn();
+        }
+        GuardReport guard = env.store().readLrmStatus(node).guard();
+        boolean hasSurrendered = guard != null
+                && guard.state() == GuardState.LEASED_WITHOUT_RESET
+                && !leases.isRenewing(node)
+                && authority.isAbsentFor(node, HaTimes.FENCE_DELAY);
+        return leases.isHeard(node) && !hasSurrendered;
+    }
+
+    private void confirm(String node, long lrmTimestamp) {
+        env.store()
+                .confirmOff(
+                        node,
+                        "fence device",
+                        lrmTimestamp,
+                        env.node(),
+                        env.machine().bootId(),
+                        env.view().members().keySet().stream()
+                                .filter(env.view()::isPresent)
+                                .toList());
+        env.log().notice("the fence device reports that node '" + node + "' is off");
     }
 
     private FenceWait collect(String node, Attempt attempt, Optional<Machine.PowerOutcome> outcome) {
         if (outcome.isPresent()) {
             String failure = outcome.get().failure();
             if (failure.isEmpty()) {
-                env.store().confirmOff(node, "fence device", attempt.lrmTimestamp);
-                env.log().notice("the fence device reports that node '" + node + "' is off");
+                confirm(node, attempt.lrmTimestamp);
                 env.event(
                         HaEvent.Kind.POWERED_OFF, "", node, "Node " + node + " was switched off by its fence device.");
             } else {

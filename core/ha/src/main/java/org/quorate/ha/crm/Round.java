@@ -4,6 +4,7 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
+import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
@@ -86,7 +87,7 @@ final class Round {
     }
 
     private boolean hasAuthority(VoteStatus votes) {
-        return authority.isHeld(votes) && authority.isUpToDate(votes);
+        return authority.areWritesBinding(votes) && authority.isUpToDate(votes);
     }
 
     /** Returns the resource. A service without one, which happens only while disarming, counts as disabled. */
@@ -108,6 +109,30 @@ final class Round {
         if (env.policy().tracksCustody()) {
             entry.custody = custody;
         }
+    }
+
+    void renewToken(String sid, ServiceEntry entry) {
+        if (env.policy().tracksCustody() && configured.needsToken(sid)) {
+            // The clock keeps the tokens growing when a resource is added again, or the status is lost.
+            entry.token = Math.max(entry.token + 1, env.clock().epochSeconds());
+        }
+    }
+
+    /** Returns whether the service can be given another node in this round. If not, the master opens its watchdog for the next one. */
+    boolean mayMove(String sid) {
+        if (ServiceIds.isHostService(sid) || mayMoveGuests) {
+            return true;
+        }
+        wantsToMoveGuests = env.watchdog().isAvailable();
+        if (!wantsToMoveGuests) {
+            log.error("recovering service '" + sid + "' failed, the master needs a watchdog to move a guest");
+        }
+        return false;
+    }
+
+    void moveGuestFile(String sid, String from, String to) {
+        env.store().moveGuest(sid, from, to);
+        resources.computeIfPresent(sid, (_, resource) -> resource.withHome(to));
     }
 
     void change(String sid, ServiceEntry entry, ServiceState state) {
@@ -154,11 +179,8 @@ final class Round {
         entry.uid = newUid(env);
         setParameters.run();
         hasChanged = true;
-        if (state == ServiceState.STARTED
-                && (entry.custody == Custody.STOPPED || entry.token == 0)
-                && configured.needsToken(sid)) {
-            // The clock keeps the tokens growing when a resource is added again, or the status is lost.
-            entry.token = Math.max(entry.token + 1, env.clock().epochSeconds());
+        if (state == ServiceState.STARTED && (entry.custody == Custody.STOPPED || entry.token == 0)) {
+            renewToken(sid, entry);
         }
         if (state == ServiceState.STARTED && entry.custody == Custody.STOPPED) {
             entry.custody = Custody.LRM;

@@ -275,6 +275,10 @@ final class ServiceSteps {
             round.env.event(HaEvent.Kind.SERVICE_STARTED, sid, entry.node, sid + " runs on " + entry.node + ".");
         }
         entry.running = true;
+        if (entry.token == 0) {
+            // The service was started by a master that gave it none.
+            round.renewToken(sid, entry);
+        }
     }
 
     private String failedNodes() {
@@ -385,11 +389,7 @@ final class ServiceSteps {
             stopIfDisabled();
             return;
         }
-        if (!ServiceIds.isHostService(sid) && !round.mayMoveGuests) {
-            round.wantsToMoveGuests = round.env.watchdog().isAvailable();
-            if (!round.wantsToMoveGuests) {
-                log.error("recovering service '" + sid + "' failed, the master needs a watchdog to move a guest");
-            }
+        if (!round.mayMove(sid)) {
             return;
         }
         String from = entry.node;
@@ -404,8 +404,7 @@ final class ServiceSteps {
                     .removeGuestLock(sid, from, LEFTOVER_LOCKS)
                     .ifPresent(lock -> log.warn("removed leftover lock '" + lock + "' from recovered service '" + sid
                             + "' to allow its start."));
-            round.env.store().moveGuest(sid, from, to);
-            round.resources.computeIfPresent(sid, (_, resource) -> resource.withHome(to));
+            round.moveGuestFile(sid, from, to);
         }
         round.changeOn(sid, entry, round.onward(sid), to);
         round.env.event(

@@ -1,13 +1,16 @@
 package org.quorate.ha.fencing;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
+import org.quorate.ha.StatusVersion;
 import org.quorate.ha.config.ClusterOptions;
 import org.quorate.ha.lease.GuardRequest;
 import org.quorate.ha.lease.GuardStatus;
@@ -18,19 +21,26 @@ import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LeaseObstacle;
 import org.quorate.ha.status.LeaseReport;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.Testimony;
 
 /** What one daemon knows about leases: whether the cluster uses them, and what the guard of its node has last said. */
 public final class LeaseMode {
     /** The last extension of a node's lease that was seen, and a time on the guard's clock by which all of them have ended. */
-    private record Extension(long extendedAt, long end) {}
+    private record Extension(long extendedAt, long millis, long end) {}
 
     private final HaEnvironment env;
-    private final Map<String, Optional<LeaseReport>> reports = new HashMap<>();
+    private final Map<String, LrmStatus> reports = new HashMap<>();
     private final Map<String, Extension> extensions = new HashMap<>();
+    private final ExpiryTestimonies testimonies = new ExpiryTestimonies();
     private ClusterOptions options = ClusterOptions.DEFAULTS;
     private @Nullable Roster roster;
     private @Nullable GuardStatus guard;
     private boolean isMixed = true;
+    private StatusVersion newest = StatusVersion.NONE;
+
+    /** The nodes whose extensions the last update has seen. */
+    private Set<String> current = Set.of();
 
     public LeaseMode(HaEnvironment env) {
         this.env = env;
@@ -43,36 +53,38 @@ public final class LeaseMode {
 
     /** Reads the files and asks the guard. The daemon calls this at the start of each round. What cannot be read stays as it was. */
     public void update() {
-        if (!isPossible()) {
+        if (!env.policy().demandsProof()) {
             return;
         }
         Set<String> nodes = env.view().members().keySet();
-        boolean isComplete = !nodes.isEmpty();
+        Set<String> read = new HashSet<>();
+        reports.keySet().retainAll(nodes);
+        if (readSettings()) {
+            nodes.stream().filter(this::readReport).forEach(read::add);
+        }
+        isMixed = !isPossible() || nodes.isEmpty() || !nodes.stream().allMatch(this::hasGuard);
+        Optional<GuardStatus> after = query();
+        current = after.isPresent() ? read : Set.of();
+        extensions.keySet().retainAll(nodes);
+        after.ifPresent(status -> read.forEach(node -> noteExtension(node, status.now())));
+    }
+
+    private boolean readSettings() {
         try {
             options = env.store().readOptions();
             roster = env.view().roster().orElse(null);
+            return true;
         } catch (HaException unmounted) {
             // The round reports a file system that does not answer.
-            isComplete = false;
-        }
-        reports.keySet().retainAll(nodes);
-        for (String node : nodes) {
-            isComplete &= readReport(node);
-        }
-        isMixed = nodes.isEmpty() || !nodes.stream().allMatch(this::hasGuard);
-        Optional<GuardStatus> after = send(new GuardRequest.Query());
-        if (isComplete && after.isPresent()) {
-            noteExtensions(after.get().now());
-        } else {
-            extensions.clear();
+            return false;
         }
     }
 
     private boolean readReport(String node) {
         try {
-            reports.put(
-                    node,
-                    Optional.ofNullable(env.store().readLrmStatus(node).guard()).map(GuardReport::lease));
+            LrmStatus status = env.store().readLrmStatus(node);
+            reports.put(node, status);
+            newest = newest.max(status.newestSeen());
             return true;
         } catch (HaException damaged) {
             // The master reports this.
@@ -80,21 +92,44 @@ public final class LeaseMode {
         }
     }
 
-    private void noteExtensions(long now) {
-        extensions.keySet().retainAll(reports.keySet());
-        reports.forEach((node, report) -> report.ifPresent(lease -> {
-            Extension last = extensions.get(node);
-            if (last == null || last.extendedAt() != lease.extendedAt()) {
-                extensions.put(
-                        node, new Extension(lease.extendedAt(), now + LeaseTimes.withDrift(lease.extensionMillis())));
-            }
-        }));
+    private Optional<LeaseReport> leaseOf(String node) {
+        return Optional.ofNullable(reports.get(node)).map(LrmStatus::guard).map(GuardReport::lease);
+    }
+
+    private void noteExtension(String node, long now) {
+        long extendedAt = leaseOf(node).map(LeaseReport::extendedAt).orElse(0L);
+        long millis = leaseOf(node).map(LeaseReport::extensionMillis).orElse(0L);
+        Extension last = extensions.get(node);
+        if (last == null || last.extendedAt() != extendedAt || last.millis() != millis) {
+            extensions.put(node, new Extension(extendedAt, millis, now + LeaseTimes.withDrift(millis)));
+        }
+    }
+
+    /** Returns the newest version of manager_status that this daemon, its guard or another node is known to have seen. */
+    public StatusVersion newest() {
+        return newest;
+    }
+
+    /** Notes a version that is in the file system. */
+    public void noteSeen(StatusVersion version) {
+        newest = newest.max(version);
+    }
+
+    /** Notes that this daemon is about to write a version that has not existed before. */
+    public void noteWriting(StatusVersion version) {
+        guard().ifPresent(own -> testimonies.noteWriting(version, own.now()));
+    }
+
+    /** Asks the guard for its status, and exchanges the newest version with it. */
+    public Optional<GuardStatus> query() {
+        return send(new GuardRequest.Query(newest));
     }
 
     /** Sends a request to the guard, and remembers the answer. */
     public Optional<GuardStatus> send(GuardRequest request) {
         Optional<GuardStatus> answer = env.guard().send(request);
         guard = answer.orElse(null);
+        answer.ifPresent(status -> noteSeen(status.peers().newest()));
         return answer;
     }
 
@@ -113,7 +148,12 @@ public final class LeaseMode {
 
     /** Returns whether the node has announced a guard. */
     public boolean hasGuard(String node) {
-        return reports.getOrDefault(node, Optional.empty()).isPresent();
+        return leaseOf(node).isPresent();
+    }
+
+    /** Returns whether the node has a manager that knows of versions. */
+    boolean testifies(String node) {
+        return reports.getOrDefault(node, LrmStatus.MISSING).testimony().isPresent();
     }
 
     /** Returns why no node of the cluster may use a lease. */
@@ -144,6 +184,26 @@ public final class LeaseMode {
         return isAmong(node, GuardStatus::renewing);
     }
 
+    /** Returns whether {@link #newest} includes what the node's guard knows. */
+    public boolean isInforming(String node) {
+        return isAmong(node, own -> own.peers().informing());
+    }
+
+    /** Returns whether this node's guard has granted the node a lease that still lasts, whatever the files say. */
+    public boolean isHolder(String node) {
+        return isAmong(node, own -> own.peers().holders());
+    }
+
+    /** Estimates the milliseconds until the node's lease ends, which are negative afterwards. This proves nothing. */
+    public OptionalLong remainingLease(String node) {
+        Long granted =
+                guard == null ? null : guard.peers().grantEnds().get(idOf(node).orElse(0));
+        Extension extension = extensions.get(node);
+        return guard == null || granted == null || extension == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(Math.max(granted, extension.end()) - guard.now());
+    }
+
     private boolean isAmong(String node, Function<GuardStatus, Set<Integer>> nodes) {
         OptionalInt id = idOf(node);
         return guard != null && id.isPresent() && nodes.apply(guard).contains(id.getAsInt());
@@ -157,12 +217,20 @@ public final class LeaseMode {
      */
     public boolean hasExpired(String node, String votes, long since) {
         OptionalInt id = idOf(node);
-        if (guard == null || roster == null || id.isEmpty() || !guard.votes().equals(votes)) {
+        Extension extension = extensions.get(node);
+        if (guard == null || id.isEmpty() || extension == null || !current.contains(node)) {
             return false;
         }
-        Extension extension = extensions.get(node);
-        long extendedUntil = roster.deviceVotes() == 0 ? 0 : extension == null ? Long.MAX_VALUE : extension.end();
-        return roster.votes().equals(votes)
-                && guard.expiredAt().getOrDefault(id.getAsInt(), -1L) > Math.max(since, extendedUntil);
+        long after = Math.max(since, extension.end());
+        if (guard.votes().equals(votes) && guard.expiredAt().getOrDefault(id.getAsInt(), -1L) > after) {
+            return true;
+        }
+        Map<Integer, Testimony> byVoter = new HashMap<>();
+        reports.forEach((voter, status) -> status.testimony()
+                .ifPresent(testimony -> leaseOf(voter).ifPresent(lease -> byVoter.put(lease.nodeId(), testimony))));
+        long now = guard.now();
+        return Roster.ofVotes(votes)
+                .filter(counted -> testimonies.proveExpiry(id.getAsInt(), counted, byVoter, after, now))
+                .isPresent();
     }
 }

@@ -1,10 +1,15 @@
 package org.quorate.ha.fencing;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
+import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.GuardReport;
@@ -22,6 +27,8 @@ public final class PartitionAuthority {
     private static final long MAX_GAP_MILLIS = 20_000;
 
     private final HaEnvironment env;
+    private final LeaseMode leases;
+    private final Confirmations confirmations;
     private long quorateAtMillis = Long.MIN_VALUE;
 
     /** From this time on, nothing runs that another partition has started without this one's files knowing it. */
@@ -30,44 +37,152 @@ public final class PartitionAuthority {
     /** A node's report of a clean shutdown counts only if this process saw the node before. Else both sides could trust old reports. */
     private final Set<String> seen = new HashSet<>();
 
-    public PartitionAuthority(HaEnvironment env) {
+    /** Whether this node has been without quorum since it last met a majority of the file systems. */
+    private boolean mayHaveMissedChanges = true;
+
+    /** A node may have been back during a time without quorum, and have had the QDevice's vote. */
+    private Set<OffConfirmation> confirmedBeforeGap = Set.of();
+
+    /** Since when each absent node has been missing from a partition with quorum. */
+    private final Map<String, Long> absentSince = new HashMap<>();
+
+    private boolean wasQuorate;
+    private long firstQuorateMillis = Long.MAX_VALUE;
+
+    public PartitionAuthority(HaEnvironment env, LeaseMode leases) {
         this.env = env;
+        this.leases = leases;
+        confirmations = new Confirmations(env, leases);
     }
 
-    /** Notes who is present. The daemon calls this after each refresh. */
-    public void notePresentNodes() {
+    /**
+     * Notes who is present. The daemon calls this in each round.
+     *
+     * @param isRefreshed whether the file system has answered in this round
+     */
+    public void notePresentNodes(boolean isRefreshed) {
+        long before = env.clock().monotonicMillis();
+        boolean isQuorate = isRefreshed && env.view().isQuorate();
+        long now = env.clock().monotonicMillis();
+        if (isQuorate) {
+            if (quorateAtMillis < now - MAX_GAP_MILLIS) {
+                noteGap(now);
+            }
+            quorateAtMillis = before;
+            firstQuorateMillis = Math.min(firstQuorateMillis, now);
+        } else if (!isRefreshed) {
+            // The ring may have kept its quorum while this node's pmxcfs missed the changes.
+            quorateAtMillis = Long.MIN_VALUE;
+        }
+        long missingFrom =
+                now + (wasQuorate ? 0 : LeaseTimes.rejoinGrace(leases.options().failoverSeconds()));
         env.view().members().forEach((node, present) -> {
             if (present) {
                 seen.add(node);
             }
-        });
-        long before = env.clock().monotonicMillis();
-        if (env.view().isQuorate()) {
-            long now = env.clock().monotonicMillis();
-            if (quorateAtMillis < now - MAX_GAP_MILLIS) {
-                upToDateFromMillis = now + HaTimes.RESET_BOUND;
+            if (present || !isQuorate) {
+                absentSince.remove(node);
+            } else {
+                absentSince.putIfAbsent(node, missingFrom);
             }
-            quorateAtMillis = before;
-        }
-        if (!env.view().members().isEmpty() && !env.view().members().containsValue(false)) {
+        });
+        wasQuorate = isQuorate;
+        if (isRefreshed && (absent().isEmpty() || (leases.roster().isPresent() && !borrowsVotes()))) {
             upToDateFromMillis = Math.min(upToDateFromMillis, before);
+            mayHaveMissedChanges = false;
         }
     }
 
+    private void noteGap(long now) {
+        upToDateFromMillis = now + HaTimes.RESET_BOUND;
+        mayHaveMissedChanges = true;
+        try {
+            confirmedBeforeGap = new HashSet<>(env.store().readConfirmations().values());
+        } catch (HaException failure) {
+            env.log().warn("unable to read which nodes are confirmed to be off - " + failure.getMessage());
+        }
+    }
+
+    private List<String> absent() {
+        return env.view().members().keySet().stream()
+                .filter(node -> !env.view().isPresent(node))
+                .toList();
+    }
+
+    /** Returns whether the node has been missing for this long. After an outage, the stragglers get some more time. */
+    public boolean isAbsentFor(String node, long millis) {
+        Long since = absentSince.get(node);
+        return since != null && env.clock().monotonicMillis() - since >= millis;
+    }
+
+    /** Returns whether the node has been present in the life of this process. */
+    public boolean hasSeen(String node) {
+        return seen.contains(node);
+    }
+
+    /** Returns whether the other nodes have had the time to tell this daemon of a newer manager_status. */
+    public boolean hasHeardOthers() {
+        return firstQuorateMillis <= env.clock().monotonicMillis() - HaTimes.ROUND - HaTimes.IDLE_ROUND
+                || env.view().members().keySet().stream()
+                        .allMatch(node -> node.equals(env.node()) || leases.isInforming(node));
+    }
+
+    private List<Integer> idsOf(Stream<String> nodes) {
+        return nodes.flatMap(node -> leases.idOf(node).stream().boxed()).toList();
+    }
+
+    /** Returns whether a majority needs the votes of a QDevice, or of nodes without pmxcfs. Such votes keep no files. */
+    private boolean borrowsVotes() {
+        return leases.roster()
+                .filter(roster -> !roster.isMajorityWithout(idsOf(absent().stream())))
+                .isPresent();
+    }
+
+    private boolean dependsOnBorrowedVotes(VoteStatus votes) {
+        return votes.dependsOnDevice() || (votes.isExclusive() && borrowsVotes());
+    }
+
+    /** Returns whether those of the absent nodes that the filter accepts could keep each other's leases alive. */
+    private boolean couldKeepLeases(Predicate<String> filter) {
+        List<Integer> ids = idsOf(
+                absent().stream().filter(node -> leases.hasGuard(node) && filter.test(node) && !isConfirmedOff(node)));
+        return leases.roster().filter(roster -> roster.isBlocking(ids)).isPresent();
+    }
+
+    /** Returns whether the files may lack what another partition has done, even if none of that still runs. */
+    public boolean mayHaveOldFiles(VoteStatus votes) {
+        return mayHaveMissedChanges && dependsOnBorrowedVotes(votes);
+    }
+
     /**
-     * Returns whether services may be started by what the files say. A QDevice can move its vote to nodes that have missed all changes
-     * of the other side. They must wait until that side has lost its locks and its leases.
+     * Returns whether services may be started by what the files say. Borrowed votes can give quorum to nodes that have missed all changes
+     * of the other side. They must wait until that side has lost its locks, and hear each guard that may still have a lease.
      *
      * @throws HaException if a file cannot be read
      */
     public boolean isUpToDate(VoteStatus votes) {
-        long now = env.clock().monotonicMillis();
-        if (!votes.dependsOnDevice()) {
+        if (!dependsOnBorrowedVotes(votes)) {
             return true;
         }
-        return (now >= upToDateFromMillis && quorateAtMillis >= now - MAX_GAP_MILLIS)
-                || env.view().members().entrySet().stream()
-                        .allMatch(member -> member.getValue() || isConfirmedOff(member.getKey()));
+        long now = env.clock().monotonicMillis();
+        boolean hasWaited = now >= upToDateFromMillis && !couldKeepLeases(node -> !leases.isInforming(node));
+        return quorateAtMillis >= now - MAX_GAP_MILLIS
+                && (hasWaited
+                        || absent().stream()
+                                .allMatch(node -> confirmations
+                                        .of(node)
+                                        .filter(each -> !confirmedBeforeGap.contains(each))
+                                        .isPresent()));
+    }
+
+    /**
+     * Returns whether every later majority either has what this partition writes, or knows that it must wait. Only then can a write
+     * extend a lease, or forbid a node to resume its services.
+     *
+     * @throws HaException if a file cannot be read
+     */
+    public boolean areWritesBinding(VoteStatus votes) {
+        return isHeld(votes) && !(votes.isExclusive() && couldKeepLeases(_ -> true));
     }
 
     /**
@@ -81,10 +196,7 @@ public final class PartitionAuthority {
         }
         // The members must not be older than the votes, or a node that has just left would not count as absent.
         env.view().refresh();
-        List<String> absent = env.view().members().entrySet().stream()
-                .filter(member -> !member.getValue())
-                .map(Map.Entry::getKey)
-                .toList();
+        List<String> absent = absent();
         boolean othersLackMajority = 2 * votes.presentVotes() >= votes.configuredVotes();
         return env.view().isQuorate()
                 && (!absent.isEmpty() || env.view().members().size() == 1)
@@ -97,10 +209,7 @@ public final class PartitionAuthority {
      * @throws HaException if a file cannot be read
      */
     public boolean isConfirmedOff(String node) {
-        OffConfirmation confirmation = env.store().readConfirmations().get(node);
-        return confirmation != null
-                && !env.view().members().getOrDefault(node, false)
-                && confirmation.holdsFor(env.store().readLrmStatus(node));
+        return confirmations.of(node).isPresent();
     }
 
     private boolean hasShutDown(String node) {

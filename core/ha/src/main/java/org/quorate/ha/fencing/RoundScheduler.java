@@ -2,7 +2,6 @@ package org.quorate.ha.fencing;
 
 import java.util.Set;
 import org.quorate.ha.HaTimes;
-import org.quorate.ha.lease.GuardRequest;
 import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.spi.HaEnvironment;
 
@@ -16,6 +15,12 @@ public final class RoundScheduler {
 
     /** What a failover takes after the lease has ended. */
     private static final long AFTERMATH_MILLIS = 15_000;
+
+    /** The ring evicts a silent node within this time, after which a master may have to be replaced. */
+    private static final long EVICTION_MILLIS = 10_000;
+
+    /** The rounds become short this long before the lease of an absent node ends. */
+    private static final long PRELUDE_MILLIS = 2_000;
 
     private final HaEnvironment env;
     private final LeaseMode leases;
@@ -52,17 +57,31 @@ public final class RoundScheduler {
 
     /** Asks the guard, and returns whether a round is due before its time. */
     public boolean isRoundDue() {
-        GuardStatus guard = leases.send(new GuardRequest.Query()).orElse(null);
+        GuardStatus guard = leases.query().orElse(null);
         long now = env.clock().monotonicMillis();
         if (guard != null && !(heard.equals(guard.heard()) && renewing.equals(guard.renewing()))) {
             // Only a node that falls silent has a lease that must run out first.
             boolean isLoss =
                     !guard.heard().containsAll(heard) || !guard.renewing().containsAll(renewing);
-            hurriedUntil = Math.max(hurriedUntil, now + (isLoss ? guard.leaseMillis() : 0) + AFTERMATH_MILLIS);
+            hurriedUntil = Math.max(hurriedUntil, now + (isLoss ? lossMillis(guard) : 0) + AFTERMATH_MILLIS);
             heard = guard.heard();
             renewing = guard.renewing();
         }
+        if (env.view().members().keySet().stream().anyMatch(this::isLosingLease)) {
+            hurry();
+        }
         return now < hurriedUntil && hasRested();
+    }
+
+    private long lossMillis(GuardStatus guard) {
+        return leases.options().isPatient()
+                ? EVICTION_MILLIS
+                : Math.min(guard.leaseMillis(), leases.options().failoverSeconds() * 1000L + EVICTION_MILLIS);
+    }
+
+    private boolean isLosingLease(String node) {
+        return !env.view().isPresent(node)
+                && leases.remainingLease(node).stream().anyMatch(left -> Math.abs(left) <= PRELUDE_MILLIS);
     }
 
     /** Returns whether the last round began at least a short round ago. */

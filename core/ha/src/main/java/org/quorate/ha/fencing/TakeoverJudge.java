@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.ha.HaTimes;
-import org.quorate.ha.lease.GuardRequest;
 import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.spi.HaEnvironment;
@@ -65,7 +64,7 @@ public final class TakeoverJudge {
     private void noteLease(String node) {
         GuardReport guard = env.store().readLrmStatus(node).guard();
         if (guard != null && guard.state().isLeased()) {
-            leases.send(new GuardRequest.Query())
+            leases.query()
                     .ifPresent(own ->
                             leaseAtRequest.put(node, new LeaseAtRequest(guard.state(), votesOf(guard), own.now())));
         }
@@ -92,15 +91,17 @@ public final class TakeoverJudge {
      *
      * @param services the node's entries in the state {@code fence}
      * @param asOfMillis when the master began its last renewal of its own lock; its files are at least as new as that
+     * @param isOff whether a tested fence device has reported that the node is off
      * @throws HaException if a file or the votes cannot be read
      */
-    public Optional<FenceWait> obstacle(String node, Map<String, ServiceEntry> services, long asOfMillis) {
+    public Optional<FenceWait> obstacle(
+            String node, Map<String, ServiceEntry> services, long asOfMillis, boolean isOff) {
         LockWatch.Sighting lock = lockAtRequest.get(node);
         if (lock == null) {
             return Optional.of(FenceWait.TIMEOUT);
         }
         VoteStatus votes = env.view().votes();
-        if (!authority.isHeld(votes)) {
+        if (!authority.areWritesBinding(votes)) {
             return Optional.of(votes.relaxation().isConfigured() ? FenceWait.NO_TAKEOVER : FenceWait.NO_MAJORITY);
         }
         if (authority.isConfirmedOff(node)) {
@@ -109,12 +110,19 @@ public final class TakeoverJudge {
         if (!authority.isUpToDate(votes)) {
             return Optional.of(FenceWait.TIMEOUT);
         }
+        if (isOff) {
+            return Optional.empty();
+        }
         LrmStatus status = env.store().readLrmStatus(node);
+        GuardReport guard = status.guard();
+        if (leases.isHolder(node) && (guard == null || !guard.state().isLeased())) {
+            // The file may be an old one.
+            return Optional.of(FenceWait.LEASE);
+        }
         if (services.entrySet().stream()
                 .allMatch(each -> isStopped(each.getKey(), each.getValue().custody, status, lock))) {
             return Optional.empty();
         }
-        GuardReport guard = status.guard();
         boolean hasUnknown = services.values().stream().anyMatch(entry -> entry.custody == Custody.UNKNOWN);
         if (guard != null && guard.state().isLeased()) {
             return leaseObstacle(node, guard, hasUnknown);

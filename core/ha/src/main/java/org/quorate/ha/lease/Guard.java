@@ -2,17 +2,19 @@ package org.quorate.ha.lease;
 
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.quorate.ha.OnIsolation;
 import org.quorate.ha.lease.GuardStatus.Phase;
 
 /**
- * Keeps this promise: while it answers for services, they are contained or the node is reset by the end of the node's lease, and they
- * do not run again before the LRM has allowed it. One thread calls all methods, with the milliseconds of a clock that is never slewed.
+ * Keeps this promise: while it protects services, they are contained or the node is reset by the end of the node's lease, and they
+ * do not run again after that before the LRM has allowed it. One thread calls all methods, with the milliseconds of a clock that counts
+ * suspend and is never slewed.
  */
 public final class Guard {
     /** How long the guard asks for a lease without being given services. */
@@ -20,6 +22,9 @@ public final class Guard {
 
     /** With the longest timeout, the device is fed as often as Proxmox's multiplexer feeds it. */
     private static final long SLOW_FEED_MILLIS = 1_000;
+
+    /** The peers may be upgraded at the same moment, so a new process keeps the longer lease for this long. */
+    private static final long AFTER_HANDOVER_MILLIS = 20_000;
 
     /** What the guard does to its node. No method may block. The work on services is done in the order of the calls. */
     public interface Host {
@@ -33,6 +38,9 @@ public final class Guard {
         void kill(List<GuardedService> services);
 
         void thaw(List<GuardedService> services);
+
+        /** Calls {@link #servicesRun} later if all of these services run. A host that cannot show that does nothing. */
+        default void inspect(List<GuardedService> services) {}
 
         void report(Event event, String text);
     }
@@ -49,12 +57,13 @@ public final class Guard {
     private final Host host;
     private final long process;
     private final long startedAt;
+    private final ManagerWatch managers = new ManagerWatch();
     private WatchdogTimeouts timeouts;
     private @Nullable LeaseExchange exchange;
     private Phase phase = Phase.IDLE;
     private List<GuardedService> services = List.of();
     private boolean isWorking;
-    private boolean preparesHandover;
+    private long upgradingUntil;
     private boolean hasStoppedFeeding;
     private long acquireUntil;
     private long nextHeartbeat;
@@ -65,6 +74,9 @@ public final class Guard {
 
     /** The end of the lease under which the services ran. A later lease does not postpone the reset. */
     private long containBy;
+
+    /** Whether the lease has lasted since the services ran, so that nobody can have taken them over. */
+    private boolean mayResume;
 
     /**
      * Creates a guard without services.
@@ -82,11 +94,20 @@ public final class Guard {
     public void inherit(GuardHandover handover, long now) {
         phase = handover.phase();
         services = handover.services();
+        upgradingUntil = now + AFTER_HANDOVER_MILLIS;
+        GuardHandover.Addendum addendum = handover.addendum();
+        if (addendum != null) {
+            managers.note(addendum.newest());
+            addendum.progress().ifPresent(progress -> managers.noteProgress(progress, now));
+        }
         if (exchange != null) {
             exchange.holder.inherit(handover.leaseUntil(), handover.askedUntil());
-            // The lease may rest on the file system. A new LRM must go on announcing it, or the master would not wait
-            // for it.
-            boolean _ = extend(Math.min(handover.leaseUntil(), now + LeaseTimes.MAX_LEASE));
+            // A new LRM must go on announcing what rests on the file system, or the master would not wait for it.
+            if (addendum != null) {
+                exchange.holder.extend(addendum.extendedUntil());
+            } else if (exchange.config().roster().deviceVotes() > 0) {
+                exchange.holder.extend(Math.min(handover.leaseUntil(), now + LeaseTimes.MAX_LEGACY_LEASE));
+            }
         }
         checkLease(now);
     }
@@ -109,20 +130,24 @@ public final class Guard {
     /** This runs before every input, so that no lease that arrives later can hide an interruption. */
     private void checkLease(long now) {
         long until = leaseUntil();
+        mayResume &= now < until;
         if (now < until - LeaseTimes.reserve(timeouts.present())) {
             heldSince = Math.min(heldSince, now);
             return;
         }
         heldSince = Long.MAX_VALUE;
         if (phase == Phase.RUNNING) {
-            containBy = until;
-            acquireUntil = 0;
-            host.report(Event.LEASE_LOST, "The node cannot renew its lease, so the guard contains its services.");
-            contain();
+            contain(until, "The node cannot renew its lease, so the guard contains its services.");
+            // An LRM of an earlier release does not expect a containment to end without it.
+            mayResume = now < until && managers.progress().isPresent();
         }
     }
 
-    private void contain() {
+    private void contain(long deadline, String reason) {
+        containBy = deadline;
+        acquireUntil = 0;
+        heldSince = Long.MAX_VALUE;
+        host.report(Event.LEASE_LOST, reason);
         phase = Phase.CONTAINING;
         isWorking = true;
         host.contain(services);
@@ -134,11 +159,20 @@ public final class Guard {
         if (phase == Phase.CONTAINING) {
             phase = Phase.CONTAINED;
             hasStoppedFeeding = false;
-            services = services.stream()
-                    .filter(service -> service.onIsolation() == OnIsolation.FREEZE)
-                    .toList();
+
             host.report(Event.CONTAINED, "The services are contained, so the node needs no reset.");
         }
+    }
+
+    /** Reports that all services of the last {@link Host#inspect} run. */
+    public void servicesRun(long now) {
+        managers.noteServicesRun(now);
+    }
+
+    private List<GuardedService> frozen() {
+        return services.stream()
+                .filter(service -> service.onIsolation().mayFreeze())
+                .toList();
     }
 
     /** Handles a heartbeat that is authenticated, and addressed to this node. */
@@ -153,10 +187,16 @@ public final class Guard {
     /** Sends the heartbeats that are due, and returns the time of the next call. {@link #dueFeed} follows each call. */
     public long tick(long now) {
         checkLease(now);
+        if (phase == Phase.CONTAINED && mayResume && heldSince <= now) {
+            thaw();
+            phase = Phase.RUNNING;
+        } else if (phase == Phase.RUNNING) {
+            watchManager(now);
+        }
         if (now >= nextHeartbeat) {
             nextHeartbeat = now + (exchange == null ? SLOW_FEED_MILLIS : LeaseTimes.HEARTBEAT);
             if (exchange != null) {
-                exchange.request(wantsLease(now) ? leaseMillis(exchange.config()) : 0, phase == Phase.RUNNING, now);
+                sendRequests(exchange, now);
             }
         }
         return phase == Phase.RUNNING
@@ -164,23 +204,47 @@ public final class Guard {
                 : nextHeartbeat;
     }
 
+    private void watchManager(long now) {
+        managers.dueInspection(services, now).ifPresent(host::inspect);
+        if (managers.mustSurrender(now)) {
+            contain(
+                    Math.min(leaseUntil(), now + LeaseTimes.reserve(timeouts.present())),
+                    "The services need a manager, and this node's has made no progress for a minute, so the guard gives them up.");
+        }
+    }
+
+    /** What the node no longer needs of its lease is given back, so that nobody waits for it. */
+    private void sendRequests(LeaseExchange peers, long now) {
+        long length = wantsLease(now) ? leaseMillis(peers, now) : 0;
+        if (length == 0 && !mayResume) {
+            peers.holder.end(phase == Phase.CONTAINING ? containBy : now, now);
+        } else if (length > 0 && timeouts.present() <= leasedTimeout(peers.config(), now)) {
+            peers.holder.shorten(now + length, now);
+        }
+        peers.request(length, phase == Phase.RUNNING, now);
+    }
+
     private boolean wantsLease(long now) {
-        return phase == Phase.RUNNING || now < acquireUntil;
+        return phase == Phase.RUNNING || now < acquireUntil || (phase == Phase.CONTAINED && mayResume);
     }
 
-    private int failoverSeconds(GuardConfig config) {
-        return preparesHandover ? LeaseTimes.MAX_FAILOVER_SECONDS : config.failoverSeconds();
+    private int failoverSeconds(GuardConfig config, long now) {
+        return Math.max(config.failoverSeconds(), now < upgradingUntil ? LeaseTimes.MAX_FAILOVER_SECONDS : 0);
     }
 
-    private int leasedTimeout(GuardConfig config) {
+    private int leasedTimeout(GuardConfig config, long now) {
         // A node from which nobody can take over gains nothing by a short timeout.
         return config.roster().isBlocking(List.of(config.self()))
                 ? timeouts.most()
-                : Math.clamp(LeaseTimes.watchdogSeconds(failoverSeconds(config)), timeouts.least(), timeouts.most());
+                : Math.clamp(
+                        LeaseTimes.watchdogSeconds(failoverSeconds(config, now)), timeouts.least(), timeouts.most());
     }
 
-    private long leaseMillis(GuardConfig config) {
-        return LeaseTimes.lease(failoverSeconds(config), leasedTimeout(config), config.roster());
+    private long leaseMillis(LeaseExchange peers, long now) {
+        GuardConfig config = peers.config();
+        return Math.min(
+                peers.longestLease(),
+                LeaseTimes.lease(failoverSeconds(config, now), leasedTimeout(config, now), config.roster()));
     }
 
     /**
@@ -214,7 +278,7 @@ public final class Guard {
         if (phase == Phase.CONTAINING) {
             return timeouts.present();
         }
-        int wanted = exchange != null && wantsLease(now) ? leasedTimeout(exchange.config()) : timeouts.most();
+        int wanted = exchange != null && wantsLease(now) ? leasedTimeout(exchange.config(), now) : timeouts.most();
         boolean isCovered = now + LeaseTimes.FRESHNESS < leaseUntil() - LeaseTimes.reserve(wanted);
         return phase != Phase.RUNNING || wanted < timeouts.present() || isCovered ? wanted : timeouts.present();
     }
@@ -229,11 +293,19 @@ public final class Guard {
     public GuardStatus handle(GuardRequest request, long now) {
         checkLease(now);
         boolean isAccepted = switch (request) {
-            case GuardRequest.Query _ -> true;
+            case GuardRequest.Query query -> {
+                managers.note(query.seen());
+                yield true;
+            }
+            case GuardRequest.Progress progress -> {
+                managers.noteProgress(progress, now);
+                yield true;
+            }
+            case GuardRequest.Discard _ -> phase != Phase.RUNNING && enter(Phase.IDLE, List.of());
             case GuardRequest.Configure configure -> configure(configure);
             case GuardRequest.Acquire _ -> acquire(now);
             case GuardRequest.Extend extend -> extend(extend.until());
-            case GuardRequest.Run run -> heldSince <= run.since() && enter(Phase.RUNNING, run.services());
+            case GuardRequest.Run run -> run(run, now);
             case GuardRequest.Update update -> phase == Phase.RUNNING && enter(phase, update.services());
             case GuardRequest.Release release -> enter(Phase.IDLE, release.services());
         };
@@ -243,7 +315,7 @@ public final class Guard {
 
     private boolean configure(GuardRequest.Configure request) {
         if (exchange == null) {
-            exchange = new LeaseExchange(request.config(), process, host::send, startedAt);
+            exchange = new LeaseExchange(request.config(), process, host::send, managers, startedAt);
             nextHeartbeat = 0;
         } else if (phase == Phase.IDLE
                 || request.mayChangeVotes()
@@ -269,8 +341,14 @@ public final class Guard {
         return true;
     }
 
+    private boolean run(GuardRequest.Run request, long now) {
+        // The LRM has just written its status, and must get the time to start what it is given.
+        managers.progress().ifPresent(last -> managers.noteProgress(last, now));
+        return heldSince <= request.since() && enter(Phase.RUNNING, request.services());
+    }
+
     private boolean extend(long until) {
-        if (exchange == null || exchange.config().roster().deviceVotes() == 0) {
+        if (exchange == null) {
             return false;
         }
         exchange.holder.extend(until);
@@ -285,23 +363,34 @@ public final class Guard {
         if (phase == Phase.CONTAINED) {
             Map<String, Long> tokens = new HashMap<>();
             allowed.stream().filter(GuardedService::mayContinue).forEach(each -> tokens.put(each.sid(), each.token()));
-            List<GuardedService> stale = services.stream()
+            mayResume = false;
+            List<GuardedService> stale = frozen().stream()
                     .filter(each -> !Long.valueOf(each.token()).equals(tokens.get(each.sid())))
                     .toList();
             if (!stale.isEmpty()) {
+                Set<GuardedService> doomed = new HashSet<>(stale);
                 services =
-                        services.stream().filter(each -> !stale.contains(each)).toList();
+                        services.stream().filter(each -> !doomed.contains(each)).toList();
                 isWorking = true;
                 host.kill(stale.stream().map(GuardedService::toBeKilled).toList());
                 return false;
             }
-            host.thaw(services);
-            host.report(Event.RESUMED, "The containment has ended.");
+            thaw();
+        }
+        if (next == Phase.IDLE && phase != next) {
+            // The machine may be about to power off, and the peers are to learn of the end of the lease before.
+            nextHeartbeat = 0;
         }
         phase = next;
         services = next == Phase.IDLE ? List.of() : List.copyOf(allowed);
         acquireUntil = 0;
         return true;
+    }
+
+    private void thaw() {
+        mayResume = false;
+        host.thaw(frozen());
+        host.report(Event.RESUMED, "The containment has ended.");
     }
 
     private GuardStatus status(boolean isAccepted, long now) {
@@ -318,7 +407,8 @@ public final class Guard {
                     0,
                     Collections.emptySortedSet(),
                     Collections.emptySortedSet(),
-                    Collections.emptySortedMap());
+                    Collections.emptySortedMap(),
+                    new GuardStatus.Peers(managers.newest(), Set.of(), Set.of(), Collections.emptySortedMap()));
         }
         GuardConfig config = exchange.config();
         return new GuardStatus(
@@ -328,12 +418,13 @@ public final class Guard {
                 timeouts.exists(),
                 config.roster().votes(),
                 heldSince <= now,
-                leaseMillis(config),
+                leaseMillis(exchange, now),
                 exchange.holder.grantedUntil(config.roster(), config.self()),
                 exchange.holder.extendedUntil(),
                 exchange.heard(now),
                 exchange.renewing(now),
-                exchange.expiredAt());
+                exchange.expiredAt(),
+                exchange.peers(now));
     }
 
     /**
@@ -342,37 +433,43 @@ public final class Guard {
      */
     public boolean retire(long now) {
         checkLease(now);
+        mayResume = false;
         if (phase == Phase.RUNNING) {
-            containBy = leaseUntil();
             services = services.stream()
-                    .map(each -> each.onIsolation() == OnIsolation.FREEZE ? each.toBeKilled() : each)
+                    .map(each -> each.onIsolation().mayFreeze() ? each.toBeKilled() : each)
                     .toList();
-            host.report(Event.LEASE_LOST, "The guard was asked to stop while it had services, so it kills them.");
-            contain();
+            contain(leaseUntil(), "The guard was asked to stop while it had services, so it kills them.");
         }
         return enter(Phase.IDLE, List.of());
     }
 
     /**
-     * Prepares for an upgrade. The guard asks for the longest lease and sets a longer timeout, so that its successor has the time to
+     * Prepares for an upgrade. The guard asks for a longer lease and sets a longer timeout, so that its successor has the time to
      * start. The caller repeats this until it has a result, and goes on feeding meanwhile.
      */
     public Optional<GuardHandover> handOver(long now) {
         checkLease(now);
-        preparesHandover = true;
+        upgradingUntil = Long.MAX_VALUE;
         boolean isReady = phase != Phase.RUNNING
                 || exchange == null
-                || (timeouts.present() == leasedTimeout(exchange.config())
+                || (timeouts.present() == leasedTimeout(exchange.config(), now)
                         && leaseUntil() - LeaseTimes.reserve(timeouts.present())
                                 > now + LeaseTimes.tolerance(LeaseTimes.MAX_FAILOVER_SECONDS) / 2);
-        return isReady && !isWorking
-                ? Optional.of(new GuardHandover(
-                        phase, services, leaseUntil(), exchange == null ? 0 : exchange.holder.askedUntil(), timeouts))
-                : Optional.empty();
+        if (!isReady || isWorking) {
+            return Optional.empty();
+        }
+        LeaseHolder holder = exchange == null ? new LeaseHolder() : exchange.holder;
+        return Optional.of(new GuardHandover(
+                phase,
+                phase == Phase.CONTAINED ? frozen() : services,
+                leaseUntil(),
+                holder.askedUntil(),
+                timeouts,
+                new GuardHandover.Addendum(holder.extendedUntil(), managers.newest(), managers.progress())));
     }
 
     /** Goes back to the configured times, after an upgrade has failed. */
     public void cancelHandover() {
-        preparesHandover = false;
+        upgradingUntil = 0;
     }
 }

@@ -1,11 +1,28 @@
 package org.quorate.ha.lease;
 
 import java.util.List;
+import org.quorate.ha.StatusVersion;
 
 /** What the manager asks of its node's guard. Each request is answered with a {@link GuardStatus}. Times are on the guard's clock. */
 public sealed interface GuardRequest {
-    /** Changes nothing. */
-    record Query() implements GuardRequest {}
+    /** Changes nothing but the newest version of manager_status that the guard knows of. */
+    record Query(StatusVersion seen) implements GuardRequest {
+        public Query() {
+            this(StatusVersion.NONE);
+        }
+    }
+
+    /**
+     * Reports that the LRM has done a round in a working cluster.
+     *
+     * @param maySurrender whether the guard is to give the services up if no further report comes, and they need a manager
+     * @param expected the services that are to run here
+     * @param awaited the nodes for whose managers the master waits
+     */
+    record Progress(boolean maySurrender, List<String> expected, List<Integer> awaited) implements GuardRequest {}
+
+    /** Kills the frozen services, and ends the guarding. It is refused if the guard has thawed them meanwhile. */
+    record Discard() implements GuardRequest {}
 
     /**
      * Sets the configuration.
@@ -17,7 +34,7 @@ public sealed interface GuardRequest {
     /** Makes the guard ask for a lease for a few seconds. */
     record Acquire() implements GuardRequest {}
 
-    /** Reports a lease that the LRM has got through the file system, which stands in for the QDevice. */
+    /** Reports a lease that the LRM has got through the file system. */
     record Extend(long until) implements GuardRequest {}
 
     /**

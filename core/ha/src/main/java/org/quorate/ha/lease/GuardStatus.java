@@ -1,7 +1,10 @@
 package org.quorate.ha.lease;
 
+import java.util.Collections;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import org.quorate.ha.StatusVersion;
 
 /**
  * A guard's answer to a {@link GuardRequest}. Times are milliseconds on the guard's clock, and nodes are node ids.
@@ -15,6 +18,7 @@ import java.util.SortedSet;
  * @param heard the peers that answer
  * @param renewing the peers that keep renewing their lease
  * @param expiredAt for each node, the latest time at which it is proven to have had no lease from the guards
+ * @param peers what a guard of an earlier release leaves out
  */
 public record GuardStatus(
         boolean isAccepted,
@@ -28,7 +32,22 @@ public record GuardStatus(
         long extendedUntil,
         SortedSet<Integer> heard,
         SortedSet<Integer> renewing,
-        SortedMap<Integer, Long> expiredAt) {
+        SortedMap<Integer, Long> expiredAt,
+        Peers peers) {
+    /**
+     * What the guard knows about the other nodes.
+     *
+     * @param newest the newest version of manager_status that the guard has heard of
+     * @param informing the peers whose knowledge is part of that
+     * @param holders the peers that have asked this guard for a lease that still lasts
+     * @param grantEnds for each peer, the time from which it has had no lease from this guard
+     */
+    public record Peers(
+            StatusVersion newest, Set<Integer> informing, Set<Integer> holders, SortedMap<Integer, Long> grantEnds) {
+        public static final Peers UNKNOWN =
+                new Peers(StatusVersion.NONE, Set.of(), Set.of(), Collections.emptySortedMap());
+    }
+
     /** What the guard does with the services. */
     public enum Phase {
         /** The guard answers for no service. */
@@ -36,7 +55,7 @@ public record GuardStatus(
         RUNNING,
         /** The lease is running out, and the node is reset unless the containment is verified in time. */
         CONTAINING,
-        /** The services are frozen or killed, and stay so until the LRM has looked at the master's status again. */
+        /** The services are frozen or killed, and stay so until it is certain that nobody has taken them over. */
         CONTAINED
     }
 

@@ -13,4 +13,8 @@ public record GuardedService(String sid, long token, OnIsolation onIsolation, in
     GuardedService toBeKilled() {
         return new GuardedService(sid, token, OnIsolation.KILL, depth, false);
     }
+
+    GuardedService with(OnIsolation other) {
+        return new GuardedService(sid, token, other, depth, mayContinue);
+    }
 }

@@ -1,6 +1,8 @@
 package org.quorate.ha.lease;
 
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+import org.quorate.ha.StatusVersion;
 
 /** A datagram between two guards. All times are milliseconds on the clock of the guard that they belong to. */
 public sealed interface Heartbeat {
@@ -19,7 +21,7 @@ public sealed interface Heartbeat {
     /**
      * Asks for a lease, and for the leases that have expired.
      *
-     * @param until the end of the longest lease that the sender has ever asked for; it may be in the past
+     * @param until the sender relies on no lease beyond this time, whatever it has asked for before; it may be in the past
      * @param isRenewal whether the sender runs services under its lease
      * @param heard the stamp of the receiver's last reply
      */
@@ -31,7 +33,22 @@ public sealed interface Heartbeat {
      * @param request the stamp of that request
      * @param granted the request's {@code until} if it is granted, and otherwise 0
      * @param expired for how long the sender has had no lease granted to each of these nodes
+     * @param news null if the sender is of an earlier release
      */
-    record Reply(int from, Stamp sent, Stamp request, long granted, SortedMap<Integer, Long> expired)
-            implements Heartbeat {}
+    record Reply(
+            int from,
+            Stamp sent,
+            Stamp request,
+            long granted,
+            SortedMap<Integer, Long> expired,
+            @Nullable News news) implements Heartbeat {}
+
+    /**
+     * What a guard knows about the managers.
+     *
+     * @param newest the newest version of manager_status that the sender has heard of
+     * @param isManagerWorking whether the sender's own manager makes progress
+     * @param isAwaited whether the master waits for the receiver's manager
+     */
+    record News(StatusVersion newest, boolean isManagerWorking, boolean isAwaited) {}
 }

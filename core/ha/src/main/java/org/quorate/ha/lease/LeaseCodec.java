@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.ha.OnIsolation;
+import org.quorate.ha.StatusVersion;
 
 /**
  * Encodes what guards send to each other, to their manager and to their successor (spec 75 §19). Each message begins with the version
@@ -34,6 +36,13 @@ public final class LeaseCodec {
     private static final int RELEASE = 16;
     private static final int STATUS = 20;
     private static final int HANDOVER = 30;
+
+    /** These bytes introduce appended fields. New requests are appended to one that an earlier guard may take them for. */
+    private static final int ADDENDUM = 2;
+
+    private static final int PROGRESS = 3;
+    private static final int DISCARD = 4;
+    private static final int AUTO = 5;
 
     @FunctionalInterface
     private interface Writer<T> {
@@ -118,6 +127,13 @@ public final class LeaseCodec {
                 writeStamp(out, reply.request());
                 out.writeLong(reply.granted());
                 writeTimes(out, reply.expired());
+                Heartbeat.News news = reply.news();
+                if (news != null) {
+                    out.write(ADDENDUM);
+                    writeVersion(out, news.newest());
+                    out.writeBoolean(news.isManagerWorking());
+                    out.writeBoolean(news.isAwaited());
+                }
             }
         }
     }
@@ -126,14 +142,38 @@ public final class LeaseCodec {
         return switch (in.readUnsignedByte()) {
             case REQUEST ->
                 new Heartbeat.Request(in.readInt(), readStamp(in), readTime(in), in.readBoolean(), readStamp(in));
-            case REPLY -> new Heartbeat.Reply(in.readInt(), readStamp(in), readStamp(in), readTime(in), readTimes(in));
+            case REPLY ->
+                new Heartbeat.Reply(
+                        in.readInt(),
+                        readStamp(in),
+                        readStamp(in),
+                        readTime(in),
+                        readTimes(in),
+                        follows(in, ADDENDUM)
+                                ? new Heartbeat.News(readVersion(in), in.readBoolean(), in.readBoolean())
+                                : null);
             default -> throw unknownType();
         };
     }
 
     private static void writeRequest(DataOutputStream out, GuardRequest request) throws IOException {
         switch (request) {
-            case GuardRequest.Query _ -> out.write(QUERY);
+            case GuardRequest.Query query -> {
+                out.write(QUERY);
+                if (!query.seen().isNone()) {
+                    out.write(ADDENDUM);
+                    writeVersion(out, query.seen());
+                }
+            }
+            case GuardRequest.Progress progress -> {
+                out.write(QUERY);
+                writeProgress(out, progress);
+            }
+            case GuardRequest.Discard _ -> {
+                out.write(RELEASE);
+                writeServices(out, List.of());
+                out.write(DISCARD);
+            }
             case GuardRequest.Acquire _ -> out.write(ACQUIRE);
             case GuardRequest.Configure configure -> {
                 out.write(CONFIGURE);
@@ -148,27 +188,40 @@ public final class LeaseCodec {
                 out.write(RUN);
                 writeServices(out, run.services());
                 out.writeLong(run.since());
+                writeAuto(out, run.services());
             }
             case GuardRequest.Update update -> {
                 out.write(UPDATE);
                 writeServices(out, update.services());
+                writeAuto(out, update.services());
             }
             case GuardRequest.Release release -> {
                 out.write(RELEASE);
                 writeServices(out, release.services());
+                writeAuto(out, release.services());
             }
         }
     }
 
     private static GuardRequest readRequest(DataInputStream in) throws IOException {
         return switch (in.readUnsignedByte()) {
-            case QUERY -> new GuardRequest.Query();
+            case QUERY ->
+                follows(in, PROGRESS)
+                        ? readProgress(in)
+                        : new GuardRequest.Query(follows(in, ADDENDUM) ? readVersion(in) : StatusVersion.NONE);
             case ACQUIRE -> new GuardRequest.Acquire();
             case CONFIGURE -> new GuardRequest.Configure(readConfig(in), in.readBoolean());
             case EXTEND -> new GuardRequest.Extend(readTime(in));
-            case RUN -> new GuardRequest.Run(readServices(in), readTime(in));
-            case UPDATE -> new GuardRequest.Update(readServices(in));
-            case RELEASE -> new GuardRequest.Release(readServices(in));
+            case RUN -> {
+                List<GuardedService> services = readServices(in);
+                long since = readTime(in);
+                yield new GuardRequest.Run(readAuto(in, services), since);
+            }
+            case UPDATE -> new GuardRequest.Update(readAuto(in, readServices(in)));
+            case RELEASE -> {
+                List<GuardedService> services = readAuto(in, readServices(in));
+                yield follows(in, DISCARD) ? new GuardRequest.Discard() : new GuardRequest.Release(services);
+            }
             default -> throw unknownType();
         };
     }
@@ -182,7 +235,7 @@ public final class LeaseCodec {
             writeList(out, member.addresses(), DataOutputStream::writeUTF);
         });
         out.writeLong(config.roster().deviceVotes());
-        out.writeLong(config.roster().deviceMillis());
+        out.writeLong(config.roster().stallMillis());
         out.writeInt(config.failoverSeconds());
         out.writeShort(config.port());
         out.writeUTF(config.key());
@@ -218,6 +271,14 @@ public final class LeaseCodec {
         writeList(out, status.heard(), DataOutputStream::writeInt);
         writeList(out, status.renewing(), DataOutputStream::writeInt);
         writeTimes(out, status.expiredAt());
+        GuardStatus.Peers peers = status.peers();
+        if (!peers.equals(GuardStatus.Peers.UNKNOWN)) {
+            out.write(ADDENDUM);
+            writeVersion(out, peers.newest());
+            writeList(out, peers.informing(), DataOutputStream::writeInt);
+            writeList(out, peers.holders(), DataOutputStream::writeInt);
+            writeTimes(out, peers.grantEnds());
+        }
     }
 
     private static GuardStatus readStatus(DataInputStream in) throws IOException {
@@ -234,9 +295,16 @@ public final class LeaseCodec {
                 readTime(in),
                 readTime(in),
                 readTime(in),
-                new TreeSet<>(readList(in, DataInputStream::readInt)),
-                new TreeSet<>(readList(in, DataInputStream::readInt)),
-                readTimes(in));
+                readNodes(in),
+                readNodes(in),
+                readTimes(in),
+                follows(in, ADDENDUM)
+                        ? new GuardStatus.Peers(readVersion(in), readNodes(in), readNodes(in), readTimes(in))
+                        : GuardStatus.Peers.UNKNOWN);
+    }
+
+    private static SortedSet<Integer> readNodes(DataInputStream in) throws IOException {
+        return new TreeSet<>(readList(in, DataInputStream::readInt));
     }
 
     private static void writeHandover(DataOutputStream out, GuardHandover handover) throws IOException {
@@ -248,25 +316,99 @@ public final class LeaseCodec {
         out.write(handover.timeouts().least());
         out.write(handover.timeouts().most());
         out.write(handover.timeouts().present());
+        writeAuto(out, handover.services());
+        GuardHandover.Addendum addendum = handover.addendum();
+        if (addendum != null) {
+            out.write(ADDENDUM);
+            out.writeLong(addendum.extendedUntil());
+            writeVersion(out, addendum.newest());
+            if (addendum.progress().isPresent()) {
+                writeProgress(out, addendum.progress().get());
+            }
+        }
     }
 
     private static GuardHandover readHandover(DataInputStream in) throws IOException {
         if (in.readUnsignedByte() != HANDOVER) {
             throw unknownType();
         }
+        GuardStatus.Phase phase = GuardStatus.Phase.valueOf(in.readUTF());
+        List<GuardedService> services = readServices(in);
+        long leaseUntil = readTime(in);
+        long askedUntil = readTime(in);
+        WatchdogTimeouts timeouts =
+                new WatchdogTimeouts(in.readUnsignedByte(), in.readUnsignedByte(), in.readUnsignedByte());
         return new GuardHandover(
-                GuardStatus.Phase.valueOf(in.readUTF()),
-                readServices(in),
-                readTime(in),
-                readTime(in),
-                new WatchdogTimeouts(in.readUnsignedByte(), in.readUnsignedByte(), in.readUnsignedByte()));
+                phase,
+                readAuto(in, services),
+                leaseUntil,
+                askedUntil,
+                timeouts,
+                follows(in, ADDENDUM)
+                        ? new GuardHandover.Addendum(
+                                readTime(in),
+                                readVersion(in),
+                                follows(in, PROGRESS) ? Optional.of(readProgress(in)) : Optional.empty())
+                        : null);
+    }
+
+    /** Consumes the next byte if it is this marker. */
+    private static boolean follows(DataInputStream in, int marker) throws IOException {
+        in.mark(1);
+        if (in.read() == marker) {
+            return true;
+        }
+        in.reset();
+        return false;
+    }
+
+    private static void writeProgress(DataOutputStream out, GuardRequest.Progress progress) throws IOException {
+        out.write(PROGRESS);
+        out.writeBoolean(progress.maySurrender());
+        writeList(out, progress.expected(), DataOutputStream::writeUTF);
+        writeList(out, progress.awaited(), DataOutputStream::writeInt);
+    }
+
+    private static GuardRequest.Progress readProgress(DataInputStream in) throws IOException {
+        return new GuardRequest.Progress(
+                in.readBoolean(), readList(in, _ -> in.readUTF()), readList(in, DataInputStream::readInt));
+    }
+
+    private static void writeVersion(DataOutputStream out, StatusVersion version) throws IOException {
+        out.writeLong(version.term());
+        out.writeLong(version.counter());
+    }
+
+    private static StatusVersion readVersion(DataInputStream in) throws IOException {
+        return new StatusVersion(readTime(in), readTime(in));
+    }
+
+    /** An earlier guard does not know {@code AUTO}. The list says {@code KILL} for it, and these flags correct that. */
+    private static void writeAuto(DataOutputStream out, List<GuardedService> services) throws IOException {
+        if (services.stream().anyMatch(service -> service.onIsolation() == OnIsolation.AUTO)) {
+            out.write(AUTO);
+            for (GuardedService service : services) {
+                out.writeBoolean(service.onIsolation() == OnIsolation.AUTO);
+            }
+        }
+    }
+
+    private static List<GuardedService> readAuto(DataInputStream in, List<GuardedService> services) throws IOException {
+        if (!follows(in, AUTO)) {
+            return services;
+        }
+        List<GuardedService> corrected = new ArrayList<>();
+        for (GuardedService service : services) {
+            corrected.add(in.readBoolean() ? service.with(OnIsolation.AUTO) : service);
+        }
+        return corrected;
     }
 
     private static void writeServices(DataOutputStream out, List<GuardedService> services) throws IOException {
         writeList(out, services, (_, service) -> {
             out.writeUTF(service.sid());
             out.writeLong(service.token());
-            out.writeUTF(service.onIsolation().name());
+            out.writeUTF((service.onIsolation() == OnIsolation.AUTO ? OnIsolation.KILL : service.onIsolation()).name());
             out.writeInt(service.depth());
             out.writeBoolean(service.mayContinue());
         });

@@ -5,26 +5,31 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Exchanges heartbeats with the other guards. Every guard sends requests all the time, whether or not it wants a lease. */
 final class LeaseExchange {
     /** The last reply of a peer, and the time of the request that it answered. */
-    private record Contact(Heartbeat.Stamp stamp, long requestedAt) {}
+    private record Contact(Heartbeat.Stamp stamp, long requestedAt, Heartbeat.@Nullable News news) {}
 
     final LeaseHolder holder = new LeaseHolder();
 
     private final long process;
     private final BiConsumer<Integer, Heartbeat> network;
     private final LeaseGrantor grantor;
+    private final ManagerWatch managers;
     private final ExpiryTally tally = new ExpiryTally();
     private final Map<Integer, Contact> contacts = new HashMap<>();
     private final Map<Integer, Heartbeat.Stamp> answered = new HashMap<>();
     private GuardConfig config;
     private boolean reachesMajority;
 
-    LeaseExchange(GuardConfig config, long process, BiConsumer<Integer, Heartbeat> network, long now) {
+    LeaseExchange(
+            GuardConfig config, long process, BiConsumer<Integer, Heartbeat> network, ManagerWatch managers, long now) {
+        this.managers = managers;
         this.config = config;
         this.process = process;
         this.network = network;
@@ -41,6 +46,7 @@ final class LeaseExchange {
             tally.forgetRoster();
         }
         config = changed;
+        contacts.keySet().removeIf(peer -> !changed.roster().has(peer));
     }
 
     /**
@@ -54,12 +60,12 @@ final class LeaseExchange {
         reachable.add(config.self());
         reachesMajority = config.roster().isMajority(reachable);
         if (reachesMajority && !reached) {
-            // After an outage of the whole network, the nodes that are still missing get one failover time to return.
-            grantor.postponeExpiries(now + config.failoverSeconds() * 1000L);
+            grantor.postponeExpiries(now + LeaseTimes.rejoinGrace(config.failoverSeconds()));
         }
         if (leaseMillis > 0) {
             holder.ask(now + leaseMillis);
         }
+        managers.observe(news(now), config.roster(), now);
         tally.open(now, config.self(), expired(now).keySet(), config.roster());
         Heartbeat.Stamp sent = new Heartbeat.Stamp(process, now);
         for (Roster.Member peer : config.roster().members()) {
@@ -100,7 +106,8 @@ final class LeaseExchange {
                         new Heartbeat.Stamp(process, now),
                         request.sent(),
                         isGranted ? request.until() : 0,
-                        expired(now)));
+                        expired(now),
+                        managers.newsFor(request.from(), now)));
     }
 
     private void accept(Heartbeat.Reply reply, long now) {
@@ -109,9 +116,12 @@ final class LeaseExchange {
         }
         Contact contact = contacts.get(reply.from());
         if (contact == null || reply.request().millis() > contact.requestedAt()) {
-            contacts.put(reply.from(), new Contact(reply.sent(), reply.request().millis()));
+            contacts.put(reply.from(), new Contact(reply.sent(), reply.request().millis(), reply.news()));
         }
-        holder.granted(reply.from(), reply.granted());
+        if (reply.news() != null) {
+            managers.note(reply.news().newest());
+        }
+        holder.accept(reply, config.self(), now);
         tally.count(reply, config.roster(), now);
     }
 
@@ -126,12 +136,37 @@ final class LeaseExchange {
         return peers;
     }
 
-    /** Returns the peers that have renewed their lease so recently that they need not have contained their services. */
+    /** Returns the peers that keep renewing their lease. */
     SortedSet<Integer> renewing(long now) {
-        return grantor.renewedSince(now - LeaseTimes.tolerance(config.failoverSeconds()));
+        return grantor.renewedSince(now - LeaseTimes.renewalGap(config.failoverSeconds()));
     }
 
     SortedMap<Integer, Long> expiredAt() {
         return tally.expiredAt();
+    }
+
+    private SortedMap<Integer, Heartbeat.News> news(long now) {
+        SortedMap<Integer, Heartbeat.News> news = new TreeMap<>();
+        contacts.forEach((peer, contact) -> {
+            if (contact.news() != null && now - contact.requestedAt() <= LeaseTimes.FRESHNESS) {
+                news.put(peer, contact.news());
+            }
+        });
+        return news;
+    }
+
+    /** Returns the length of the longest lease that all peers grant. */
+    long longestLease() {
+        return contacts.values().stream().anyMatch(contact -> contact.news() == null)
+                ? LeaseTimes.MAX_LEGACY_LEASE
+                : LeaseTimes.MAX_LEASE;
+    }
+
+    GuardStatus.Peers peers(long now) {
+        return new GuardStatus.Peers(
+                managers.newest(),
+                news(now).keySet(),
+                grantor.holders(now),
+                grantor.ends(config.roster(), config.self()));
     }
 }

@@ -17,6 +17,11 @@ final class LeaseGrantor {
 
         long renewedAt = Long.MIN_VALUE;
 
+        /** The newest request that was granted, and when that was. */
+        Heartbeat.Stamp request = Heartbeat.Stamp.NONE;
+
+        long grantedAt = Long.MIN_VALUE;
+
         Grant(long until) {
             this.until = until;
         }
@@ -45,10 +50,18 @@ final class LeaseGrantor {
             return false;
         }
         Grant grant = of(request.from());
-        // A request covers all earlier ones of its node, and so replaces the assumption.
-        if (grant.isAssumed) {
+        // A request covers all earlier ones of its node, and so replaces them and the assumption.
+        boolean isNewest = request.sent().process() == grant.request.process()
+                ? request.sent().millis() > grant.request.millis()
+                : request.heard().millis() > grant.grantedAt;
+        if (isNewest) {
             grant.isAssumed = false;
-            grant.until = now;
+            grant.request = request.sent();
+            grant.until = Math.min(grant.until, now);
+            grant.grantedAt = now;
+        } else if (request.sent().process() != grant.request.process()) {
+            // It is not known which of the two processes is the later one.
+            return false;
         }
         if (length > 0) {
             grant.until = Math.max(grant.until, now + LeaseTimes.withDrift(length));
@@ -67,13 +80,30 @@ final class LeaseGrantor {
     /** Returns for how long each of the other nodes has been without a lease from this guard. */
     SortedMap<Integer, Long> expired(Roster roster, int self, long now) {
         SortedMap<Integer, Long> expired = new TreeMap<>();
+        ends(roster, self).forEach((node, end) -> {
+            if (now > end) {
+                expired.put(node, now - end);
+            }
+        });
+        return expired;
+    }
+
+    /** Returns from when on each of the other nodes counts as being without a lease from this guard. */
+    SortedMap<Integer, Long> ends(Roster roster, int self) {
+        SortedMap<Integer, Long> ends = new TreeMap<>();
         for (Roster.Member member : roster.members()) {
-            long since = Math.max(quietUntil, of(member.id()).until);
-            if (member.id() != self && now > since) {
-                expired.put(member.id(), now - since);
+            if (member.id() != self) {
+                ends.put(member.id(), Math.max(quietUntil, of(member.id()).until));
             }
         }
-        return expired;
+        return ends;
+    }
+
+    /** Returns the nodes that have asked this process for a lease that still lasts. */
+    SortedSet<Integer> holders(long now) {
+        SortedSet<Integer> nodes = new TreeSet<>(grants.keySet());
+        nodes.removeIf(node -> of(node).isAssumed || of(node).until <= now);
+        return nodes;
     }
 
     /** Returns the nodes that have renewed their lease at or after this time. */

@@ -1,5 +1,7 @@
 package org.quorate.ha.lease;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -9,6 +11,13 @@ import java.util.Map;
 /** Works out until when this node has a lease. */
 final class LeaseHolder {
     private final Map<Integer, Long> grantedUntil = new HashMap<>();
+
+    /** The reply that brought each grant. */
+    private final Map<Integer, Heartbeat.Reply> grantedBy = new HashMap<>();
+
+    /** The grants for requests up to this time may be longer than what their grantors still remember. */
+    private long shortenedAt = Long.MIN_VALUE;
+
     private long askedUntil;
     private long inheritedUntil;
     private long extendedUntil;
@@ -23,13 +32,44 @@ final class LeaseHolder {
         askedUntil = Math.max(askedUntil, until);
     }
 
-    /** Returns the end of the longest lease that was ever asked for. */
+    /** Returns the end of the longest lease that was asked for and not given back. */
     long askedUntil() {
         return askedUntil;
     }
 
-    void granted(int grantor, long until) {
-        grantedUntil.merge(grantor, until, Math::max);
+    /** Gives back what the guards have granted beyond this time. The next request tells them. */
+    void shorten(long until, long now) {
+        if (askedUntil > until) {
+            askedUntil = until;
+            shortenedAt = now;
+            inheritedUntil = Math.min(inheritedUntil, until);
+            grantedUntil.replaceAll((_, granted) -> Math.min(granted, until));
+        }
+    }
+
+    /** Ends the lease at this time at the latest, also if it rests on the file system. */
+    void end(long until, long now) {
+        shorten(until, now);
+        inheritedUntil = Math.min(inheritedUntil, until);
+        extendedUntil = Math.min(extendedUntil, until);
+    }
+
+    void accept(Heartbeat.Reply reply, int self, long now) {
+        long granted = grantedUntil.getOrDefault(reply.from(), 0L);
+        if (granted > now && reply.expired().containsKey(self) && isAfterGrant(reply)) {
+            // A lease ends first for its holder, so this node's clock has stood still.
+            end(0, now);
+        } else if (reply.granted() > granted && reply.request().millis() > shortenedAt) {
+            grantedUntil.put(reply.from(), reply.granted());
+            grantedBy.put(reply.from(), reply);
+        }
+    }
+
+    private boolean isAfterGrant(Heartbeat.Reply reply) {
+        Heartbeat.Reply grant = requireNonNull(grantedBy.get(reply.from()));
+        return reply.sent().process() == grant.sent().process()
+                ? reply.sent().millis() > grant.sent().millis()
+                : reply.request().millis() > grant.request().millis();
     }
 
     /** Notes a lease that the LRM has got through the file system. */

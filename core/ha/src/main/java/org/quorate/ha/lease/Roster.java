@@ -1,5 +1,6 @@
 package org.quorate.ha.lease;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -10,9 +11,9 @@ import java.util.stream.Collectors;
  * The configured nodes and their votes. No command changes these at run time, as {@code pvecm expected} changes the quorum.
  *
  * @param deviceVotes the votes of the QDevice, or 0. It has no guard, so the file system stands in for it.
- * @param deviceMillis how long the ring can stall while it waits for the QDevice, or 0
+ * @param stallMillis how long the ring can stall while it evicts a node and waits for the QDevice
  */
-public record Roster(List<Member> members, long deviceVotes, long deviceMillis) {
+public record Roster(List<Member> members, long deviceVotes, long stallMillis) {
     /** An answer names every node, and must fit into one datagram. */
     public static final int MAX_MEMBERS = 96;
 
@@ -45,10 +46,10 @@ public record Roster(List<Member> members, long deviceVotes, long deviceMillis) 
                                 .orElse(member))
                         .toList(),
                 deviceVotes,
-                deviceMillis);
+                stallMillis);
     }
 
-    boolean has(int id) {
+    public boolean has(int id) {
         return members.stream().anyMatch(member -> member.id() == id);
     }
 
@@ -58,6 +59,23 @@ public record Roster(List<Member> members, long deviceVotes, long deviceMillis) 
                         .map(member -> Integer.toUnsignedString(member.id()) + "=" + member.votes())
                         .collect(Collectors.joining(","))
                 + (deviceVotes == 0 ? "" : "+" + deviceVotes);
+    }
+
+    /** Returns a roster without names and addresses that has these {@link #votes}, or nothing if the text is malformed. */
+    public static Optional<Roster> ofVotes(String votes) {
+        String[] parts = votes.split("\\+", 2);
+        List<Member> members = new ArrayList<>();
+        for (String member : parts[0].split(",", -1)) {
+            if (!member.matches("[0-9]{1,10}=[0-9]{1,10}")) {
+                return Optional.empty();
+            }
+            String[] pair = member.split("=", 2);
+            members.add(new Member((int) Long.parseLong(pair[0]), "", Long.parseLong(pair[1]), List.of()));
+        }
+        String device = parts.length == 1 ? "0" : parts[1];
+        return device.matches("[0-9]{1,10}")
+                ? Optional.of(new Roster(members, Long.parseLong(device), 0))
+                : Optional.empty();
     }
 
     private long votesOf(Collection<Integer> ids) {
@@ -80,5 +98,10 @@ public record Roster(List<Member> members, long deviceVotes, long deviceMillis) 
     /** Returns whether every majority has one of these nodes, so that nobody can take over from them. */
     public boolean isBlocking(Collection<Integer> ids) {
         return 2 * votesOf(ids) >= total();
+    }
+
+    /** Returns whether the nodes other than these have a majority, without the QDevice. */
+    public boolean isMajorityWithout(Collection<Integer> ids) {
+        return 2 * (votesOf(ids) + deviceVotes) < total();
     }
 }

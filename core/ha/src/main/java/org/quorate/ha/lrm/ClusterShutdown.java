@@ -64,7 +64,7 @@ final class ClusterShutdown {
     }
 
     private boolean isDone(String node) {
-        if (node.equals(env.node()) || !env.view().members().getOrDefault(node, false)) {
+        if (node.equals(env.node()) || !env.view().isPresent(node)) {
             return true;
         }
         try {

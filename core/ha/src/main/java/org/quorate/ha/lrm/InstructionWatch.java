@@ -47,7 +47,8 @@ final class InstructionWatch {
     private List<String> instructions(ManagerStatus status) {
         String node = env.node();
         List<String> all = new ArrayList<>();
-        all.add(status.requestsFencingOf(node) + " " + status.isMaintenanceRequested(node) + " " + status.disarm);
+        all.add(status.requestsFencingOf(node) + " " + status.isMaintenanceRequested(node) + " " + status.disarm + " "
+                + status.isRebuilding);
         status.services.forEach((sid, entry) -> {
             if (entry.node.equals(node) || node.equals(entry.target) || entry.custody == Custody.PROBING) {
                 all.add(sid + " " + entry.state + " " + entry.node + " " + entry.token);

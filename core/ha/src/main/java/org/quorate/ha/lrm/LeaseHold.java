@@ -2,8 +2,10 @@ package org.quorate.ha.lrm;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -12,13 +14,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.OnIsolation;
+import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.ClusterOptions;
+import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.config.Resources;
 import org.quorate.ha.fencing.LeaseMode;
+import org.quorate.ha.fencing.StatusReader;
 import org.quorate.ha.lease.GuardConfig;
 import org.quorate.ha.lease.GuardRequest;
 import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.lease.GuardedService;
+import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.lease.Roster;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.status.Custody;
@@ -26,8 +32,10 @@ import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.LeaseObstacle;
 import org.quorate.ha.status.LeaseReport;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.status.Testimony;
 
-/** The LRM's side of its node's guard: it configures the guard, has it get a lease, and tells it which services to answer for. */
+/** The LRM's side of its node's guard: it configures the guard, has it get a lease, and tells it which services to protect. */
 final class LeaseHold {
     /** A master of Proxmox VE fences no node that is in the ring. The LRMs of those get this long to go back to their locks. */
     private static final long MIXED_GRACE_MILLIS = 30_000;
@@ -42,6 +50,7 @@ final class LeaseHold {
     private final LeaseMode leases;
     private final LocalServices services;
     private final RejoinGate gate;
+    private final StatusReader statuses;
 
     /** The guard's last answer. It stays while the guard is being upgraded. */
     private @Nullable GuardStatus known;
@@ -52,10 +61,13 @@ final class LeaseHold {
     private boolean isUnreachable;
     private boolean isDetached;
     private long mixedSince = Long.MAX_VALUE;
-    private long extendedAt;
-    private long extensionMillis;
+    private boolean hasTestedDevice;
 
-    LeaseHold(HaEnvironment env, LeaseMode leases, LocalServices services, RejoinGate gate) {
+    /** The end of an extension that the guard has not confirmed, but may yet get. */
+    private long pendingExtension;
+
+    LeaseHold(HaEnvironment env, LeaseMode leases, LocalServices services, RejoinGate gate, StatusReader statuses) {
+        this.statuses = statuses;
         this.env = env;
         this.leases = leases;
         this.services = services;
@@ -70,7 +82,14 @@ final class LeaseHold {
             return;
         }
         try {
-            hasFenceDevice = env.store().readFenceDevices().containsKey(env.node());
+            FenceDevice device = env.store().readFenceDevices().get(env.node());
+            hasFenceDevice = device != null;
+            hasTestedDevice = device != null
+                    && device.fingerprint()
+                            .equals(env.store()
+                                    .readManagerStatus()
+                                    .testedDevices
+                                    .get(env.node()));
             configure(false);
         } catch (HaException failure) {
             if (env.view().isQuorate()) {
@@ -81,11 +100,7 @@ final class LeaseHold {
     }
 
     private void note(GuardStatus status) {
-        if (known == null) {
-            // A previous LRM may have extended the lease.
-            extendedAt = status.now();
-            extensionMillis = Math.max(0, status.extendedUntil() - status.now());
-        }
+
         known = status;
     }
 
@@ -112,10 +127,11 @@ final class LeaseHold {
         Roster roster = leases.roster().orElse(null);
         if (roster != null && leases.idOf(env.node()).isPresent()) {
             ClusterOptions options = leases.options();
+            // The master meets a short failover time with the fence device, so the lease is only the fallback.
             GuardConfig config = new GuardConfig(
                     leases.idOf(env.node()).getAsInt(),
                     roster,
-                    options.failoverSeconds(),
+                    hasTestedDevice ? LeaseTimes.DEFAULT_FAILOVER_SECONDS : options.failoverSeconds(),
                     options.port(),
                     env.store().leaseKey(env.machine()::newSecret),
                     now - mixedSince < MIXED_GRACE_MILLIS,
@@ -127,7 +143,7 @@ final class LeaseHold {
     /** A master of Proxmox VE may be about to fence these, and they cannot change to a lock. */
     private List<Integer> absentFrom(Roster roster) {
         return roster.members().stream()
-                .filter(member -> !env.view().members().getOrDefault(member.name(), false))
+                .filter(member -> !env.view().isPresent(member.name()))
                 .map(Roster.Member::id)
                 .toList();
     }
@@ -172,9 +188,14 @@ final class LeaseHold {
         return known != null && known.phase() != GuardStatus.Phase.IDLE;
     }
 
-    /** Without manager_status, the LRM cannot say which of the guard's services run. */
+    /** Without a binding status, the LRM cannot say which of the guard's services may go on. */
     boolean hasUnlistedServices() {
-        return protectsServices() && !isContained() && env.store().readManagerStatus().masterNode == null;
+        StatusReader.Reading reading = statuses.read();
+        return !reading.isBinding() || (!isContained() && reading.status().masterNode == null);
+    }
+
+    boolean isRunning() {
+        return known != null && known.phase() == GuardStatus.Phase.RUNNING;
     }
 
     boolean isContained() {
@@ -186,7 +207,7 @@ final class LeaseHold {
         return isResetInTime() && !needsNobody() ? GuardState.LEASED : GuardState.LEASED_WITHOUT_RESET;
     }
 
-    /** Returns whether the lease depends on the file system now, because the guards that answer need the QDevice for a majority. */
+    /** Returns whether the lease depends on the file system now, because too few guards answer. */
     boolean needsExtension() {
         GuardStatus guard = leases.guard().orElse(null);
         return guard != null && guard.phase() == GuardStatus.Phase.RUNNING && lacksGrants(guard);
@@ -200,35 +221,64 @@ final class LeaseHold {
     }
 
     private boolean lacksGrants(GuardStatus guard) {
-        return leases.roster().filter(roster -> roster.deviceVotes() > 0).isPresent()
+        // A master of Proxmox VE does not wait for an extension.
+        return leases.obstacle() != LeaseObstacle.MIXED
+                && leases.roster().isPresent()
                 && guard.grantedUntil() < guard.now() + guard.leaseMillis() - EXTEND_AFTER_MILLIS;
     }
 
     /**
      * Has the guard get a lease, unless it has one.
      *
-     * @param barrier writes lrm_status, and then throws if the master has asked to fence the node
+     * @param extender calls {@link #extend} if that is permitted
      * @return a time at which the lease was held, or nothing if it cannot be had
      * @throws HaException if the guard does not answer, or is busy with a containment
      */
-    OptionalLong acquire(Runnable barrier) {
+    OptionalLong acquire(Runnable extender) {
         GuardStatus guard = answer(new GuardRequest.Acquire());
         if (!guard.isAccepted()) {
             throw new HaException("the guard is still containing the services");
         }
-        if (lacksGrants(guard)) {
-            // The master sees this write unless it has written its request before, and then the barrier throws.
-            extendedAt = guard.now();
-            extensionMillis = Math.max(guard.leaseMillis(), guard.extendedUntil() - guard.now());
-            barrier.run();
-            guard = answer(new GuardRequest.Extend(extendedAt + guard.leaseMillis()));
-        }
-        for (long waited = 0; !guard.hasLease() && waited < ACQUIRE_MILLIS; waited += POLL_MILLIS) {
+        for (long waited = 0;
+                !guard.hasLease() && mayBeGranted(guard) && waited < ACQUIRE_MILLIS;
+                waited += POLL_MILLIS) {
             env.clock().sleep(POLL_MILLIS);
+            guard = answer(new GuardRequest.Query());
+        }
+        if (lacksGrants(guard)) {
+            extender.run();
             guard = answer(new GuardRequest.Query());
         }
         isUnreachable = !guard.hasLease();
         return guard.hasLease() ? OptionalLong.of(guard.now()) : OptionalLong.empty();
+    }
+
+    /** The survivor of two nodes with a QDevice need not wait for an answer. */
+    private boolean mayBeGranted(GuardStatus guard) {
+        return !guard.heard().isEmpty()
+                || env.view().members().keySet().stream()
+                        .anyMatch(node -> !node.equals(env.node()) && env.view().isPresent(node));
+    }
+
+    /**
+     * Extends the lease through the file system. The master sees the write unless it has written its request before.
+     *
+     * @param barrier writes lrm_status, and then throws if the master has asked to fence the node
+     * @throws HaException if the guard does not answer
+     */
+    void extend(Runnable barrier) {
+        GuardStatus guard = answer(new GuardRequest.Query());
+        long until = guard.now()
+                + LeaseTimes.extension(guard.leaseMillis(), leases.roster().orElseThrow());
+        pendingExtension = until;
+        try {
+            barrier.run();
+        } catch (HaException refused) {
+            pendingExtension = 0;
+            throw refused;
+        }
+        GuardStatus _ = answer(new GuardRequest.Extend(until));
+        pendingExtension = 0;
     }
 
     private GuardStatus answer(GuardRequest request) {
@@ -277,7 +327,7 @@ final class LeaseHold {
 
     /** Ends the lease of a node on which no service runs but frozen ones, which are killed. Returns whether that has worked. */
     boolean discard() {
-        return insist(new GuardRequest.Release(List.of()));
+        return insist(isContained() ? new GuardRequest.Discard() : new GuardRequest.Release(List.of()));
     }
 
     /** A guard refuses while it kills frozen services, which takes a moment. */
@@ -294,12 +344,18 @@ final class LeaseHold {
     /** To thaw a service is to start it, so it waits for the same checks. */
     private List<GuardedService> servicesToResume(ManagerStatus status) {
         if (isContained() && !status.servicesOn(env.node()).isEmpty()) {
-            gate.update();
+            gate.update(status);
             if (!gate.isOpen()) {
                 throw new HaException("the other nodes have not yet checked which services they run");
             }
         }
-        return services(status, sid -> !isContained() || gate.admits(sid));
+        // Old files have old fencing tokens, and the masters of earlier releases renew those of few guests.
+        Resources resources = env.store().readResources();
+        Predicate<String> hasValidToken = sid -> !gate.mayHaveOldFiles()
+                && (!status.version.isNone()
+                        || ServiceIds.isHostService(sid)
+                        || resources.order().onIsolation(sid) == OnIsolation.FREEZE);
+        return services(status, sid -> !isContained() || (gate.admits(sid) && hasValidToken.test(sid)));
     }
 
     private List<GuardedService> services(ManagerStatus status, Predicate<String> isAdmitted) {
@@ -324,6 +380,40 @@ final class LeaseHold {
     /** Notes that the manager exits, and leaves the services to the guard. */
     void detach() {
         isDetached = true;
+        reportProgress(new ManagerStatus(), Set.of());
+    }
+
+    /**
+     * Tells the guard that the manager works.
+     *
+     * @param awaited the nodes for which the master waits
+     */
+    void reportProgress(ManagerStatus status, Set<String> awaited) {
+        List<String> expected = status.servicesOn(env.node()).entrySet().stream()
+                .filter(each -> each.getValue().state == ServiceState.STARTED)
+                .map(Map.Entry::getKey)
+                .toList();
+        // To give services up helps only if another node can take them over.
+        boolean maySurrender = !isDetached && (promise() == GuardState.LEASED || hasFenceDevice);
+        boolean _ = isAccepted(new GuardRequest.Progress(
+                maySurrender,
+                expected,
+                awaited.stream()
+                        .flatMap(node -> leases.idOf(node).stream().boxed())
+                        .toList()));
+    }
+
+    /** Returns what the node knows apart from the files. */
+    Testimony testimony() {
+        SortedMap<Integer, Long> expired = new TreeMap<>();
+        leases.guard()
+                .filter(guard -> guard.peers().newest().equals(leases.newest()))
+                .ifPresent(guard -> guard.peers().grantEnds().forEach((node, end) -> {
+                    if (end < guard.now()) {
+                        expired.put(node, guard.now() - end);
+                    }
+                }));
+        return services.testify(leases.newest(), expired);
     }
 
     /** Returns what lrm_status says about the guard, or null if the node has none that others may count on. */
@@ -339,16 +429,18 @@ final class LeaseHold {
             }
         });
         boolean lacksPeers = obstacle == LeaseObstacle.NONE && isUnreachable && !unreachable.isEmpty();
+        long extensionMillis = Math.max(0, Math.max(pendingExtension, known.extendedUntil()) - known.now());
         return new LeaseReport(
                 known.votes(),
-                extendedAt,
+                extensionMillis == 0 ? 0 : known.now(),
                 extensionMillis,
                 isDetached,
                 lacksPeers ? LeaseObstacle.UNREACHABLE : obstacle,
                 unreachable,
                 frozenOnSharedStorage(),
                 env.machine().isVirtual(),
-                hasFenceDevice);
+                hasFenceDevice,
+                leases.idOf(env.node()).orElse(0));
     }
 
     private SortedMap<String, String> frozenOnSharedStorage() {

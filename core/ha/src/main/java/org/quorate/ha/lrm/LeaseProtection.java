@@ -5,6 +5,7 @@ import static org.quorate.ha.HaException.require;
 import java.util.OptionalLong;
 import org.quorate.ha.HaException;
 import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.fencing.StatusReader;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.status.GuardState;
@@ -39,15 +40,21 @@ final class LeaseProtection {
      */
     boolean renew() {
         if (!lease.isWanted()) {
+            bridge();
             return false;
         }
         require(env.view().isQuorate(), "the node has no quorum");
         publisher.requireAuthority();
-        OptionalLong since = lease.acquire(publisher::barrier);
+        OptionalLong since = lease.acquire(this::extend);
         if (since.isEmpty()) {
             return false;
         }
-        lease.run(publisher.barrier(), since.getAsLong());
+        StatusReader.Reading reading = publisher.writeAndRead();
+        if (!reading.isBinding()) {
+            require(lease.isRunning() && publisher.published().isLeased(), "manager_status is out of date");
+            return true;
+        }
+        lease.run(reading.status(), since.getAsLong());
         if (!publisher.published().isLeased()) {
             report("The services of " + env.node() + " are protected by a lease.");
         }
@@ -59,6 +66,29 @@ final class LeaseProtection {
             lease.configure(true);
         }
         return true;
+    }
+
+    /** The change to a lock can take a while, and the services depend on the lease until then. */
+    private void bridge() {
+        if (lease.needsExtension() && env.view().isQuorate()) {
+            extend();
+        }
+    }
+
+    private void extend() {
+        if (areWritesBinding()) {
+            lease.extend(() -> {
+                boolean isBinding = publisher.writeAndRead().isBinding();
+                require(
+                        (isBinding || lease.isRunning()) && areWritesBinding(),
+                        "the files cannot extend the lease now");
+            });
+        }
+    }
+
+    private boolean areWritesBinding() {
+        env.view().refresh();
+        return authority.areWritesBinding(env.view().votes());
     }
 
     /**
@@ -79,11 +109,12 @@ final class LeaseProtection {
             return true;
         }
         try {
+            require(!lease.hasUnlistedServices(), "manager_status is missing or out of date");
             if (lease.isContained()
                     && env.store().readManagerStatus().servicesOn(env.node()).isEmpty()) {
                 return abandon();
             }
-            require(!lease.hasUnlistedServices(), "no master has written its status");
+
             publisher.intend(GuardState.RELEASED);
             ManagerStatus current = publisher.barrier();
             require(authority.isHeld(env.view().votes()), "the partition has no majority");
@@ -105,8 +136,7 @@ final class LeaseProtection {
             return true;
         }
         try {
-            if (!lease.isContained()
-                    && (lease.hasUnlistedServices() || !services.mayRun().isEmpty())) {
+            if (!lease.isContained() && !services.mayRun().isEmpty()) {
                 return false;
             }
         } catch (HaException failure) {

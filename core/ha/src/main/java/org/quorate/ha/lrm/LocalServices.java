@@ -4,30 +4,38 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.StatusVersion;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.fencing.StatusReader;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.StrayReport;
+import org.quorate.ha.status.Testimony;
 
 /** Finds out what runs on this node, and keeps units from running anywhere but where the master wants them. */
 final class LocalServices {
     private final HaEnvironment env;
     private final ResourceDriver driver;
     private final JobQueue queue;
+    private final StatusReader statuses;
     private SortedMap<String, Boolean> probes = new TreeMap<>();
     private StrayReport strays = StrayReport.NONE;
     private Set<String> absent = Set.of();
+    private long inventoryTerm;
+    private SortedSet<String> inventory = new TreeSet<>();
 
-    LocalServices(HaEnvironment env, ResourceDriver driver, JobQueue queue) {
+    LocalServices(HaEnvironment env, ResourceDriver driver, JobQueue queue, StatusReader statuses) {
+        this.statuses = statuses;
         this.env = env;
         this.driver = driver;
         this.queue = queue;
@@ -61,20 +69,54 @@ final class LocalServices {
      * @throws HaException if that cannot be found out
      */
     SortedSet<String> mayRun() {
+        StatusReader.Reading reading = statuses.read();
+        if (!reading.isBinding() || reading.status().masterNode == null) {
+            return runningAmong(candidates());
+        }
+        return runningAmong(reading.status().services.entrySet().stream()
+                .filter(each -> each.getValue().node.equals(env.node())
+                        || env.node().equals(each.getValue().target)
+                        || strays.sids().contains(each.getKey()))
+                .map(Map.Entry::getKey)
+                .toList());
+    }
+
+    /** Returns the services that can run here, for when no status says which of them belong here. */
+    private List<String> candidates() {
+        return env.store().readResources().bySid().values().stream()
+                .filter(each -> each.isManaged()
+                        && (driver.supports(ServiceIds.type(each.sid()))
+                                || env.node().equals(each.home())))
+                .map(Resource::sid)
+                .toList();
+    }
+
+    private SortedSet<String> runningAmong(List<String> sids) {
         SortedSet<String> running = new TreeSet<>(queue.busyServices());
         List<String> asked = new ArrayList<>();
-        env.store().readManagerStatus().services.forEach((sid, entry) -> {
-            if (entry.node.equals(env.node())
-                    || env.node().equals(entry.target)
-                    || strays.sids().contains(sid)) {
-                // A guest whose type has no driver here may have been started by Proxmox's tools.
-                (driver.supports(ServiceIds.type(sid)) ? asked : running).add(sid);
-            }
-        });
+        // A guest whose type has no driver here may have been started by Proxmox's tools.
+        sids.forEach(sid -> (driver.supports(ServiceIds.type(sid)) ? asked : running).add(sid));
         if (!asked.isEmpty()) {
             running.addAll(driver.running(asked));
         }
         return running;
+    }
+
+    /**
+     * Answers a master that rebuilds its status, once no job can change the answer.
+     *
+     * @throws HaException if it cannot be found out what runs
+     */
+    void takeInventory(long term) {
+        if (queue.busyServices().isEmpty()) {
+            inventory = runningAmong(candidates());
+            inventoryTerm = term;
+        }
+    }
+
+    /** Returns the testimony with the last inventory. */
+    Testimony testify(StatusVersion newest, SortedMap<Integer, Long> expired) {
+        return new Testimony(newest, expired, inventoryTerm, inventory);
     }
 
     /**
@@ -84,6 +126,8 @@ final class LocalServices {
      * @throws HaException if the configuration cannot be read or the driver fails
      */
     boolean confine(ManagerStatus status) {
+        inventoryTerm = 0;
+        inventory = new TreeSet<>();
         probes = new TreeMap<>();
         Collection<Resource> resources = env.store().readResources().bySid().values();
         boolean suspended = status.disarm != null && status.disarm.ignoresServices();

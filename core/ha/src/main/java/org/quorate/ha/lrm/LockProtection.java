@@ -46,9 +46,7 @@ final class LockProtection {
         long start = env.clock().monotonicMillis();
         require(env.locks().take(lock) != Locks.Outcome.REFUSED, "the agent lock cannot be had");
         // The renewal is ordered after every fence request that was written before it, so this read misses none.
-        require(
-                !env.store().readManagerStatus().requestsFencingOf(env.node()),
-                "the master has asked to fence the node");
+        publisher.requireNoFenceRequest();
         VoteStatus votes = publisher.requireAuthority();
         requireRecent(start);
         if (!isOpen) {

@@ -6,6 +6,7 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.fencing.RoundScheduler;
+import org.quorate.ha.fencing.StatusReader;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
@@ -43,7 +44,14 @@ public final class Lrm implements LocalManager {
     private final ClusterShutdown clusterShutdown;
     private final StatusPublisher publisher;
     private final ProtectionSwitch protection;
+    private final StatusReader statuses;
+
+    /** The last binding status. */
     private ManagerStatus status = new ManagerStatus();
+
+    /** What the file said at the last look. */
+    private StatusReader.Reading reading = new StatusReader.Reading(status, false);
+
     private LrmState state = LrmState.WAIT_FOR_AGENT_LOCK;
     private LrmMode mode = LrmMode.ACTIVE;
     private long stateSinceMillis;
@@ -56,15 +64,16 @@ public final class Lrm implements LocalManager {
         log = env.log();
         node = env.node();
         queue = new JobQueue(env, driver, workers);
-        services = new LocalServices(env, driver, queue);
-        authority = new PartitionAuthority(env);
         leases = new LeaseMode(env);
+        statuses = new StatusReader(env, leases);
+        services = new LocalServices(env, driver, queue, statuses);
+        authority = new PartitionAuthority(env, leases);
         gate = new RejoinGate(env, authority, leases);
-        lease = new LeaseHold(env, leases, services, gate);
+        lease = new LeaseHold(env, leases, services, gate, statuses);
         scheduler = new RoundScheduler(env, leases, HURRIED_ROUND_MILLIS);
         instructions = new InstructionWatch(env);
         clusterShutdown = new ClusterShutdown(env);
-        publisher = new StatusPublisher(env, authority, services, lease, this::statusWith);
+        publisher = new StatusPublisher(env, authority, services, lease, statuses, this::statusWith);
         protection = new ProtectionSwitch(env, authority, services, lease, publisher);
         log.info("status change startup => " + state.word());
     }
@@ -88,7 +97,9 @@ public final class Lrm implements LocalManager {
         if (!(exit instanceof Exit.Running)) {
             return;
         }
-        if (reason == ExitReason.DETACH && protection.isLeaseOnly() && !lease.needsExtension()) {
+        if (reason == ExitReason.DETACH
+                && protection.isLeaseOnly()
+                && !(lease.needsExtension() && env.view().isQuorate())) {
             log.info("the services stay with the guard, which keeps its lease");
             advance(new Exit.Detaching());
             lease.detach();
@@ -176,23 +187,25 @@ public final class Lrm implements LocalManager {
     }
 
     private Exit manage(boolean refreshed) {
+        authority.notePresentNodes(refreshed);
         if (!publisher.hasWritten() && !write()) {
             return endedIf(isDraining());
         }
         boolean current = read();
-        instructions.noteHandled(status);
-        authority.notePresentNodes();
+        instructions.noteHandled(reading.status());
         confine(refreshed && current);
         if (!isDraining() && current && clusterShutdown.begins()) {
             drain(ExitPlan.OF_CLUSTER, false);
         }
         changeState();
-        boolean isDrained = switch (state) {
-            case WAIT_FOR_AGENT_LOCK -> workWaiting(refreshed && current);
-            case ACTIVE -> workActive(refreshed);
-            case MAINTENANCE -> workInMaintenance();
-            case LOST_AGENT_LOCK -> workWithoutLock();
-        };
+        boolean isDrained = !reading.isBinding()
+                ? workWithoutStatus()
+                : switch (state) {
+                    case WAIT_FOR_AGENT_LOCK -> workWaiting(refreshed && current);
+                    case ACTIVE -> workActive(refreshed);
+                    case MAINTENANCE -> workInMaintenance();
+                    case LOST_AGENT_LOCK -> workWithoutLock();
+                };
         if (!clusterShutdown.isUnderWay()) {
             return endedIf(isDrained);
         }
@@ -229,13 +242,22 @@ public final class Lrm implements LocalManager {
         return endedIf(clusterShutdown.powerOff());
     }
 
+    /** Reads the status, and returns whether it is binding. */
     private boolean read() {
+        boolean wasBinding = reading.isBinding();
         try {
-            status = env.store().readManagerStatus();
+            reading = statuses.read();
         } catch (HaException failure) {
             log.error("updating service status from manager failed: " + failure.getMessage());
             return false;
         }
+        if (!reading.isBinding()) {
+            if (wasBinding) {
+                log.warn("manager_status is out of date, so no service is started or stopped by it");
+            }
+            return false;
+        }
+        status = reading.status();
         if (!isDraining()) {
             // The master waits for moves before it disarms, so the LRM must finish them.
             boolean disarms = status.disarm != null && activeServices() == 0;
@@ -267,6 +289,9 @@ public final class Lrm implements LocalManager {
         }
         try {
             publisher.write();
+            if (state != LrmState.LOST_AGENT_LOCK && !reading.isOutdated()) {
+                lease.reportProgress(status, reading.status().awaitedNodes());
+            }
             return true;
         } catch (HaException failure) {
             log.error("unable to write lrm status file - " + failure.getMessage());
@@ -279,9 +304,9 @@ public final class Lrm implements LocalManager {
         try {
             if (filesAreCurrent && env.view().isQuorate()) {
                 needed = services.confine(status);
-                gate.update();
+                gate.update(status);
                 // Old files have old fencing tokens too, and they stay old if they win the next merge.
-                if (gate.mayHaveOldFiles() && lease.isContained() && protection.abandon()) {
+                if (gate.isLeftWithOldFiles() && lease.isContained() && protection.abandon()) {
                     log.notice("no frozen service continues, because another node may have run it meanwhile");
                 }
             }
@@ -304,7 +329,7 @@ public final class Lrm implements LocalManager {
             }
             env.view().refresh();
             if (env.view().isQuorate()) {
-                gate.update();
+                gate.update(status);
             }
 
             return queue.run(
@@ -341,10 +366,12 @@ public final class Lrm implements LocalManager {
     }
 
     private void changeState() {
-        boolean fenceRequested = status.requestsFencingOf(node);
+        boolean fenceRequested = reading.isBinding() && status.requestsFencingOf(node);
         switch (state) {
             case WAIT_FOR_AGENT_LOCK, LOST_AGENT_LOCK -> {
-                boolean wanted = state == LrmState.LOST_AGENT_LOCK || (mode != LrmMode.DISARM && activeServices() > 0);
+                boolean wanted = state == LrmState.LOST_AGENT_LOCK
+                        || (mode != LrmMode.DISARM && activeServices() > 0)
+                        || (!reading.isBinding() && lease.needsExtension());
                 if (wanted && !fenceRequested && env.view().isQuorate() && protection.renew()) {
                     enter(LrmState.ACTIVE);
                 }
@@ -425,6 +452,26 @@ public final class Lrm implements LocalManager {
         // Without the files there is nobody to tell, and the last report covers whatever still runs.
         return isDraining()
                 && (done || (!hasStatus && queue.busyServices().isEmpty() && protection.abandon()) || mustLeaveLease());
+    }
+
+    /** Leaves the services as they are, except for a shutdown, and tells a master that rebuilds its status what runs here. */
+    private boolean workWithoutStatus() {
+        boolean isDone = false;
+        try {
+            if (stopsServices() && queue.isEmpty()) {
+                services.mayRun().forEach(sid -> queue.add(Job.stop(sid)));
+            }
+            isDone = queue.run(
+                    status, job -> stopsServices() && job.uid().isEmpty() && !lease.isContained(), () -> true);
+            // The tokens of frozen services cannot be checked any more.
+            if (!reading.isOutdated() && (!lease.isContained() || protection.abandon())) {
+                services.takeInventory(reading.status().version.term());
+            }
+        } catch (HaException failure) {
+            log.error("unable to check the managed services - " + failure.getMessage());
+        }
+        write();
+        return isDraining() && isDone && (protection.abandon() || queue.hasFailedStop() || mustLeaveLease());
     }
 
     /**

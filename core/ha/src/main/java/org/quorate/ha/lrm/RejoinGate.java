@@ -15,12 +15,13 @@ import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.StrayReport;
 
 /**
  * Holds starts back while the files may have been rolled back. When a node that was confirmed off rejoins, its version of {@code /etc/pve}
  * can win, and then gives it services that were recovered meanwhile. So after its own start, and after a time without a majority, an LRM
- * waits until each other LRM has compared the present files with what it runs.
+ * waits until each other node's guard has told the newest version that it knows, or its LRM has compared the files with what it runs.
  */
 final class RejoinGate {
     /** The first check that is seen may have been made before the files were merged. The one after it was not. */
@@ -54,6 +55,7 @@ final class RejoinGate {
     private Set<String> present = Set.of();
     private boolean suspicious = true;
     private boolean known;
+    private long oldFilesSince = Long.MAX_VALUE;
 
     private final LeaseMode leases;
 
@@ -70,7 +72,12 @@ final class RejoinGate {
 
     /** Returns whether the last {@link #update} found that the files may lack what another partition has done. */
     boolean mayHaveOldFiles() {
-        return !known;
+        return oldFilesSince != Long.MAX_VALUE;
+    }
+
+    /** Returns whether that has lasted for longer than the nodes need to find each other after an outage. */
+    boolean isLeftWithOldFiles() {
+        return oldFilesSince < env.clock().monotonicMillis() - 3 * HaTimes.ROUND;
     }
 
     /** Returns whether it is known which services run elsewhere. */
@@ -81,14 +88,18 @@ final class RejoinGate {
     /**
      * Looks at the other nodes. The LRM calls this in each round in which it has quorum, and before it begins jobs.
      *
+     * @param status a binding status that has just been read
      * @throws HaException if a file or the votes cannot be read; nothing is admitted then
      */
-    void update() {
+    void update(ManagerStatus status) {
         known = false;
         SortedSet<String> now = new TreeSet<>(env.view().members().keySet());
-        now.removeIf(node -> node.equals(env.node()) || !env.view().members().getOrDefault(node, false));
+        now.removeIf(node -> node.equals(env.node()) || !env.view().isPresent(node));
         VoteStatus votes = env.view().votes();
         boolean isUpToDate = authority.isUpToDate(votes);
+        oldFilesSince = authority.mayHaveOldFiles(votes)
+                ? Math.min(oldFilesSince, env.clock().monotonicMillis())
+                : Long.MAX_VALUE;
         if (suspicious && !present.containsAll(now)) {
             for (String node : now) {
                 report(node)
@@ -100,6 +111,10 @@ final class RejoinGate {
         SortedSet<String> watched = new TreeSet<>(awaited.keySet());
         watched.addAll(strays.values());
         watched.forEach(this::watch);
+        if (!status.version.isNone()) {
+            // Such a guard would have told of any newer status, even if its manager is down.
+            awaited.keySet().removeIf(leases::isInforming);
+        }
         suspicious = !votes.isExclusive() || !isUpToDate || !awaited.isEmpty();
         known = isUpToDate;
     }

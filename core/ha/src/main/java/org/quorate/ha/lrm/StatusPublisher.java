@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.fencing.StatusReader;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.GuardReport;
@@ -24,6 +25,7 @@ final class StatusPublisher {
     private final PartitionAuthority authority;
     private final LocalServices services;
     private final LeaseHold lease;
+    private final StatusReader statuses;
     private final Function<GuardReport, LrmStatus> status;
     private final long startedAtMillis;
 
@@ -41,7 +43,9 @@ final class StatusPublisher {
             PartitionAuthority authority,
             LocalServices services,
             LeaseHold lease,
+            StatusReader statuses,
             Function<GuardReport, LrmStatus> status) {
+        this.statuses = statuses;
         this.env = env;
         this.authority = authority;
         this.services = services;
@@ -88,7 +92,7 @@ final class StatusPublisher {
             intended = lease.promise();
         }
         GuardState state = intended;
-        require(state != GuardState.RELEASED || !lease.hasUnlistedServices(), "no master has written its status");
+
         if (state != published) {
             published = GuardState.RELEASED;
         }
@@ -101,7 +105,8 @@ final class StatusPublisher {
                 services.probes(),
                 services.strays(),
                 env.machine().bootId(),
-                lease.report());
+                lease.report(),
+                lease.testimony());
         require(
                 hasWritten || running.isEmpty() || !isResetPending(),
                 "the previous LRM died with its watchdog open, so the node is about to be reset");
@@ -124,13 +129,31 @@ final class StatusPublisher {
         return former != null && former.state() == GuardState.ARMED;
     }
 
-    /** Writes lrm_status, and returns a status that shows that no fence request was written before. */
+    /** Writes lrm_status, and returns a binding status that shows that no fence request was written before. */
     ManagerStatus barrier() {
+        StatusReader.Reading reading = writeAndRead();
+        require(reading.isBinding(), "manager_status is out of date");
+        return reading.status();
+    }
+
+    /**
+     * Does the same with any status. That is enough to keep a lease that has not been interrupted: an old file can hide a fence request,
+     * but the master still sees the write.
+     */
+    StatusReader.Reading writeAndRead() {
         write();
-        ManagerStatus current = env.store().readManagerStatus();
-        require(!current.requestsFencingOf(env.node()), "the master has asked to fence the node");
+        StatusReader.Reading current = requireNoFenceRequest();
         requireAuthority();
         require(isPublished(), "the partition lost its majority while the status was being written");
+        return current;
+    }
+
+    /** Reads the status. A request in an outdated one does not count, because the master may have ended it long ago. */
+    StatusReader.Reading requireNoFenceRequest() {
+        StatusReader.Reading current = statuses.read();
+        require(
+                !current.isBinding() || !current.status().requestsFencingOf(env.node()),
+                "the master has asked to fence the node");
         return current;
     }
 

@@ -23,6 +23,11 @@ public interface ClusterView {
     /** Returns every node of the cluster, and whether it was present in this partition at the last refresh. */
     SortedMap<String, Boolean> members();
 
+    /** Returns whether the node was present in this partition at the last refresh. */
+    default boolean isPresent(String node) {
+        return members().getOrDefault(node, false);
+    }
+
     /** Returns the node of every guest, managed or not, by its service id, as of the last refresh. */
     Map<String, String> guestHomes();
 

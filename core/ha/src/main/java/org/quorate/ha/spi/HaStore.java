@@ -1,5 +1,6 @@
 package org.quorate.ha.spi;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,12 +73,22 @@ public interface HaStore {
      * Records that the node is powered off.
      *
      * @param lrmTimestamp the timestamp that its lrm_status had when it was still known to be off
+     * @param present the nodes that become witnesses together with this one
      */
-    default void confirmOff(String node, String user, long lrmTimestamp) {
+    default void confirmOff(
+            String node, String user, long lrmTimestamp, String ownNode, String ownBoot, Collection<String> present) {
         throw new HaException("this store keeps no confirmations");
     }
 
-    /** Returns {@link LrmStatus#MISSING} for a node that has never written its status. */
+    /** Returns the timestamp in the node's lrm_status, even if that file has gone back in time. */
+    default long readLrmTimestamp(String node) {
+        return readLrmStatus(node).timestamp();
+    }
+
+    /**
+     * Returns {@link LrmStatus#MISSING} for a node that has never written its status. If an older file has come back, this returns the
+     * newest one that the store has read.
+     */
     LrmStatus readLrmStatus(String node);
 
     void writeLrmStatus(String node, LrmStatus status);

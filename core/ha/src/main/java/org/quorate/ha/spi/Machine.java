@@ -19,6 +19,8 @@ public interface Machine {
      */
     record PowerOutcome(String failure) {
         public static final PowerOutcome OFF = new PowerOutcome("");
+
+        public static final PowerOutcome ON = new PowerOutcome("the device reports that the node is on");
     }
 
     /** Returns an id that differs from boot to boot, or an empty text if the machine takes no part in a shutdown of the cluster. */
@@ -48,6 +50,11 @@ public interface Machine {
 
     /** Begins to switch another node off. The outcome is empty until the agent has ended. */
     default Supplier<Optional<PowerOutcome>> switchOff(FenceDevice device) {
+        return () -> Optional.of(new PowerOutcome("this machine cannot run fence agents"));
+    }
+
+    /** Begins to ask for the power of a node. The outcome is empty until the agent has ended. */
+    default Supplier<Optional<PowerOutcome>> queryPower(FenceDevice device) {
         return () -> Optional.of(new PowerOutcome("this machine cannot run fence agents"));
     }
 

@@ -8,7 +8,7 @@ import java.util.SortedSet;
  *
  * @param relaxation why there is no takeover by watchdog, or {@code NONE} if there is
  * @param waiting the nodes in the state {@code fence}, with what each waits for
- * @param unprobed the nodes that have not yet said whether they run a new unit
+ * @param unprobed the nodes that have not yet said whether they run a new unit, or in a rebuild, which services they run
  * @param isReplaceable whether the master changes nothing but this file, so that a successor need not wait for its watchdog
  */
 public record FencingReport(

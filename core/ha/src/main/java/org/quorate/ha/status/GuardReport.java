@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param probes for the uid of each entry that is being probed, whether its unit runs here; the unit is blocked on this node
  * @param boot the id of the node's present boot, or empty
  * @param lease null unless the node has a guard that takes part in leases
+ * @param testimony null if an earlier release wrote the report
  */
 public record GuardReport(
         GuardState state,
@@ -20,7 +21,20 @@ public record GuardReport(
         SortedMap<String, Boolean> probes,
         StrayReport strays,
         String boot,
-        @Nullable LeaseReport lease) {
+        @Nullable LeaseReport lease,
+        @Nullable Testimony testimony) {
+    /** Creates a report as earlier releases write it. */
+    public GuardReport(
+            GuardState state,
+            boolean hasWatchdog,
+            SortedSet<String> running,
+            SortedMap<String, Boolean> probes,
+            StrayReport strays,
+            String boot,
+            @Nullable LeaseReport lease) {
+        this(state, hasWatchdog, running, probes, strays, boot, lease, null);
+    }
+
     /** Creates the report of a node without leases. */
     public GuardReport(
             GuardState state,

@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.Keyword;
+import org.quorate.ha.StatusVersion;
 
 /** Reads the JSON of status files, in which Perl writes a number as a string whenever it has used it as one. */
 final class Json {
@@ -64,5 +65,17 @@ final class Json {
 
     static <K extends Enum<K> & Keyword> Optional<K> keyword(Class<K> type, JsonNode value) {
         return Keyword.find(type, value.asText());
+    }
+
+    /** Returns {@link StatusVersion#NONE} for a missing value. The limit leaves room for the successors of an edited one. */
+    static StatusVersion version(JsonNode array) {
+        long most = Long.MAX_VALUE / 2;
+        long term = array.path(0).asLong();
+        return new StatusVersion(
+                term < 0 || term > most ? 0 : term, Math.clamp(array.path(1).asLong(), 0, most));
+    }
+
+    static void putVersion(ObjectNode object, String member, StatusVersion version) {
+        object.putArray(member).add(version.term()).add(version.counter());
     }
 }

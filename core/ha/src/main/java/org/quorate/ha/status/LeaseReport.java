@@ -15,6 +15,7 @@ import java.util.SortedSet;
  * @param frozenOnSharedStorage for each service with {@code on-isolation freeze} that uses shared storage, that storage
  * @param isVirtual whether a hypervisor can stop the node's clock and its watchdog together
  * @param hasFenceDevice whether the node has a fence device. Readers need not open the file with the passwords to learn that.
+ * @param nodeId the node's id, which outlasts a change of its name, or 0 if it is unknown
  */
 public record LeaseReport(
         String votes,
@@ -25,7 +26,8 @@ public record LeaseReport(
         SortedSet<String> unreachable,
         SortedMap<String, String> frozenOnSharedStorage,
         boolean isVirtual,
-        boolean hasFenceDevice) {
+        boolean hasFenceDevice,
+        int nodeId) {
     /** Creates the report of a physical machine without a fence device. */
     public LeaseReport(
             String votes,
@@ -44,6 +46,7 @@ public record LeaseReport(
                 unreachable,
                 frozenOnSharedStorage,
                 false,
-                false);
+                false,
+                0);
     }
 }

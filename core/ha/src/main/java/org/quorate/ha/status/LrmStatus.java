@@ -1,8 +1,10 @@
 package org.quorate.ha.status;
 
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
+import org.quorate.ha.StatusVersion;
 
 /**
  * The content of a node's lrm_status. A member that the file lacks is null.
@@ -23,5 +25,14 @@ public record LrmStatus(
     /** Returns the mode, which is {@code active} if the file has none. */
     public LrmMode effectiveMode() {
         return mode == null ? LrmMode.ACTIVE : mode;
+    }
+
+    public Optional<Testimony> testimony() {
+        return Optional.ofNullable(guard).map(GuardReport::testimony);
+    }
+
+    /** Returns the newest version of manager_status that the writer had heard of. */
+    public StatusVersion newestSeen() {
+        return testimony().map(Testimony::newest).orElse(StatusVersion.NONE);
     }
 }

@@ -8,6 +8,12 @@ import java.util.TreeSet;
 
 /** Converts lrm_status from and to its JSON (spec 75 §2.3). */
 public final class LrmStatusJson {
+    /**
+     * The master of an earlier release waits for an extension only in a cluster with a QDevice. With this suffix it takes the votes for
+     * other ones than its own, and so takes nothing over.
+     */
+    private static final String EXTENDED = "+0";
+
     private LrmStatusJson() {}
 
     /**
@@ -47,14 +53,38 @@ public final class LrmStatusJson {
                 probes,
                 new StrayReport(json.path("check").asLong(), new TreeSet<>(Json.texts(json.path("strays")))),
                 json.path("boot").asText(),
-                json.path("lease").isObject() ? parseLease(json.path("lease")) : null);
+                json.path("lease").isObject() ? parseLease(json.path("lease")) : null,
+                json.has("seen") ? parseTestimony(json) : null);
+    }
+
+    private static Testimony parseTestimony(JsonNode json) {
+        SortedMap<Integer, Long> expired = new TreeMap<>();
+        json.path("expired")
+                .forEach(pair -> expired.put(pair.path(0).asInt(), pair.path(1).asLong()));
+        return new Testimony(
+                Json.version(json.path("seen")),
+                expired,
+                json.path("inventory_term").asLong(),
+                new TreeSet<>(Json.texts(json.path("inventory"))));
+    }
+
+    private static void formatTestimony(Testimony testimony, ObjectNode json) {
+        Json.putVersion(json, "seen", testimony.newest());
+        testimony
+                .expired()
+                .forEach((node, millis) ->
+                        json.withArrayProperty("expired").addArray().add(node).add(millis));
+        if (testimony.inventoryTerm() != 0) {
+            json.put("inventory_term", testimony.inventoryTerm());
+        }
+        Json.putTexts(json, "inventory", testimony.inventory());
     }
 
     private static LeaseReport parseLease(JsonNode json) {
         SortedMap<String, String> storage = new TreeMap<>();
         json.path("frozen_on_shared").forEachEntry((sid, path) -> storage.put(sid, path.asText()));
         return new LeaseReport(
-                json.path("votes").asText(),
+                json.path("votes").asText().replace(EXTENDED, ""),
                 json.path("extended").asLong(),
                 Math.clamp(json.path("extension").asLong(Integer.MAX_VALUE), 0, Integer.MAX_VALUE),
                 json.path("detached").asInt() != 0,
@@ -62,14 +92,19 @@ public final class LrmStatusJson {
                 new TreeSet<>(Json.texts(json.path("unreachable"))),
                 storage,
                 json.path("virtual").asInt() != 0,
-                json.path("fence_device").asInt() != 0);
+                json.path("fence_device").asInt() != 0,
+                json.path("id").asInt());
     }
 
     private static void formatLease(LeaseReport lease, ObjectNode json) {
-        json.put("votes", lease.votes())
+        boolean needsSuffix = lease.extensionMillis() > 0 && !lease.votes().contains("+");
+        json.put("votes", lease.votes() + (needsSuffix ? EXTENDED : ""))
                 .put("extended", lease.extendedAt())
                 .put("extension", lease.extensionMillis())
                 .put("obstacle", lease.obstacle().word());
+        if (lease.nodeId() != 0) {
+            json.put("id", lease.nodeId());
+        }
         if (lease.isDetached()) {
             json.put("detached", 1);
         }
@@ -109,6 +144,9 @@ public final class LrmStatusJson {
             guard.probes()
                     .forEach((uid, runs) -> report.withObjectProperty("probes").put(uid, runs ? 1 : 0));
             Json.putText(report, "boot", guard.boot().isEmpty() ? null : guard.boot());
+            if (guard.testimony() != null) {
+                formatTestimony(guard.testimony(), report);
+            }
             if (guard.lease() != null) {
                 formatLease(guard.lease(), report.putObject("lease"));
             }

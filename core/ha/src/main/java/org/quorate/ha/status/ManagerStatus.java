@@ -1,8 +1,11 @@
 package org.quorate.ha.status;
 
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.quorate.ha.StatusVersion;
 
 /** The content of manager_status. The master changes it in place, and everybody else gets a copy by reading the file. */
 public final class ManagerStatus {
@@ -22,6 +25,14 @@ public final class ManagerStatus {
     /** This is null unless Quorate's master wrote the file. */
     public @Nullable FencingReport fencing;
 
+    public StatusVersion version = StatusVersion.NONE;
+
+    /** Whether the entries are out of date, and the master waits for the nodes to say what they run. No LRM obeys them meanwhile. */
+    public boolean isRebuilding;
+
+    /** By node, the fingerprint of each fence device that has reported its running node as on. */
+    public final SortedMap<String, String> testedDevices = new TreeMap<>();
+
     /** Returns a copy that shares nothing changeable with this one. */
     public ManagerStatus copy() {
         ManagerStatus copy = new ManagerStatus();
@@ -33,6 +44,9 @@ public final class ManagerStatus {
         copy.maintenanceRequests.putAll(maintenanceRequests);
         copy.disarm = disarm;
         copy.fencing = fencing;
+        copy.version = version;
+        copy.isRebuilding = isRebuilding;
+        copy.testedDevices.putAll(testedDevices);
         return copy;
     }
 
@@ -78,5 +92,21 @@ public final class ManagerStatus {
     /** Returns whether the node must stop renewing its agent lock. */
     public boolean requestsFencingOf(String node) {
         return stateOf(node) == NodeState.FENCE || hasServiceInFence(node);
+    }
+
+    /** Returns the nodes whose LRMs have something to do before the master can go on. */
+    public SortedSet<String> awaitedNodes() {
+        if (isRebuilding) {
+            return fencing == null ? new TreeSet<>() : fencing.unprobed();
+        }
+        SortedSet<String> awaited = new TreeSet<>();
+        for (ServiceEntry entry : services.values()) {
+            if (entry.state.isMove()
+                    || entry.state == ServiceState.REQUEST_STOP
+                    || (entry.state == ServiceState.STARTED && !entry.running)) {
+                awaited.add(entry.node);
+            }
+        }
+        return awaited;
     }
 }

@@ -36,7 +36,11 @@ public final class ManagerStatusJson {
                     disarm.path("mode").asText(), disarm.path("state").asText().equals("disarmed"));
         }
         if (root.path("quorate").isObject()) {
-            status.fencing = parseReport(root.path("quorate"));
+            JsonNode own = root.path("quorate");
+            status.fencing = parseReport(own);
+            status.version = Json.version(own.path("version"));
+            status.isRebuilding = own.path("rebuilding").asInt() != 0;
+            own.path("tested_devices").forEachEntry((node, device) -> status.testedDevices.put(node, device.asText()));
         }
         return status;
     }
@@ -106,6 +110,14 @@ public final class ManagerStatusJson {
             if (status.fencing.isReplaceable()) {
                 report.put("replaceable", 1);
             }
+            if (!status.version.isNone()) {
+                Json.putVersion(report, "version", status.version);
+            }
+            if (status.isRebuilding) {
+                report.put("rebuilding", 1);
+            }
+            status.testedDevices.forEach((node, device) ->
+                    report.withObjectProperty("tested_devices").put(node, device));
         }
         return root.toString();
     }

@@ -1,5 +1,6 @@
 package org.quorate.ha.status;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,16 +22,29 @@ public final class OffConfirmationsJson {
                         new OffConfirmation(
                                 json.path("timestamp").asLong(),
                                 json.path("lrm_timestamp").asLong(-1),
-                                json.path("user").asText())));
+                                json.path("user").asText(),
+                                witnesses(json))));
         return confirmations;
+    }
+
+    private static SortedMap<String, String> witnesses(JsonNode json) {
+        SortedMap<String, String> boots = new TreeMap<>();
+        json.path("witnesses").forEachEntry((node, boot) -> boots.put(node, boot.asText()));
+        return boots;
     }
 
     public static String format(SortedMap<String, OffConfirmation> confirmations) {
         ObjectNode root = Json.object();
-        confirmations.forEach((node, confirmation) -> root.putObject(node)
-                .put("timestamp", confirmation.timestamp())
-                .put("lrm_timestamp", confirmation.lrmTimestamp())
-                .put("user", confirmation.user()));
+        confirmations.forEach((node, confirmation) -> {
+            ObjectNode json = root.putObject(node)
+                    .put("timestamp", confirmation.timestamp())
+                    .put("lrm_timestamp", confirmation.lrmTimestamp())
+                    .put("user", confirmation.user());
+            confirmation
+                    .witnesses()
+                    .forEach((witness, boot) ->
+                            json.withObjectProperty("witnesses").put(witness, boot));
+        });
         return root.toString();
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.ha.store;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.spi.HaClock;
 import org.quorate.ha.spi.HaStore;
+import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.LrmStatusJson;
 import org.quorate.ha.status.ManagerStatus;
@@ -53,6 +55,7 @@ public final class PveStore implements HaStore {
     private final Consumer<String> warnings;
     private final Map<SectionFormat, Parsed> parsed = new HashMap<>();
     private final MasterTerm term;
+    private final LrmStatusFiles lrmFiles;
     private boolean locked;
 
     /** A daemon reads these several times in each round, and with thousands of services parsing them is most of its work. */
@@ -78,6 +81,7 @@ public final class PveStore implements HaStore {
         this.clock = clock;
         this.warnings = warnings;
         term = new MasterTerm(files);
+        lrmFiles = new LrmStatusFiles(files);
     }
 
     public static String lrmStatusPath(String node) {
@@ -174,15 +178,25 @@ public final class PveStore implements HaStore {
     }
 
     /** Records the operator's word that the node is powered off. The caller checks that the node is absent. */
-    public void confirmOff(String node, String user) {
-        locked(() -> confirmOff(node, user, readLrmStatus(node).timestamp()));
+    public void confirmOff(String node, String user, String ownNode, String ownBoot, Collection<String> present) {
+        locked(() -> confirmOff(node, user, readLrmTimestamp(node), ownNode, ownBoot, present));
     }
 
     @Override
-    public void confirmOff(String node, String user, long lrmTimestamp) {
+    public void confirmOff(
+            String node, String user, long lrmTimestamp, String ownNode, String ownBoot, Collection<String> present) {
+        SortedMap<String, String> witnesses = new TreeMap<>();
+        for (String witness : present) {
+            GuardReport guard = readLrmStatus(witness).guard();
+            if (guard != null) {
+                witnesses.put(witness, guard.boot());
+            }
+        }
+        // This node's LRM may not have had quorum since the boot.
+        witnesses.put(ownNode, ownBoot);
         locked(() -> {
             SortedMap<String, OffConfirmation> confirmations = readConfirmations();
-            confirmations.put(node, new OffConfirmation(clock.epochSeconds(), lrmTimestamp, user));
+            confirmations.put(node, new OffConfirmation(clock.epochSeconds(), lrmTimestamp, user, witnesses));
             put(CONFIRMATIONS, OffConfirmationsJson.format(confirmations));
         });
     }
@@ -265,7 +279,12 @@ public final class PveStore implements HaStore {
 
     @Override
     public LrmStatus readLrmStatus(String node) {
-        return files.read(lrmStatusPath(node)).map(LrmStatusJson::parse).orElse(LrmStatus.MISSING);
+        return lrmFiles.newest(node);
+    }
+
+    @Override
+    public long readLrmTimestamp(String node) {
+        return lrmFiles.stored(node).timestamp();
     }
 
     @Override

@@ -75,6 +75,20 @@ public final class FakeCluster {
         return new PveStore(node, node::guestHomes, node, log::add);
     }
 
+    /** Confirms as an operator does that the node is off. */
+    public void confirmOff(String node) {
+        List<String> present = nodes.values().stream()
+                .filter(FakeNode::isQuorate)
+                .map(FakeNode::localNode)
+                .toList();
+        store().confirmOff(
+                        node,
+                        "root",
+                        present.getFirst(),
+                        node(present.getFirst()).bootId(),
+                        present);
+    }
+
     public Optional<String> read(String path) {
         return Optional.ofNullable(files.get(path));
     }

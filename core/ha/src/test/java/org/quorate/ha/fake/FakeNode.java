@@ -29,11 +29,13 @@ import org.quorate.ha.lrm.LocalManager;
 import org.quorate.ha.replay.InlineWorkers;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.spi.ClusterView;
+import org.quorate.ha.spi.GuardLink;
 import org.quorate.ha.spi.HaClock;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.LoadFigures;
+import org.quorate.ha.spi.Machine;
 import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.spi.Watchdog;
@@ -44,7 +46,7 @@ import org.quorate.ha.watchdog.WatchdogMultiplexer;
 import org.quorate.ha.watchdog.WatchdogProtocol;
 
 /** One machine of a {@link FakeCluster}, with its daemons, its watchdog and its services. */
-public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, HaLog, ResourceDriver {
+public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, HaLog, Machine, ResourceDriver {
     private static final Pattern GUEST_FILE = Pattern.compile("nodes/([^/]+)/(qemu-server|lxc)/(\\d+)\\.conf");
 
     public final Set<String> running = new HashSet<>();
@@ -79,6 +81,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     private long crmDue;
     private long lrmDue;
     private long fedAt;
+    private int boots;
 
     FakeNode(FakeCluster cluster, String name, HaPolicy policy) {
         this.cluster = cluster;
@@ -86,7 +89,13 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
         this.policy = policy;
     }
 
+    @Override
+    public String bootId() {
+        return name + "-" + boots;
+    }
+
     public void boot() {
+        boots++;
         powered = true;
         multiplexer = new WatchdogMultiplexer((_, message) -> info(message));
         startDaemons();
@@ -110,6 +119,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
         crm = null;
     }
 
+    @Override
     public void powerOff() {
         powered = false;
         crm = null;
@@ -195,7 +205,9 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
                 watchdog,
                 this,
                 this,
-                cluster.random);
+                cluster.random,
+                GuardLink.NONE,
+                this);
     }
 
     private void require(boolean permitted) {

@@ -86,7 +86,7 @@ class SafePolicyTest {
         addRunningGuestAndCutOffItsNode();
         assertWaits("n3", FenceWait.UNGUARDED);
         cluster.node("n3").powerOff();
-        cluster.store().confirmOff("n3", "root");
+        cluster.confirmOff("n3");
         assertThat(awaitAwayFrom(VM, "n3")).isLessThan(30);
 
         cluster.node("n3").connected = true;
@@ -99,7 +99,7 @@ class SafePolicyTest {
     void aConfirmationEndsWithTheLastResource() {
         runGuestOn("n1");
         cluster.node("n3").powerOff();
-        cluster.store().confirmOff("n3", "root");
+        cluster.confirmOff("n3");
         cluster.run(30);
         assertThat(cluster.store().readConfirmations()).containsOnlyKeys("n3");
 
@@ -221,7 +221,7 @@ class SafePolicyTest {
         cluster.node("n1").powerOff();
         assertWaits("n1", FenceWait.NO_TAKEOVER);
         assertThat(requireNonNull(cluster.status().fencing).relaxation()).isEqualTo(QuorumRelaxation.TWO_NODE);
-        cluster.store().confirmOff("n1", "root");
+        cluster.confirmOff("n1");
         assertThat(awaitAwayFrom(VM, "n1")).isLessThan(30);
     }
 
@@ -244,10 +244,10 @@ class SafePolicyTest {
         cluster.relaxation = QuorumRelaxation.LOWERED_EXPECTED_VOTES;
         cluster.runUntil(() -> cluster.node("n1").resets == 1);
         cluster.node("n1").boot();
-        cluster.store().confirmOff("n2", "root");
+        cluster.confirmOff("n2");
         cluster.run(300);
         assertThat(cluster.runningOn(VM)).isEmpty();
-        cluster.store().confirmOff("n3", "root");
+        cluster.confirmOff("n3");
         assertThat(cluster.runUntil(() -> !cluster.runningOn(VM).isEmpty())).isLessThan(30);
     }
 
@@ -275,7 +275,7 @@ class SafePolicyTest {
         cluster.run(400);
         assertThat(requireNonNull(cluster.status().fencing).unprobed()).containsExactly("n3");
         cluster.node("n3").powerOff();
-        cluster.store().confirmOff("n3", "root");
+        cluster.confirmOff("n3");
         assertThat(awaitAwayFrom(UNIT, "n3")).isLessThan(30);
     }
 
@@ -322,7 +322,7 @@ class SafePolicyTest {
         cluster.node("n3").stop(ExitReason.REBOOT);
         cluster.run(400);
         assertThat(cluster.stateOf(VM)).isEqualTo(ServiceState.FREEZE);
-        cluster.store().confirmOff("n3", "root");
+        cluster.confirmOff("n3");
         assertThat(awaitAwayFrom(VM, "n3")).isLessThan(40);
     }
 

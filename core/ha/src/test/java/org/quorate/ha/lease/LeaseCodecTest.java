@@ -14,10 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.ha.OnIsolation;
+import org.quorate.ha.StatusVersion;
 
 class LeaseCodecTest {
     private static final Heartbeat.Stamp FIRST = new Heartbeat.Stamp(-2, 0x11);
     private static final Heartbeat.Stamp SECOND = new Heartbeat.Stamp(3, 0x12);
+    private static final StatusVersion VERSION = new StatusVersion(0x31, 0x32);
+    private static final String VERSION_BYTES = "0000000000000031 0000000000000032";
     private static final String STAMP_1 = "fffffffffffffffe 0000000000000011";
     private static final String STAMP_2 = "0000000000000003 0000000000000012";
     private static final List<GuardedService> SERVICES =
@@ -38,7 +41,7 @@ class LeaseCodecTest {
                         new Heartbeat.Request(1, FIRST, 0x21, true, SECOND),
                         "01 01 00000001" + STAMP_1 + "0000000000000021 01" + STAMP_2),
                 new Golden(
-                        new Heartbeat.Reply(2, SECOND, FIRST, 0x21, new TreeMap<>(Map.of(3, 5L))),
+                        new Heartbeat.Reply(2, SECOND, FIRST, 0x21, new TreeMap<>(Map.of(3, 5L)), null),
                         "01 02 00000002" + STAMP_2 + STAMP_1 + "0000000000000021 00000001 00000003 0000000000000005"),
                 new Golden(new GuardRequest.Query(), "01 0a"),
                 new Golden(
@@ -63,13 +66,32 @@ class LeaseCodecTest {
                                 0x24,
                                 new TreeSet<>(List.of(2)),
                                 new TreeSet<>(List.of(3)),
-                                new TreeMap<>(Map.of(4, 5L))),
+                                new TreeMap<>(Map.of(4, 5L)),
+                                GuardStatus.Peers.UNKNOWN),
                         "01 14 01 0000000000000021 0004 49444c45 00 0003 313d32 01 0000000000000022 0000000000000023"
                                 + "0000000000000024 00000001 00000002 00000001 00000003 00000001 00000004 0000000000000005"),
                 new Golden(
                         new GuardHandover(
-                                GuardStatus.Phase.RUNNING, SERVICES, 0x21, 0x22, new WatchdogTimeouts(1, 10, 9)),
+                                GuardStatus.Phase.RUNNING, SERVICES, 0x21, 0x22, new WatchdogTimeouts(1, 10, 9), null),
                         "01 1e 0007 52554e4e494e47" + SERVICE_BYTES + "0000000000000021 0000000000000022 01 0a 09"));
+    }
+
+    /** Each of these begins with a message of version 1 that an earlier guard can safely take it for. */
+    static Stream<Golden> addenda() {
+        return Stream.of(
+                new Golden(
+                        new Heartbeat.Reply(
+                                2, SECOND, FIRST, 0x21, new TreeMap<>(), new Heartbeat.News(VERSION, true, false)),
+                        "01 02 00000002" + STAMP_2 + STAMP_1 + "0000000000000021 00000000 02" + VERSION_BYTES
+                                + "01 00"),
+                new Golden(new GuardRequest.Query(VERSION), "01 0a 02" + VERSION_BYTES),
+                new Golden(
+                        new GuardRequest.Progress(true, List.of("vm:1"), List.of(2)),
+                        "01 0a 03 01 00000001 0004 766d3a31 00000001 00000002"),
+                new Golden(new GuardRequest.Discard(), "01 10 00000000 04"),
+                new Golden(
+                        new GuardRequest.Update(List.of(SERVICES.getFirst().with(OnIsolation.AUTO))),
+                        "01 0f 00000001 0004 766d3a31 0000000000000007 0004 4b494c4c 00000002 01 05 01"));
     }
 
     private static byte[] encode(Object message) {
@@ -94,14 +116,14 @@ class LeaseCodecTest {
     }
 
     @ParameterizedTest
-    @MethodSource("version1")
+    @MethodSource({"version1", "addenda"})
     void version1KeepsItsBytes(Golden golden) {
         assertThat(encode(golden.message())).isEqualTo(golden.bytes());
         assertThat(decode(golden.bytes())).containsExactly(golden.message());
     }
 
     @ParameterizedTest
-    @MethodSource("version1")
+    @MethodSource({"version1", "addenda"})
     void appendedFieldsAreIgnored(Golden golden) {
         assertThat(decode(Arrays.copyOf(golden.bytes(), golden.bytes().length + 9)))
                 .containsExactly(golden.message());
@@ -131,7 +153,8 @@ class LeaseCodecTest {
             expired.put(node, 1L);
         }
         // This is the payload that every IPv6 link carries without fragments.
-        assertThat(encode(new Heartbeat.Reply(0, FIRST, SECOND, 1, expired))).hasSizeLessThanOrEqualTo(1232);
+        assertThat(encode(new Heartbeat.Reply(0, FIRST, SECOND, 1, expired, new Heartbeat.News(VERSION, true, true))))
+                .hasSizeLessThanOrEqualTo(1232);
     }
 
     @Test

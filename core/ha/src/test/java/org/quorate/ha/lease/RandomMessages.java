@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.ha.OnIsolation;
+import org.quorate.ha.StatusVersion;
 
 /** Draws messages of all types that {@link LeaseCodec} encodes. {@code -Dquorate.seed=N} repeats a sequence. */
 final class RandomMessages {
@@ -19,10 +20,19 @@ final class RandomMessages {
     }
 
     Object next() {
-        return switch (random.nextInt(11)) {
+        return switch (random.nextInt(13)) {
             case 0 -> new Heartbeat.Request(random.nextInt(), stamp(), time(), random.nextBoolean(), stamp());
-            case 1 -> new Heartbeat.Reply(random.nextInt(), stamp(), stamp(), time(), times());
-            case 2 -> new GuardRequest.Query();
+            case 1 ->
+                new Heartbeat.Reply(
+                        random.nextInt(),
+                        stamp(),
+                        stamp(),
+                        time(),
+                        times(),
+                        random.nextBoolean()
+                                ? null
+                                : new Heartbeat.News(version(), random.nextBoolean(), random.nextBoolean()));
+            case 2 -> new GuardRequest.Query(version());
             case 3 -> new GuardRequest.Configure(config(), random.nextBoolean());
             case 4 -> new GuardRequest.Acquire();
             case 5 -> new GuardRequest.Extend(time());
@@ -30,7 +40,21 @@ final class RandomMessages {
             case 7 -> new GuardRequest.Update(services());
             case 8 -> new GuardRequest.Release(services());
             case 9 -> status();
-            default -> new GuardHandover(oneOf(GuardStatus.Phase.values()), services(), time(), time(), timeouts());
+            case 10 -> progress();
+            case 11 -> new GuardRequest.Discard();
+            default ->
+                new GuardHandover(
+                        oneOf(GuardStatus.Phase.values()),
+                        services(),
+                        time(),
+                        time(),
+                        timeouts(),
+                        random.nextBoolean()
+                                ? null
+                                : new GuardHandover.Addendum(
+                                        time(),
+                                        version(),
+                                        some(this::progress).stream().findFirst()));
         };
     }
 
@@ -56,7 +80,20 @@ final class RandomMessages {
                 time(),
                 new TreeSet<>(some(random::nextInt)),
                 new TreeSet<>(some(random::nextInt)),
-                times());
+                times(),
+                new GuardStatus.Peers(
+                        version(),
+                        new TreeSet<>(some(random::nextInt)),
+                        new TreeSet<>(some(random::nextInt)),
+                        times()));
+    }
+
+    private StatusVersion version() {
+        return new StatusVersion(time(), time());
+    }
+
+    private GuardRequest.Progress progress() {
+        return new GuardRequest.Progress(random.nextBoolean(), some(this::text), some(random::nextInt));
     }
 
     private GuardConfig config() {

@@ -67,7 +67,7 @@ final class Faults {
             if (asksEarly) {
                 cluster.master.requestFencing(victim);
             }
-            pass(victim.failoverSeconds * time.between(300, 1_200) + cluster.roster.deviceMillis());
+            pass(victim.failoverSeconds * time.between(300, 1_200) + cluster.roster.stallMillis());
         } else {
             friends.addAll(cluster.others());
         }

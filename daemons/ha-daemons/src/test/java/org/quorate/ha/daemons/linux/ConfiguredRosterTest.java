@@ -46,7 +46,7 @@ class ConfiguredRosterTest {
         Roster roster = rosters.of(NODES + "quorum {\n device {\n model: net\n timeout: 20000\n }\n}\n")
                 .orElseThrow();
         assertThat(roster.votes()).isEqualTo("1=1,2=2+1");
-        assertThat(roster.deviceMillis()).isEqualTo(24_000);
+        assertThat(roster.stallMillis()).isEqualTo(24_000);
     }
 
     @Test

@@ -1,0 +1,172 @@
+package org.quorate.ha.crm;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.quorate.ha.HaTimes;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.fencing.LeaseMode;
+import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.Disarm;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.status.Testimony;
+
+/**
+ * Rebuilds a status that has gone back in time from what the nodes run. No LRM starts, stops or resumes a service meanwhile, so the
+ * status is in effect a fence request for each node that does not answer.
+ */
+final class StatusRebuild {
+    private final HaEnvironment env;
+    private final PartitionAuthority authority;
+    private final LeaseMode leases;
+
+    /** When the nodes could first read the request, on this daemon's clock and on its guard's. */
+    private long askedAtMillis = Long.MAX_VALUE;
+
+    private long askedAtOnGuard = Long.MAX_VALUE;
+
+    StatusRebuild(HaEnvironment env, PartitionAuthority authority, LeaseMode leases) {
+        this.env = env;
+        this.authority = authority;
+        this.leases = leases;
+    }
+
+    void statusWritten() {
+        askedAtMillis = Math.min(askedAtMillis, env.clock().monotonicMillis());
+        leases.query().ifPresent(own -> askedAtOnGuard = Math.min(askedAtOnGuard, own.now()));
+    }
+
+    /**
+     * Ends the rebuild if every node has answered or is proven to run nothing, and returns the other nodes.
+     *
+     * @throws HaException if a file cannot be used
+     */
+    SortedSet<String> advance(Round round) {
+        SortedSet<String> missing = new TreeSet<>();
+        SortedSet<String> answered = new TreeSet<>();
+        SortedMap<String, String> hosts = new TreeMap<>();
+        for (String node : env.view().members().keySet()) {
+            Testimony answer = round.reports
+                    .of(node)
+                    .testimony()
+                    .filter(each -> each.inventoryTerm() == round.status.version.term())
+                    .orElse(null);
+            if (answer != null) {
+                answered.add(node);
+                answer.inventory()
+                        .forEach(sid -> hosts.merge(
+                                sid,
+                                node,
+                                (first, other) ->
+                                        other.equals(round.resource(sid).home()) ? other : first));
+            } else if (!cannotAnswer(round, node) && !runsNothing(round, node)) {
+                missing.add(node);
+            }
+        }
+        if (missing.isEmpty() && round.mayAssign() && moveGuestFiles(round, hosts)) {
+            round.status.services.forEach((sid, entry) -> restore(round, sid, entry, hosts.get(sid), answered));
+            restoreRequests(round, answered);
+            round.status.isRebuilding = false;
+            env.log().notice("manager_status is rebuilt from what the nodes run");
+        }
+        return missing;
+    }
+
+    private long waitedMillis() {
+        return Math.max(0, env.clock().monotonicMillis() - askedAtMillis);
+    }
+
+    /** The LRMs of Proxmox VE and of earlier releases obey any status. A file from before the request may be an old one. */
+    private boolean cannotAnswer(Round round, String node) {
+        return round.reports.of(node).testimony().isEmpty()
+                && round.reports.silenceOf(node) < waitedMillis() - HaTimes.ROUND;
+    }
+
+    /** The node's lrm_status may be old too, so the node gets the time of a lock, of an extension and of a lease. */
+    private boolean runsNothing(Round round, String node) {
+        if (authority.isConfirmedOff(node)) {
+            return true;
+        }
+        if (Math.min(waitedMillis(), round.reports.silenceOf(node)) < HaTimes.RESET_BOUND
+                || env.view().votes().relaxation() != QuorumRelaxation.NONE
+                || leases.isHolder(node)) {
+            return false;
+        }
+        GuardReport guard = round.reports.of(node).guard();
+        if (guard == null) {
+            return true;
+        }
+        return guard.running().isEmpty()
+                && guard.state() != GuardState.LEASED_WITHOUT_RESET
+                && (!(leases.isOn() || guard.state().isLeased())
+                        || leases.roster()
+                                .filter(roster -> leases.hasExpired(node, roster.votes(), askedAtOnGuard))
+                                .isPresent());
+    }
+
+    /** Returns whether the file of each guest is on the node that runs the guest. */
+    private boolean moveGuestFiles(Round round, SortedMap<String, String> hosts) {
+        for (Map.Entry<String, String> running : hosts.entrySet()) {
+            String sid = running.getKey();
+            String home = round.resource(sid).home();
+            if (home != null && !home.equals(running.getValue())) {
+                if (!round.mayMove(sid)) {
+                    return false;
+                }
+                env.log()
+                        .notice("moving the configuration of '" + sid + "' to node '" + running.getValue()
+                                + "', which runs it");
+                round.moveGuestFile(sid, home, running.getValue());
+            }
+        }
+        return true;
+    }
+
+    private void restore(Round round, String sid, ServiceEntry entry, @Nullable String host, Set<String> answered) {
+        if (host == null && entry.custody == Custody.PROBING) {
+            // The answers to the old probe may have come back as well.
+            entry.uid = Round.newUid(env);
+            return;
+        }
+        String node = host != null
+                ? host
+                : Objects.requireNonNullElse(round.resource(sid).home(), entry.node);
+        // A guest may have arrived by live migration after its node had answered.
+        boolean mayRun = host != null
+                || (answered.contains(node)
+                        ? ServiceIds.migratesLive(sid)
+                        : cannotAnswer(round, node) || !env.view().members().containsKey(node));
+        entry.custody = mayRun ? Custody.UNKNOWN : Custody.STOPPED;
+        entry.failedNodes = List.of();
+        entry.maintenanceNode = null;
+        round.renewToken(sid, entry);
+        round.changeOn(
+                sid,
+                entry,
+                host == null && entry.state == ServiceState.ERROR ? ServiceState.ERROR : round.onward(sid),
+                node);
+    }
+
+    /** The mode of an LRM tells what the last binding status had asked of it. */
+    private static void restoreRequests(Round round, Set<String> answered) {
+        ManagerStatus status = round.status;
+        answered.forEach(
+                node -> status.maintenanceRequests.put(node, round.reports.modeOf(node) == LrmMode.MAINTENANCE));
+        boolean isDisarmed = answered.stream().anyMatch(node -> round.reports.modeOf(node) == LrmMode.DISARM);
+        status.disarm = isDisarmed ? new Disarm(status.disarm == null ? "ignore" : status.disarm.mode(), false) : null;
+    }
+}

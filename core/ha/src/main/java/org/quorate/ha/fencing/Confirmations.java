@@ -1,0 +1,78 @@
+package org.quorate.ha.fencing;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.OffConfirmation;
+
+/** Decides for one daemon which confirmations that a node is off still hold. */
+final class Confirmations {
+    private final HaEnvironment env;
+    private final LeaseMode leases;
+
+    /** The first timestamp that was seen of each witness's lrm_status. Only a later file tells the witness's present boot. */
+    private final Map<String, Long> firstSeen = new HashMap<>();
+
+    Confirmations(HaEnvironment env, LeaseMode leases) {
+        this.env = env;
+        this.leases = leases;
+    }
+
+    /**
+     * Returns the node's confirmation, unless the node has given a sign of life since, or may have done so unnoticed.
+     *
+     * @throws HaException if a file cannot be read
+     */
+    Optional<OffConfirmation> of(String node) {
+        return Optional.ofNullable(env.store().readConfirmations().get(node))
+                .filter(confirmation -> !isAlive(node)
+                        && confirmation.lrmTimestamp() == env.store().readLrmTimestamp(node)
+                        && hasWitness(confirmation));
+    }
+
+    /** A machine that was renamed keeps its node id and its boot id. */
+    private boolean isAlive(String node) {
+        if (env.view().members().containsKey(node)) {
+            return env.view().isPresent(node) || leases.isHeard(node);
+        }
+        GuardReport last = env.store().readLrmStatus(node).guard();
+        if (last == null) {
+            return false;
+        }
+        return env.view().members().keySet().stream()
+                .filter(member -> env.view().isPresent(member) || leases.isHeard(member))
+                .anyMatch(member -> {
+                    GuardReport own = env.store().readLrmStatus(member).guard();
+                    return own == null
+                            ? last.lease() != null
+                                    && leases.idOf(member)
+                                            .equals(OptionalInt.of(last.lease().nodeId()))
+                            : !last.boot().isEmpty() && own.boot().equals(last.boot());
+                });
+    }
+
+    private boolean hasWitness(OffConfirmation confirmation) {
+        if (confirmation.witnesses().isEmpty()) {
+            return confirmation.timestamp()
+                    >= env.clock().epochSeconds() - env.clock().monotonicMillis() / 1000;
+        }
+        return env.machine().bootId().equals(confirmation.witnesses().get(env.node()))
+                || confirmation.witnesses().entrySet().stream()
+                        .anyMatch(witness -> isStillUp(witness.getKey(), witness.getValue()));
+    }
+
+    private boolean isStillUp(String witness, String boot) {
+        if (witness.equals(env.node()) || !env.view().isPresent(witness)) {
+            firstSeen.remove(witness);
+            return false;
+        }
+        LrmStatus status = env.store().readLrmStatus(witness);
+        return firstSeen.computeIfAbsent(witness, _ -> status.timestamp()) != status.timestamp()
+                && status.guard() != null
+                && status.guard().boot().equals(boot);
+    }
+}

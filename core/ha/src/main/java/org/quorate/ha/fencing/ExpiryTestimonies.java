@@ -1,0 +1,57 @@
+package org.quorate.ha.fencing;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.ha.StatusVersion;
+import org.quorate.ha.lease.LeaseTimes;
+import org.quorate.ha.lease.Roster;
+import org.quorate.ha.status.Testimony;
+
+/**
+ * Proves the end of a lease from what the LRMs have written, for when heartbeats do not get through or the votes have changed. A write of
+ * manager_status takes the place of a heartbeat's request, and each lrm_status that names it or a later version is a reply. All times are on the
+ * clock of the master's guard.
+ */
+final class ExpiryTestimonies {
+    /** An LRM answers within 10 s, and a master in a hurry writes every second. */
+    private static final int REMEMBERED_WRITES = 32;
+
+    private record Write(StatusVersion version, long beganAt) {}
+
+    private final Deque<Write> writes = new ArrayDeque<>();
+
+    void noteWriting(StatusVersion version, long now) {
+        writes.add(new Write(version, now));
+        if (writes.size() > REMEMBERED_WRITES) {
+            writes.remove();
+        }
+    }
+
+    /**
+     * Returns whether a majority had no lease granted to the node at one moment after this time.
+     *
+     * @param roster has the votes by which the node counts its lease
+     * @param now a time after the testimonies were read
+     */
+    boolean proveExpiry(int node, Roster roster, Map<Integer, Testimony> byVoter, long after, long now) {
+        for (Write write : writes) {
+            Set<Integer> voters = new HashSet<>();
+            byVoter.forEach((voter, testimony) -> {
+                boolean isReply = testimony.newest().term() == write.version().term()
+                        && !testimony.newest().isOlderThan(write.version());
+                if (isReply
+                        && testimony.expired().getOrDefault(node, 0L)
+                                >= LeaseTimes.withDrift(now - write.beganAt() + 1)) {
+                    voters.add(voter);
+                }
+            });
+            if (write.beganAt() > after && !voters.isEmpty() && roster.isMajority(voters)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,63 @@
+package org.quorate.ha.fencing;
+
+import org.jspecify.annotations.Nullable;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.status.ManagerStatus;
+
+/** Reads manager_status for one daemon, and tells whether a node has seen a newer one. */
+public final class StatusReader {
+    /**
+     * One content of the file.
+     *
+     * @param isOutdated whether the file has gone back in time, or this node's copy of it lacks changes
+     */
+    public record Reading(ManagerStatus status, boolean isOutdated) {
+        /** Returns whether services may be started and stopped by the status. */
+        public boolean isBinding() {
+            return !isOutdated && !status.isRebuilding;
+        }
+    }
+
+    private final HaEnvironment env;
+    private final LeaseMode leases;
+
+    /** The timestamp of the last status if that had no version, and whether such a status was seen to be rewritten. */
+    private @Nullable Long unversionedAt;
+
+    private boolean hasUnversionedMaster;
+
+    public StatusReader(HaEnvironment env, LeaseMode leases) {
+        this.env = env;
+        this.leases = leases;
+    }
+
+    /**
+     * Reads the file, and tells the guard its version.
+     *
+     * @throws HaException if the file cannot be read
+     */
+    public Reading read() {
+        ManagerStatus status = readFile();
+        if (leases.isPossible() && leases.query().isPresent() && status.version.isOlderThan(leases.newest())) {
+            // The master may just have written again.
+            status = readFile();
+        }
+        return new Reading(status, !hasUnversionedMaster && status.version.isOlderThan(leases.newest()));
+    }
+
+    /** Proxmox's master and those of earlier releases write no version. Unlike a backup of theirs, their status keeps changing. */
+    private ManagerStatus readFile() {
+        ManagerStatus status = env.store().readManagerStatus();
+        leases.noteSeen(status.version);
+        Long timestamp = status.version.isNone() && !isWrittenByThisRelease(status) ? status.timestamp : null;
+        hasUnversionedMaster = timestamp != null
+                && unversionedAt != null
+                && (timestamp > unversionedAt || (hasUnversionedMaster && timestamp.equals(unversionedAt)));
+        unversionedAt = timestamp;
+        return status;
+    }
+
+    private boolean isWrittenByThisRelease(ManagerStatus status) {
+        return status.masterNode != null && leases.testifies(status.masterNode);
+    }
+}

@@ -1,0 +1,102 @@
+package org.quorate.ha.lease;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.quorate.ha.HaTimes;
+import org.quorate.ha.StatusVersion;
+
+/**
+ * What a guard knows about the managers. A live guard is not a healthy node: when its own manager has stopped while a majority of the
+ * others work, and the services need a manager, the guard surrenders them. When the managers are down everywhere, no guard does.
+ */
+final class ManagerWatch {
+    /** A manager reports every 10 s, and the ring may stall for 15 s. */
+    private static final long WORKING_MILLIS = 30_000;
+
+    private static final long INSPECTION_MILLIS = 5_000;
+
+    private StatusVersion newest = StatusVersion.NONE;
+    private GuardRequest.@Nullable Progress progress;
+    private long progressAt;
+    private long servicesRanAt;
+    private long nextInspection;
+
+    /** The last time at which no majority of the other managers worked. */
+    private long aloneAt;
+
+    /** The last time at which no working manager waited for this node's. */
+    private long unawaitedAt;
+
+    StatusVersion newest() {
+        return newest;
+    }
+
+    void note(StatusVersion seen) {
+        newest = newest.max(seen);
+    }
+
+    Optional<GuardRequest.Progress> progress() {
+        return Optional.ofNullable(progress);
+    }
+
+    void noteProgress(GuardRequest.Progress report, long now) {
+        progress = report;
+        progressAt = now;
+    }
+
+    void noteServicesRun(long now) {
+        servicesRanAt = now;
+    }
+
+    private boolean isWorking(long now) {
+        return progress != null && now - progressAt < WORKING_MILLIS;
+    }
+
+    Heartbeat.News newsFor(int peer, long now) {
+        return new Heartbeat.News(
+                newest, isWorking(now), progress != null && progress.awaited().contains(peer));
+    }
+
+    /** Takes note of what the peers that answer have said. */
+    void observe(Map<Integer, Heartbeat.News> news, Roster roster, long now) {
+        List<Integer> working = new ArrayList<>();
+        boolean isAwaited = false;
+        for (Map.Entry<Integer, Heartbeat.News> peer : news.entrySet()) {
+            if (peer.getValue().isManagerWorking()) {
+                working.add(peer.getKey());
+                isAwaited |= peer.getValue().isAwaited();
+            }
+        }
+        // Of two nodes, the other one takes over by its fence device.
+        boolean canTakeOver = !working.isEmpty()
+                && (roster.isMajority(working) || roster.members().size() == 2);
+        aloneAt = canTakeOver ? aloneAt : now;
+        unawaitedAt = isAwaited ? unawaitedAt : now;
+    }
+
+    /** Returns those of the services that the host is to look at now, if a look is due. */
+    Optional<List<GuardedService>> dueInspection(List<GuardedService> services, long now) {
+        if (progress == null || !progress.maySurrender() || isWorking(now) || now < nextInspection) {
+            return Optional.empty();
+        }
+        nextInspection = now + INSPECTION_MILLIS;
+        Set<String> expected = new HashSet<>(progress.expected());
+        return Optional.of(services.stream()
+                .filter(service -> expected.contains(service.sid()))
+                .toList());
+    }
+
+    boolean mustSurrender(long now) {
+        boolean needsManager = now - servicesRanAt > 4 * INSPECTION_MILLIS || now - unawaitedAt >= WORKING_MILLIS;
+        return progress != null
+                && progress.maySurrender()
+                && now - progressAt >= HaTimes.CLIENT_TIMEOUT + HaTimes.ROUND
+                && now - aloneAt >= WORKING_MILLIS
+                && needsManager;
+    }
+}
