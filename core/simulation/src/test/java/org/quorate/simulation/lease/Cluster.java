@@ -11,7 +11,7 @@ import org.quorate.ha.lease.WatchdogTimeouts;
 
 /** Three to five nodes with one service each. Node 1 is the victim, whose hardware errs in the direction that hurts most. */
 final class Cluster {
-    private static final long DEVICE_MILLIS = 12_000;
+    private static final long STALL_MILLIS = 12_000;
 
     final Timeline time;
     final Roster roster;
@@ -31,7 +31,7 @@ final class Cluster {
     /**
      * Draws a cluster.
      *
-     * @param isPlain whether it has no QDevice, and watchdogs that take any timeout
+     * @param isPlain whether it has no QDevice, services that are frozen, and watchdogs that take any timeout
      */
     Cluster(Timeline time, boolean isPlain) {
         this.time = time;
@@ -42,9 +42,9 @@ final class Cluster {
                         .mapToObj(id -> new Roster.Member(id, "node" + id, 1, List.of()))
                         .toList(),
                 deviceVotes,
-                deviceVotes == 0 ? 0 : DEVICE_MILLIS);
+                STALL_MILLIS);
         time.note("the votes are " + roster.votes());
-        onIsolation = time.oneOf(List.of(OnIsolation.FREEZE, OnIsolation.KILL));
+        onIsolation = isPlain ? OnIsolation.AUTO : time.oneOf(List.of(OnIsolation.AUTO, OnIsolation.FREEZE, OnIsolation.KILL));
         network = new Network(
                 time, size, (to, heartbeat) -> nodes.get(to - 1).guard.receive(heartbeat));
         services = new Services(time);
@@ -88,6 +88,21 @@ final class Cluster {
 
     boolean isLrmPaused(Node node, Lrm.Step step) {
         return pausedLrms.get(node.id) == step;
+    }
+
+    /** A grantor replaces its grant by the newest request, and must never forget a part of it on which the holder still relies. */
+    void checkGrants() {
+        List<Integer> covering = new ArrayList<>(List.of(victim().id));
+        double reliedUntil = victim().guard.reliedUntil();
+        for (Node other : others()) {
+            if (other.guard.grantToVictim() >= reliedUntil) {
+                covering.add(other.id);
+            }
+        }
+        if (reliedUntil > time.now() && !roster.isBlocking(covering) && lateViolations.isEmpty()) {
+            time.note("only the nodes " + covering + " remember the victim's whole lease");
+            lateViolations.add(new Violation("CoveredLease", "node 1 relies on more than a blocking set remembers"));
+        }
     }
 
     void heal() {

@@ -1,5 +1,7 @@
 package org.quorate.simulation.lease;
 
+import static org.quorate.ha.lease.LeaseTimes.DEFAULT_FAILOVER_SECONDS;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,7 +29,11 @@ final class Faults {
         WITHDRAW_REQUEST,
         DELAY_LINKS,
         REPLAY_OLDEST,
-        CUT_LINK
+        CUT_LINK,
+        ECHO,
+        RELEASE,
+        SICKEN_VICTIM,
+        OUTAGE
     }
 
     /** Faults that only do harm together, and so are drawn together. */
@@ -35,9 +41,14 @@ final class Faults {
             List.of(Kind.SHORTEN_FAILOVER, Kind.UPGRADE_FRIENDS),
             List.of(Kind.UPGRADE_VICTIM, Kind.UPGRADE_FRIENDS),
             List.of(Kind.UPGRADE_VICTIM, Kind.RESTART_LRM),
-            List.of(Kind.RESTART_VICTIM, Kind.PAUSE_LRM));
+            List.of(Kind.RESTART_VICTIM, Kind.PAUSE_LRM),
+List.of(Kind.ECHO, Kind.SHORTEN_FAILOVER, Kind.LENGTHEN_FAILOVER),
+List.of(Kind.ECHO, Kind.RELEASE),
+List.of(Kind.ECHO, Kind.RESTART_VICTIM),
+List.of(Kind.ECHO, Kind.UPGRADE_VICTIM),
+List.of(Kind.ECHO, Kind.REBOOT_VICTIM));
 
-    private static final List<Integer> FAILOVER_SECONDS = List.of(15, 15, 20, 37, 60);
+    static final List<Integer> FAILOVER_SECONDS = List.of(15, 15, 20, 37, 60, DEFAULT_FAILOVER_SECONDS);
 
     private final Cluster cluster;
     private final Timeline time;
@@ -51,8 +62,14 @@ final class Faults {
         victim = cluster.victim();
         isReplaying = time.chance(0.3);
         int common = time.oneOf(FAILOVER_SECONDS);
-        cluster.nodes.forEach(node -> node.failoverSeconds = common);
-        victim.failoverSeconds = time.oneOf(List.of(common, common, 60));
+        boolean mayExtend = time.chance(0.25);
+        boolean isMixed = time.chance(0.2);
+        for (Node node : cluster.nodes) {
+            node.failoverSeconds = common;
+            node.mayExtend = mayExtend;
+            node.isLegacy = isMixed && time.chance(0.5);
+        }
+        victim.failoverSeconds = time.oneOf(List.of(common, common, common, 60, DEFAULT_FAILOVER_SECONDS));
     }
 
     void inject() {
@@ -72,7 +89,7 @@ final class Faults {
             friends.addAll(cluster.others());
         }
         strike(time.below(3));
-        victim.containment = time.chance(0.5) ? Node.Containment.WORST : time.oneOf(List.of(Node.Containment.values()));
+        hinderContainment();
         if (time.chance(0.9)) {
             time.note("the victim loses its friends");
             friends.forEach(this::cutOff);
@@ -85,6 +102,10 @@ final class Faults {
             strike(List.of(Kind.DELAY_LINKS));
         }
         cluster.master.requestFencing(victim);
+    }
+
+    private void hinderContainment() {
+        victim.containment = time.chance(0.5) ? Node.Containment.WORST : time.oneOf(List.of(Node.Containment.values()));
     }
 
     /** Lets time pass, while old heartbeats may come again. */
@@ -117,7 +138,7 @@ final class Faults {
 
     private void strike(int count) {
         for (int i = 0; i < count; i++) {
-            strike(time.chance(0.3) ? time.oneOf(COMBINATIONS) : List.of(time.oneOf(List.of(Kind.values()))));
+            strike(time.chance(0.4) ? time.oneOf(COMBINATIONS) : List.of(time.oneOf(List.of(Kind.values()))));
         }
     }
 
@@ -133,7 +154,7 @@ final class Faults {
         Node any = time.chance(0.5) ? victim : time.oneOf(cluster.nodes);
         switch (kind) {
             case RESTART_FRIENDS -> friends.forEach(each -> each.guard.restart());
-            case UPGRADE_FRIENDS -> friends.forEach(each -> each.guard.upgrade(30));
+            case UPGRADE_FRIENDS -> friends.forEach(each -> each.guard.upgrade(30, true));
             case REBOOT_FRIEND -> friends.stream().limit(1).forEach(each -> each.reboot(time.between(500, 5_000)));
             case SWAP_FRIENDS -> {
                 List<Node> former = List.copyOf(friends);
@@ -142,14 +163,14 @@ final class Faults {
                 keepOnlyFriends();
                 pass(victim.failoverSeconds * time.between(0, 1_200));
             }
-            case UPGRADE_VICTIM -> victim.guard.upgrade(50);
+            case UPGRADE_VICTIM -> victim.guard.upgrade(50, true);
             case RESTART_VICTIM -> victim.guard.restart();
             case REBOOT_VICTIM -> {
                 victim.reboot(time.between(500, 3_000));
                 pass(5_000);
             }
             case SHORTEN_FAILOVER -> victim.failoverSeconds = 15;
-            case LENGTHEN_FAILOVER -> victim.failoverSeconds = 60;
+            case LENGTHEN_FAILOVER -> victim.failoverSeconds = time.oneOf(List.of(60, DEFAULT_FAILOVER_SECONDS));
             case PAUSE_GUARD -> any.guard.pause(time.between(0, 11_000));
             case KILL_GUARD -> any.guard.kill();
             case PAUSE_LRM ->
@@ -169,6 +190,36 @@ final class Faults {
             }
             case REPLAY_OLDEST -> cluster.network.replayOldest();
             case CUT_LINK -> cluster.network.setCut(any.id, time.oneOf(cluster.nodes).id, true);
+            case ECHO -> cluster.network.echo(15_000);
+            case RELEASE -> victim.lrm.release();
+            case SICKEN_VICTIM -> sickenVictim();
+            case OUTAGE -> interruptNetwork();
         }
+    }
+
+    /** The LRM hangs and one of two services dies, so the guard surrenders the other one while its peers still hear it. */
+    private void sickenVictim() {
+        String sid = cluster.store.add(victim.id);
+        pass(4_000);
+        cluster.pauseLrm(victim, Lrm.Step.ROUND);
+        pass(500);
+        cluster.services.stop(sid, victim.id);
+        hinderContainment();
+        cluster.master.requestFencing(victim);
+        pass(time.between(65_000, 80_000));
+    }
+
+    /** The victim's friends return around the end of its lease, so that its guard, its LRM and the master race each other. */
+    private void interruptNetwork() {
+        cluster.network.setIsolated(victim.id, true);
+        if (time.chance(0.5)) {
+            cluster.master.requestFencing(victim);
+        }
+        pass(victim.failoverSeconds * time.between(300, 1_000));
+        if (time.chance(0.5)) {
+            victim.lrm.release();
+            pass(time.between(0, 2_000));
+        }
+        keepOnlyFriends();
     }
 }

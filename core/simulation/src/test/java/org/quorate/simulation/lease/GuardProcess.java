@@ -34,6 +34,8 @@ final class GuardProcess implements Guard.Host {
     private boolean isAlive = true;
     private boolean isDoomed;
     private long wakeAt = -1;
+    private double reliedUntil;
+    private double grantToVictim = Double.POSITIVE_INFINITY;
 
     GuardProcess(Node node) {
         this.node = node;
@@ -49,11 +51,46 @@ final class GuardProcess implements Guard.Host {
         if (handover.isEmpty()) {
             node.watchdog.feed(node.watchdog.timeouts().present());
         }
+        noteGrant();
         resume();
     }
 
     void receive(Heartbeat heartbeat) {
-        submit(() -> guard.receive(heartbeat, node.clock()));
+        submit(() -> {
+            guard.receive(node.isLegacy ? LegacyGuard.incoming(heartbeat) : heartbeat, node.clock());
+            if (heartbeat instanceof Heartbeat.Request && heartbeat.from() == node.cluster.victim().id) {
+                noteGrant();
+            }
+        });
+    }
+
+    private GuardStatus status() {
+        return guard.handle(new GuardRequest.Query(), node.clock());
+    }
+
+    /** Returns the true time until which the victim's guard counts on the other guards. */
+    double reliedUntil() {
+        return isAlive ? reliedUntil : 0;
+    }
+
+    /** Returns the true time before which this guard reports no expiry of the victim's lease. */
+    double grantToVictim() {
+        return grantToVictim;
+    }
+
+    private void noteGrant() {
+        Long end = status().peers().grantEnds().get(node.cluster.victim().id);
+        if (end != null) {
+            grantToVictim = node.trueTime(end + 1);
+            node.cluster.checkGrants();
+        }
+    }
+
+    /** An inherited lease counts as granted even if it rests on the file system, but then it is no longer than the extension. */
+    private void noteLease() {
+        GuardStatus status = status();
+        reliedUntil = status.grantedUntil() > status.extendedUntil() ? node.trueTime(status.grantedUntil()) : 0;
+        node.cluster.checkGrants();
     }
 
     /** Calls {@code hangUp} instead of the client if the process ends first. */
@@ -97,6 +134,9 @@ final class GuardProcess implements Guard.Host {
             time.at(node.trueTime(next), () -> submit(() -> {}));
         }
         OptionalInt due = guard.dueFeed(node.clock());
+        if (node.equals(node.cluster.victim())) {
+            noteLease();
+        }
         if (due.isEmpty()) {
             return;
         }
@@ -158,7 +198,7 @@ final class GuardProcess implements Guard.Host {
 
     /** Returns the end of the lease as an ended process knew it, unless it had not started yet. */
     OptionalLong leaseEnd() {
-        GuardStatus status = guard.handle(new GuardRequest.Query(), node.clock());
+        GuardStatus status = status();
         return hasStarted
                 ? OptionalLong.of(Math.max(status.grantedUntil(), status.extendedUntil()))
                 : OptionalLong.empty();
@@ -169,32 +209,33 @@ final class GuardProcess implements Guard.Host {
         submit(() -> {
             if (guard.retire(node.clock())) {
                 node.watchdog.disarm();
-                replace(Optional.empty());
+                replace(Optional.empty(), true);
             } else {
                 time.after(100, this::restart);
             }
         });
     }
 
-    void upgrade(int attempts) {
+    void upgrade(int attempts, boolean mayBeSlow) {
         submit(() -> {
             Optional<GuardHandover> handover = guard.handOver(node.clock());
             if (handover.isPresent()) {
-                replace(handover);
+                replace(node.isLegacy ? handover.map(LegacyGuard::handover) : handover, mayBeSlow);
+                node.isLegacy = false;
             } else if (attempts > 0) {
-                time.after(100, () -> upgrade(attempts - 1));
+                time.after(100, () -> upgrade(attempts - 1, mayBeSlow));
             } else {
                 guard.cancelHandover();
             }
         });
     }
 
-    private void replace(Optional<GuardHandover> handover) {
+    private void replace(Optional<GuardHandover> handover, boolean mayBeSlow) {
         vanish();
         // The placeholder is never started. A reboot meanwhile ends it, and with it the replacement.
         GuardProcess placeholder = new GuardProcess(node);
         node.guard = placeholder;
-        boolean isSlow = time.chance(0.1);
+        boolean isSlow = mayBeSlow && time.chance(0.1);
         if (isSlow) {
             node.allowReset();
         }
@@ -209,11 +250,12 @@ final class GuardProcess implements Guard.Host {
 
     @Override
     public void send(int to, Heartbeat heartbeat) {
-        node.cluster.network.send(to, heartbeat);
+        node.cluster.network.send(to, node.isLegacy ? LegacyGuard.outgoing(heartbeat) : heartbeat);
     }
 
     @Override
     public void contain(List<GuardedService> services) {
+        node.containments++;
         if (node.containment != Node.Containment.QUICK) {
             node.allowReset();
         }
@@ -250,6 +292,13 @@ final class GuardProcess implements Guard.Host {
     @Override
     public void thaw(List<GuardedService> services) {
         services.forEach(each -> node.cluster.services.start(each.sid(), node.id));
+    }
+
+    @Override
+    public void inspect(List<GuardedService> services) {
+        if (services.stream().allMatch(each -> node.cluster.services.runs(each.sid()))) {
+            time.after(time.between(1, 300), () -> submit(() -> guard.servicesRun(node.clock())));
+        }
     }
 
     @Override

@@ -29,16 +29,14 @@ class LeaseSimulationTest {
         int count = given != null ? 1 : seeds;
         System.out.println("lease simulation: " + count + " seeds from " + first);
         int takeovers = 0;
-        double slowest = 0;
         for (long seed = first; seed < first + count; seed++) {
             LeaseRun.Result result = LeaseRun.run(seed);
             assertThat(result.violation())
                     .as("-Dquorate.seed=%d%n%s", seed, result.history())
                     .isEmpty();
             takeovers += result.takeovers();
-            slowest = Math.max(slowest, result.failoverMillis());
         }
-        System.out.printf("lease simulation: %d takeovers, at most %.0f ms after a power loss%n", takeovers, slowest);
+        System.out.println("lease simulation: " + takeovers + " takeovers");
         assertThat(takeovers).as("runs without a takeover prove nothing").isGreaterThanOrEqualTo(count / 2);
     }
 }

@@ -6,11 +6,13 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.ha.lease.GuardRequest;
 import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.lease.GuardedService;
+import org.quorate.ha.lease.LeaseTimes;
 
 /** One process of an LRM that does what point 3 of the argument demands, and no more. It stops nothing when it is to be fenced. */
 final class Lrm {
     /** The steps before which the process can be paused. */
     enum Step {
+        ROUND,
         EXTEND,
         BARRIER,
         RUN,
@@ -23,6 +25,7 @@ final class Lrm {
     private final Timeline time;
     private boolean isAlive = true;
     private boolean isToBeFenced;
+    private boolean isToRelease;
     private Store.@Nullable Extension extension;
 
     Lrm(Node node) {
@@ -31,11 +34,16 @@ final class Lrm {
     }
 
     void start() {
-        after(time.between(0, 500), this::round);
+        after(time.between(0, 500), () -> step(Step.ROUND, this::round));
     }
 
     void kill() {
         isAlive = false;
+    }
+
+    /** Makes the next round stop the services and end the lease. The round after it starts them again. */
+    void release() {
+        isToRelease = true;
     }
 
     private void after(double millis, Runnable action) {
@@ -60,7 +68,7 @@ final class Lrm {
     }
 
     private void nextRound() {
-        after(time.between(500, 2_000), this::round);
+        after(time.between(500, 2_000), () -> step(Step.ROUND, this::round));
     }
 
     private Store.View barrier() {
@@ -71,10 +79,14 @@ final class Lrm {
 
     private void round() {
         ask(new GuardRequest.Configure(node.config(), false), status -> {
-            if (extension == null) {
-                extension = new Store.Extension(status.now(), Math.max(0, status.extendedUntil() - status.now()));
+            if (extension == null || status.extendedUntil() <= status.now()) {
+                long left = status.extendedUntil() - status.now();
+extension = left > 0 ? new Store.Extension(status.now(), left) : Store.Extension.NONE;
             }
-            if (isToBeFenced) {
+            if (isToRelease) {
+                isToRelease = false;
+                release(status);
+            } else if (isToBeFenced) {
                 Store.View _ = barrier();
                 nextRound();
             } else {
@@ -83,9 +95,20 @@ final class Lrm {
         });
     }
 
+    /** The guard may thaw contained services before the request arrives. */
+    private void release(GuardStatus guard) {
+        if (guard.isContained()) {
+            after(time.between(0, 3_000), () -> ask(new GuardRequest.Discard(), _ -> nextRound()));
+        } else {
+            node.cluster.services.stopAll(node.id);
+            ask(new GuardRequest.Release(List.of()), _ -> nextRound());
+        }
+    }
+
     private void extend(GuardStatus guard) {
-        long until = guard.now() + guard.leaseMillis();
-        if (node.cluster.roster.deviceVotes() == 0 || guard.grantedUntil() >= until - EXTEND_AFTER_MILLIS) {
+        long until = guard.now() + LeaseTimes.extension(guard.leaseMillis(), node.cluster.roster);
+        boolean mayExtend = node.cluster.roster.deviceVotes() > 0 || (node.mayExtend && !node.isLegacy);
+        if (!mayExtend || guard.grantedUntil() >= guard.now() + guard.leaseMillis() - EXTEND_AFTER_MILLIS) {
             check(guard);
             return;
         }
@@ -131,7 +154,16 @@ final class Lrm {
                     if (status.isAccepted()) {
                         services.forEach(each -> node.cluster.services.start(each.sid(), node.id));
                     }
-                    nextRound();
+                    reportProgress(view);
                 }));
+    }
+
+    private void reportProgress(Store.View view) {
+        if (node.isLegacy) {
+            nextRound();
+        } else {
+            List<String> expected = view.services().stream().map(Store.Entry::sid).toList();
+            ask(new GuardRequest.Progress(true, expected, List.of()), _ -> nextRound());
+        }
     }
 }

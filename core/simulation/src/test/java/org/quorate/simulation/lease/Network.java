@@ -15,6 +15,7 @@ final class Network {
     private final double[][] delays;
     private final List<Sent> archive = new ArrayList<>();
     private double noise;
+    private double echoUntil;
 
     Network(Timeline time, int nodes, BiConsumer<Integer, Heartbeat> receiver) {
         this.time = time;
@@ -32,6 +33,22 @@ final class Network {
         deliver(sent, delays[heartbeat.from()][to] + time.between(0.05, 2));
         if (time.chance(noise)) {
             deliver(sent, time.between(0, 5_000));
+        }
+        if (time.now() < echoUntil) {
+            deliver(sent, time.between(0, 2_000));
+        }
+    }
+
+    /** For this long, each heartbeat comes a second time, after later ones but mostly while it is still fresh. */
+    void echo(double millis) {
+        echoUntil = time.now() + millis;
+    }
+
+    /** Cuts or restores all links of the node. */
+    void setIsolated(int node, boolean cut) {
+        for (int other = 0; other < isCut.length; other++) {
+            isCut[node][other] = cut;
+            isCut[other][node] = cut;
         }
     }
 

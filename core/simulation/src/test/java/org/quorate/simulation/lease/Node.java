@@ -16,11 +16,21 @@ final class Node {
         WORST
     }
 
+    private static final int LEGACY_FAILOVER_SECONDS = 20;
+
     final int id;
     final Cluster cluster;
     final Watchdog watchdog;
     int failoverSeconds = LeaseTimes.DEFAULT_FAILOVER_SECONDS;
     Containment containment = Containment.QUICK;
+
+    /** Whether the LRM's writes are binding, so that they can extend its lease. */
+    boolean mayExtend;
+
+    /** Whether the node looks to its peers, and to the successor of its guard, like one of a release that sends no news. */
+    boolean isLegacy;
+
+    int containments;
     GuardProcess guard;
     Lrm lrm;
 
@@ -51,7 +61,8 @@ final class Node {
     }
 
     GuardConfig config() {
-        return new GuardConfig(id, cluster.roster, failoverSeconds, 5413, "key", true);
+        int seconds = isLegacy && LeaseTimes.isPatient(failoverSeconds) ? LEGACY_FAILOVER_SECONDS : failoverSeconds;
+        return new GuardConfig(id, cluster.roster, seconds, 5413, "key", true);
     }
 
     boolean isUp() {

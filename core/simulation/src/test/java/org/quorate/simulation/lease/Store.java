@@ -24,9 +24,11 @@ final class Store {
     final Map<Integer, Extension> extensions = new HashMap<>();
     final Map<String, Entry> services = new TreeMap<>();
 
-    void add(int node) {
+    /** Gives the node another service, and returns its id. */
+    String add(int node) {
         String sid = "vm:" + (100 + services.size());
         services.put(sid, new Entry(sid, node, 1));
+        return sid;
     }
 
     /** Writes lrm_status, and then reads manager_status. */
