@@ -44,13 +44,15 @@ mtype phase = IDLE;
 mtype lrm = NONE;
 bool isKilled, isAboutToFeed, isUninterrupted, runsOnHolder;
 
+/* What is left of the lease under which frozen services have run. The guard may thaw them until it ends. */
+byte resumable;
+
 /* The holder's heartbeat to each grantor, and then its reply. A new heartbeat replaces the old one, which is then lost. */
 mtype heartbeat[2] = NONE;
 byte length[2], until[2];
 
 /* The grantors. */
 byte grant[2];
-bool isAssumed;
 byte expiredFor;
 
 /* The master, with its heartbeat to the peer. */
@@ -81,6 +83,9 @@ inline tickOfHolder() {
     countDown(untilDrift);
     countDownTo(lease, RESET + 1);
     countDownTo(asked, SHORT_LEASE + 1);
+#ifndef BREAK_RESUMPTION
+    countDown(resumable);
+#endif
     countDownTo(containBy, RESET);
     countDownTo(until[MASTER], RESET + 1);
     countDownTo(until[PEER], RESET + 1);
@@ -88,7 +93,7 @@ inline tickOfHolder() {
     :: lease == 0 ->
         isUninterrupted = false;
         if
-        :: phase == RUNNING -> phase = CONTAINING; containBy = RESET
+        :: phase == RUNNING -> phase = CONTAINING; containBy = RESET; resumable = RESET
         :: else
         fi
     :: else
@@ -106,17 +111,43 @@ inline send(grantor, wanted) {
     until[grantor] = asked
 }
 
+/* The holder drops what it gives back before it tells anybody, and takes no reply to an earlier request. */
+inline shorten(most) {
+    asked = 0;
+#ifndef BREAK_DROP_FIRST
+    lease = (lease > most -> most : lease);
+#endif
+#ifndef BREAK_LATE_REPLY
+    until[MASTER] = 0;
+    until[PEER] = 0;
+#endif
+    isUninterrupted = isUninterrupted && lease > 0
+}
+
+inline accept(grantor) {
+    lease = max(lease, until[grantor]);
+    resumable = (resumable > 0 -> max(resumable, lease) : 0);
+    drop(grantor)
+}
+
+/* A request replaces what was granted or assumed before. */
 inline grantRequest(grantor) {
     if
-    :: grantor == PEER ->
-        grant[PEER] = (isAssumed -> 0 : grant[PEER]);
-        isAssumed = false;
-        expiredFor = 0
+    :: grantor == PEER -> expiredFor = 0
     :: else
     fi;
-    grant[grantor] = max(grant[grantor], withDrift(length[grantor]));
+    grant[grantor] = (length[grantor] == 0 -> 0 : withDrift(length[grantor]));
     heartbeat[grantor] = REPLY;
     length[grantor] = 0
+}
+
+inline runServices() {
+    phase = RUNNING;
+    lrm = NONE;
+    isUninterrupted = false;
+    resumable = 0;
+    runsOnHolder = true;
+    assert(!runsOnMaster)
 }
 
 inline stopServices() {
@@ -128,6 +159,12 @@ inline stopServices() {
 }
 
 #define isAwake (!isKilled && !isAboutToFeed)
+
+#ifdef BREAK_GIVE_BACK
+#define mayGiveBack (phase == IDLE)
+#else
+#define mayGiveBack (phase == IDLE && resumable == 0)
+#endif
 
 #ifdef BREAK_REQUEST_FIRST
 #define mayAsk true
@@ -154,8 +191,13 @@ active proctype cluster() {
     :: d_step { isAwake && phase != CONTAINING -> send(PEER, MAX_LEASE) }
     :: d_step { heartbeat[MASTER] == REQUEST -> grantRequest(MASTER) }
     :: d_step { heartbeat[PEER] == REQUEST -> grantRequest(PEER) }
-    :: d_step { isAwake && heartbeat[MASTER] == REPLY -> lease = max(lease, until[MASTER]); drop(MASTER) }
-    :: d_step { isAwake && heartbeat[PEER] == REPLY -> lease = max(lease, until[PEER]); drop(PEER) }
+    :: d_step { isAwake && heartbeat[MASTER] == REPLY -> accept(MASTER) }
+    :: d_step { isAwake && heartbeat[PEER] == REPLY -> accept(PEER) }
+
+    /* The holder shortens its lease, or gives it back once it has no services. */
+    :: d_step { isAwake && phase == RUNNING && asked > SHORT_LEASE -> shorten(SHORT_LEASE) }
+    :: d_step { isAwake && mayGiveBack -> shorten(0); send(MASTER, 0) }
+    :: d_step { isAwake && mayGiveBack -> shorten(0); send(PEER, 0) }
 
     /* Point 2: the guard decides to feed, and feeds. Its containment may never end. Killing it closes the device, which is a feed. */
     :: d_step { phase == IDLE -> watchdog = WATCHDOG }
@@ -164,6 +206,10 @@ active proctype cluster() {
     :: d_step { phase != IDLE && !isKilled -> isKilled = true; isAboutToFeed = false; watchdog = WATCHDOG }
     :: d_step { isAwake && phase == CONTAINING -> stopServices() }
 
+    /* The guard thaws the services by itself if the lease is renewed before its end. The LRM may stop or discard them. */
+    :: d_step { isAwake && phase == IDLE && resumable > 0 && lease > RESET -> runServices() }
+    :: d_step { isAwake && phase != CONTAINING -> stopServices(); resumable = 0 }
+
     /* The holder is reset or loses its power. The new guard ignores the replies to the old one. */
     :: d_step {
         stopServices();
@@ -171,6 +217,7 @@ active proctype cluster() {
         isAboutToFeed = false;
         watchdog = WATCHDOG;
         lease = 0;
+        resumable = 0;
         asked = 0;
         until[MASTER] = 0;
         until[PEER] = 0
@@ -189,11 +236,7 @@ active proctype cluster() {
 #else
         isAwake && lrm == PASSED_BARRIER && isUninterrupted ->
 #endif
-        phase = RUNNING;
-        lrm = NONE;
-        isUninterrupted = false;
-        runsOnHolder = true;
-        assert(!runsOnMaster)
+        runServices()
     }
 
     /*
@@ -218,7 +261,6 @@ active proctype cluster() {
 #else
         grant[PEER] = withDrift(MAX_LEASE);
 #endif
-        isAssumed = true;
         expiredFor = 0;
         if
         :: heartbeat[PEER] == REQUEST -> drop(PEER)

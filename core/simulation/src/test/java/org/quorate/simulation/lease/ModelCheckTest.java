@@ -28,7 +28,7 @@ class ModelCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lease.pml", "master-term.pml"})
+    @ValueSource(strings = {"lease.pml", "status-version.pml", "master-term.pml"})
     void noStateViolatesTheModel(String model, @TempDir Path work) throws Exception {
         String report = search(model, "UNBROKEN", work);
         assertThat(report).contains("errors: 0").doesNotContain("Search not completed", "depth too small");
@@ -37,7 +37,7 @@ class ModelCheckTest {
                 .forEach(line -> System.out.println(model + line));
     }
 
-    /** {@code SHOW_TAKEOVER} breaks no rule. It shows that the model is not safe merely because nothing is ever taken over. */
+    /** A {@code SHOW_} switch breaks no rule. It shows that the model is not safe merely because nothing ever happens. */
     @ParameterizedTest
     @CsvSource({
         "lease.pml, SHOW_TAKEOVER",
@@ -49,6 +49,25 @@ class ModelCheckTest {
         "lease.pml, BREAK_ROUND_TRIP",
         "lease.pml, BREAK_ASSUMPTION",
         "lease.pml, BREAK_ASKED_UNTIL",
+        "lease.pml, BREAK_DROP_FIRST",
+        "lease.pml, BREAK_LATE_REPLY",
+        "lease.pml, BREAK_GIVE_BACK",
+        "lease.pml, BREAK_RESUMPTION",
+        "status-version.pml, BREAK_ALL_ANSWERS",
+        "status-version.pml, BREAK_EXTENSION",
+        "status-version.pml, BREAK_GATE",
+        "status-version.pml, BREAK_HEARING",
+        "status-version.pml, BREAK_INVENTORY",
+        "status-version.pml, BREAK_KEEP_VERSION",
+        "status-version.pml, BREAK_OUTDATED",
+        "status-version.pml, BREAK_REBUILD",
+        "status-version.pml, BREAK_WAIT",
+        "status-version.pml, SHOW_REBUILD",
+        "status-version.pml, WITHOUT_CLOCKS",
+        "status-version.pml, WITHOUT_FRESH_REPORTS",
+        "status-version.pml, WITHOUT_MEMORY",
+        "status-version.pml, WITHOUT_MUTUAL_NEWS",
+        "status-version.pml, WITHOUT_NEW_TERM",
         "master-term.pml, BREAK_DELETE_DRAFTS",
         "master-term.pml, BREAK_DRAFT_FIRST"
     })
