@@ -44,7 +44,9 @@ final class Cluster {
                 deviceVotes,
                 STALL_MILLIS);
         time.note("the votes are " + roster.votes());
-        onIsolation = isPlain ? OnIsolation.AUTO : time.oneOf(List.of(OnIsolation.AUTO, OnIsolation.FREEZE, OnIsolation.KILL));
+        onIsolation = isPlain
+                ? OnIsolation.AUTO
+                : time.oneOf(List.of(OnIsolation.AUTO, OnIsolation.FREEZE, OnIsolation.KILL));
         network = new Network(
                 time, size, (to, heartbeat) -> nodes.get(to - 1).guard.receive(heartbeat));
         services = new Services(time);

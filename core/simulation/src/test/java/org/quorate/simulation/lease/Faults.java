@@ -16,6 +16,7 @@ final class Faults {
         REBOOT_FRIEND,
         SWAP_FRIENDS,
         UPGRADE_VICTIM,
+        UPGRADE_WITH_OTHER_TIME,
         RESTART_VICTIM,
         REBOOT_VICTIM,
         SHORTEN_FAILOVER,
@@ -42,11 +43,12 @@ final class Faults {
             List.of(Kind.UPGRADE_VICTIM, Kind.UPGRADE_FRIENDS),
             List.of(Kind.UPGRADE_VICTIM, Kind.RESTART_LRM),
             List.of(Kind.RESTART_VICTIM, Kind.PAUSE_LRM),
-List.of(Kind.ECHO, Kind.SHORTEN_FAILOVER, Kind.LENGTHEN_FAILOVER),
-List.of(Kind.ECHO, Kind.RELEASE),
-List.of(Kind.ECHO, Kind.RESTART_VICTIM),
-List.of(Kind.ECHO, Kind.UPGRADE_VICTIM),
-List.of(Kind.ECHO, Kind.REBOOT_VICTIM));
+            List.of(Kind.ECHO, Kind.SHORTEN_FAILOVER, Kind.LENGTHEN_FAILOVER),
+            List.of(Kind.OUTAGE, Kind.OUTAGE),
+            List.of(Kind.ECHO, Kind.RELEASE),
+            List.of(Kind.ECHO, Kind.RESTART_VICTIM),
+            List.of(Kind.ECHO, Kind.UPGRADE_WITH_OTHER_TIME, Kind.UPGRADE_WITH_OTHER_TIME),
+            List.of(Kind.ECHO, Kind.REBOOT_VICTIM));
 
     static final List<Integer> FAILOVER_SECONDS = List.of(15, 15, 20, 37, 60, DEFAULT_FAILOVER_SECONDS);
 
@@ -164,6 +166,11 @@ List.of(Kind.ECHO, Kind.REBOOT_VICTIM));
                 pass(victim.failoverSeconds * time.between(0, 1_200));
             }
             case UPGRADE_VICTIM -> victim.guard.upgrade(50, true);
+            case UPGRADE_WITH_OTHER_TIME -> {
+                victim.guard.upgrade(50, false);
+                victim.failoverSeconds =
+                        victim.failoverSeconds == DEFAULT_FAILOVER_SECONDS ? 15 : DEFAULT_FAILOVER_SECONDS;
+            }
             case RESTART_VICTIM -> victim.guard.restart();
             case REBOOT_VICTIM -> {
                 victim.reboot(time.between(500, 3_000));
@@ -216,10 +223,6 @@ List.of(Kind.ECHO, Kind.REBOOT_VICTIM));
             cluster.master.requestFencing(victim);
         }
         pass(victim.failoverSeconds * time.between(300, 1_000));
-        if (time.chance(0.5)) {
-            victim.lrm.release();
-            pass(time.between(0, 2_000));
-        }
         keepOnlyFriends();
     }
 }

@@ -11,18 +11,22 @@ final class LegacyGuard {
 
     /** A request for a longer lease loses its proof of freshness, so the guard answers it without a grant. */
     static Heartbeat incoming(Heartbeat heartbeat) {
-        return heartbeat instanceof Heartbeat.Request request && request.until() - request.sent().millis() > MAX_LEASE_MILLIS
-                ? new Heartbeat.Request(request.from(), request.sent(), request.until(), request.isRenewal(), new Heartbeat.Stamp(0, 0))
+        return heartbeat instanceof Heartbeat.Request request
+                        && request.until() - request.sent().millis() > MAX_LEASE_MILLIS
+                ? new Heartbeat.Request(
+                        request.from(), request.sent(), request.until(), request.isRenewal(), new Heartbeat.Stamp(0, 0))
                 : heartbeat;
     }
 
     static Heartbeat outgoing(Heartbeat heartbeat) {
         return heartbeat instanceof Heartbeat.Reply reply
-                ? new Heartbeat.Reply(reply.from(), reply.sent(), reply.request(), reply.granted(), reply.expired(), null)
+                ? new Heartbeat.Reply(
+                        reply.from(), reply.sent(), reply.request(), reply.granted(), reply.expired(), null)
                 : heartbeat;
     }
 
     static GuardHandover handover(GuardHandover full) {
-        return new GuardHandover(full.phase(), full.services(), full.leaseUntil(), full.askedUntil(), full.timeouts(), null);
+        return new GuardHandover(
+                full.phase(), full.services(), full.leaseUntil(), full.askedUntil(), full.timeouts(), null);
     }
 }

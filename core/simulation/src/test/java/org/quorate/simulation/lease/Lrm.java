@@ -81,9 +81,9 @@ final class Lrm {
         ask(new GuardRequest.Configure(node.config(), false), status -> {
             if (extension == null || status.extendedUntil() <= status.now()) {
                 long left = status.extendedUntil() - status.now();
-extension = left > 0 ? new Store.Extension(status.now(), left) : Store.Extension.NONE;
+                extension = left > 0 ? new Store.Extension(status.now(), left) : Store.Extension.NONE;
             }
-            if (isToRelease) {
+            if (isToRelease || (status.isContained() && time.chance(0.3))) {
                 isToRelease = false;
                 release(status);
             } else if (isToBeFenced) {
@@ -162,7 +162,8 @@ extension = left > 0 ? new Store.Extension(status.now(), left) : Store.Extension
         if (node.isLegacy) {
             nextRound();
         } else {
-            List<String> expected = view.services().stream().map(Store.Entry::sid).toList();
+            List<String> expected =
+                    view.services().stream().map(Store.Entry::sid).toList();
             ask(new GuardRequest.Progress(true, expected, List.of()), _ -> nextRound());
         }
     }

@@ -2,6 +2,8 @@ package org.quorate.simulation.mutation;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.quorate.base.BrokenInvariantException;
+import org.quorate.simulation.VirtualCoroutineThreads;
 import org.quorate.simulation.scenario.ScenarioParser;
 import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.ScenarioSyntaxException;
@@ -21,9 +23,9 @@ public final class MutantScript implements UnaryOperator<String> {
     @Override
     public String apply(String script) {
         try {
-            long ignored = new ScenarioRun(ScenarioParser.parse(script)).run();
+            long ignored = new ScenarioRun(ScenarioParser.parse(script), new VirtualCoroutineThreads()).run();
             return "";
-        } catch (AssertionError e) {
+        } catch (AssertionError | BrokenInvariantException e) {
             return e.getMessage();
         } catch (ScenarioSyntaxException e) {
             throw new IllegalArgumentException("line " + e.line() + ": " + e.getMessage(), e);

@@ -35,10 +35,14 @@ class MutationTest {
         }
     }
 
-    static Stream<Mutation> sample() throws IOException {
-        // Some mutants of the guard need hundreds of seeds, so they are left to the soak.
+    /** The mutants of HA need hundreds of seeds or minutes of virtual time, so they are left to the soak. */
+    static Stream<Mutation> quickOnes() throws IOException {
         boolean isChosen = System.getProperty("quorate.mutation") != null;
-        return MutantSample.of(mutations().filter(each -> isChosen || each.runs() != Runs.LEASES), "quorate.mutation");
+        return mutations().filter(each -> isChosen || !each.source().startsWith("core/ha"));
+    }
+
+    static Stream<Mutation> sample() throws IOException {
+        return MutantSample.of(quickOnes(), "quorate.mutation");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -58,6 +62,7 @@ class MutationTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
     void allAreFound(Mutation mutation, @TempDir Path work) throws Exception {
+        assertCorePassesScenario(mutation);
         assertFound(mutation, work);
     }
 
@@ -110,8 +115,12 @@ class MutationTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("mutations")
+    @MethodSource("quickOnes")
     void theCoreItselfPassesItsScenario(Mutation mutation) {
+        assertCorePassesScenario(mutation);
+    }
+
+    private static void assertCorePassesScenario(Mutation mutation) {
         for (String script : mutation.scripts()) {
             assertThat(new MutantScript().apply(script)).as(mutation.name()).isEmpty();
         }

@@ -10,7 +10,7 @@ import org.quorate.simulation.lease.LeaseRun;
 enum Runs {
     RING(MutantRun.class, 40),
     FILES(MutantFilesRun.class, 12),
-    LEASES(LeaseRun.class, 600);
+    LEASES(LeaseRun.class, 1000);
 
     final Class<? extends LongFunction<String>> type;
     final int seeds;
