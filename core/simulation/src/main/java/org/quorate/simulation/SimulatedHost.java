@@ -1,5 +1,7 @@
 package org.quorate.simulation;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +48,10 @@ final class SimulatedHost implements HostEnvironment {
     /** Replaces the configuration file, which the node reads when it starts or reloads. */
     void writeConfiguration(String text) {
         files.put(SimulatedClusterBuilder.PATH, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    String configuration() {
+        return new String(requireNonNull(files.get(SimulatedClusterBuilder.PATH)), StandardCharsets.UTF_8);
     }
 
     void writeFile(String path, byte[] content) {

@@ -147,6 +147,17 @@ public final class SimulatedNode implements NodeOutputs {
         return host;
     }
 
+    /** Returns the text of the machine's own corosync.conf. */
+    public String configurationFile() {
+        return host.configuration();
+    }
+
+    /** Replaces the machine's own corosync.conf, which the process reads when it starts or reloads. */
+    public void writeConfigurationFile(String text) {
+        host.writeConfiguration(text);
+        cluster.onFault();
+    }
+
     /** Returns the votes that corosync.conf gives this node. */
     public int configuredVotes() {
         for (Map.Entry<String, CmapValue> entry :

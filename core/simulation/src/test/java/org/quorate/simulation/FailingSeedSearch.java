@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.quorate.base.RandomSource;
 import org.quorate.simulation.ha.CoroutineThreads;
+import org.quorate.simulation.scenario.DifferentialRun;
 import org.quorate.simulation.scenario.FaultProfile;
 import org.quorate.simulation.scenario.RandomHaScenario;
 import org.quorate.simulation.scenario.RandomQdeviceScenario;
@@ -36,6 +37,7 @@ final class FailingSeedSearch {
     private final AtomicLong virtualNanos = new AtomicLong();
     private final AtomicLong worstRecoveryNanos = new AtomicLong();
     private final AtomicLong runs = new AtomicLong();
+    private final DifferentialTally comparisons = new DifferentialTally();
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
     /** The kind and length of a run. */
@@ -48,12 +50,20 @@ final class FailingSeedSearch {
         FILES,
         /** A cluster with a QDevice, including faults of the QDevice and of its qnetd servers. */
         DEVICE,
-        /** A cluster with the HA stack and three services, for about six minutes. */
-        HA
+        /** A cluster with the HA stack and three services, for about four minutes. */
+        HA,
+        /** The HA stack with its default settings, compared with Proxmox's policy. */
+        DIFFERENTIAL
     }
 
     record Result(
-            long first, long runs, Duration virtual, Duration took, Duration worstRecovery, List<String> failures) {
+            long first,
+            long runs,
+            Duration virtual,
+            Duration took,
+            Duration worstRecovery,
+            String comparisons,
+            List<String> failures) {
         String summary() {
             return String.format(
                             "seeds %d..%d: %d runs of %d s virtual time in %d s (%d times as fast), %d failed",
@@ -64,7 +74,8 @@ final class FailingSeedSearch {
                             took.toSeconds(),
                             virtual.toMillis() / Math.max(1, took.toMillis()),
                             failures.size())
-                    + (worstRecovery.isZero() ? "" : "; the slowest recovery took " + worstRecovery.toSeconds() + " s");
+                    + (worstRecovery.isZero() ? "" : "; the slowest recovery took " + worstRecovery.toSeconds() + " s")
+                    + comparisons;
         }
     }
 
@@ -92,6 +103,7 @@ final class FailingSeedSearch {
             case FILES -> RandomScenario.withFiles(seed, FAULTS);
             case DEVICE -> RandomQdeviceScenario.of(seed);
             case HA -> RandomHaScenario.of(seed);
+            case DIFFERENTIAL -> RandomHaScenario.withDefaults(seed);
             case LONG ->
                 RandomScenario.of(
                         drawn.setup().withSeed(RandomSource.seeded(seed).nextLong()), FaultProfile.ALL, LONG_NANOS);
@@ -102,7 +114,8 @@ final class FailingSeedSearch {
         long start = System.nanoTime();
         List<Thread> lanes = new ArrayList<>();
         // A virtual thread hands control to a simulated daemon several times faster than a platform thread.
-        Thread.Builder builder = runKind == RunKind.HA ? Thread.ofVirtual() : Thread.ofPlatform();
+        Thread.Builder builder =
+                runKind == RunKind.HA || runKind == RunKind.DIFFERENTIAL ? Thread.ofVirtual() : Thread.ofPlatform();
         for (int i = 0; i < threads; i++) {
             lanes.add(builder.name("seeds-" + i).start(this::runSeeds));
         }
@@ -115,6 +128,7 @@ final class FailingSeedSearch {
                 Duration.ofNanos(virtualNanos.get()),
                 Duration.ofNanos(System.nanoTime() - start),
                 Duration.ofNanos(worstRecoveryNanos.get()),
+                comparisons.summary(),
                 List.copyOf(failures));
     }
 
@@ -136,7 +150,12 @@ final class FailingSeedSearch {
         Scenario scenario = scenario(seed, runKind);
         ScenarioRun run = new ScenarioRun(scenario, THREADS);
         try {
-            long ignored = run.run();
+            if (runKind == RunKind.DIFFERENTIAL) {
+                ScenarioRun reference = new ScenarioRun(DifferentialRun.underProxmox(scenario), THREADS);
+                comparisons.add(scenario, new DifferentialRun(scenario, run, reference).run());
+            } else {
+                long ignored = run.run();
+            }
         } catch (AssertionError violation) {
             report(seed, scenario, violation);
         }
@@ -150,12 +169,21 @@ final class FailingSeedSearch {
     private void report(long seed, Scenario scenario, AssertionError violation) {
         long endNanos = System.nanoTime() + SHRINKING.toNanos();
         ScenarioShrinker.Result small =
-                ScenarioShrinker.shrink(scenario, violation, () -> System.nanoTime() < endNanos, THREADS);
+                ScenarioShrinker.shrink(scenario, violation, () -> System.nanoTime() < endNanos, this::runAgain);
         String text = "seed " + seed + ": " + violation.getMessage() + "\nAfter " + small.runs()
                 + " runs to make it smaller: " + small.failure().getMessage()
-                + "\nTo run it again: quorate simulate --scenario FILE, where FILE is\n"
+                + "\nTo run it again: quorate simulate " + (runKind == RunKind.DIFFERENTIAL ? "--differential " : "")
+                + "--scenario FILE, where FILE is\n"
                 + small.scenario().text();
         System.out.println(text);
         failures.add(text);
+    }
+
+    private void runAgain(Scenario scenario) {
+        if (runKind == RunKind.DIFFERENTIAL) {
+            DifferentialRun.compare(scenario, THREADS);
+        } else {
+            new ScenarioRun(scenario, THREADS).run();
+        }
     }
 }

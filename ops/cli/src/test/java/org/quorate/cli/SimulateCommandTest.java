@@ -55,6 +55,21 @@ final class SimulateCommandTest {
     }
 
     @Test
+    void aScriptIsComparedWithProxmox() throws IOException {
+        String scenario = file("outage.scn", "ha leases\nat 40s cut\nat 50s heal\nduration 60s\n");
+
+        assertThat(Main.execute("simulate", "--ha", "--differential", "--scenario", scenario))
+                .isEqualTo(ExitCode.OK);
+        assertThat(output()).contains("Quorate did no more harm than Proxmox's policy");
+    }
+
+    @Test
+    void aComparisonNeedsHa() {
+        assertThat(Main.execute("simulate", "--differential")).isEqualTo(ExitCode.USAGE);
+        assertThat(console.err()).contains("needs --ha or a script with a service");
+    }
+
+    @Test
     void haTakesOnlyItsOwnRandomFaults() {
         assertThat(Main.execute("simulate", "--ha", "--faults", "network")).isEqualTo(ExitCode.USAGE);
         assertThat(console.err()).contains("with --ha, --faults takes none or all");

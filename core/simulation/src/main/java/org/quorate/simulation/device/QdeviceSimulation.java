@@ -83,7 +83,7 @@ public final class QdeviceSimulation implements SimulationObserver {
     }
 
     private void start(SimulatedNode node) {
-        if (!node.isStopping()) {
+        if (!node.isStopping() && node.cmap().getString("quorum.device.model") != null) {
             SimulatedQdeviceProcess process = newProcess(node);
             SimulatedQdeviceProcess former = processes.put(node.nodeId(), process);
             if (former != null) {
@@ -121,6 +121,15 @@ public final class QdeviceSimulation implements SimulationObserver {
             if (!process.simulatedEventLoop.isAlive()) {
                 process.disconnect();
             }
+        }
+    }
+
+    /** Stops a node's QDevice cleanly, because corosync.conf no longer has one. */
+    public void remove(int nodeId) {
+        SimulatedQdeviceProcess process = processes.remove(nodeId);
+        if (process != null) {
+            process.simulatedEventLoop.end(true);
+            process.unregister();
         }
     }
 

@@ -97,6 +97,11 @@ final class SimulatedQdeviceProcess implements QdeviceOutputs, VotequorumListene
         node.input(running -> running.cpgDisconnect(node.clockNanos(), client));
     }
 
+    void unregister() {
+        ask(votes -> votes.device().unregister(NAME));
+        disconnect();
+    }
+
     private void ask(Consumer<VotequorumService> request) {
         node.input(running -> running.clientRequest(
                 node.clockNanos(),

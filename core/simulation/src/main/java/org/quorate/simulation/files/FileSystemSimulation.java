@@ -63,7 +63,7 @@ public final class FileSystemSimulation implements SimulationObserver {
     private final SimulatedCluster cluster;
     private final boolean needMajority;
     private final Map<Integer, Integer> votes = new HashMap<>();
-    private int total;
+    private final Set<Set<Integer>> nodeLists = new HashSet<>();
     private boolean isWorking = true;
     private boolean outlivesEngines;
     private long nextClient = SimulatedPmxcfsProcess.FIRST_CLIENT;
@@ -85,8 +85,8 @@ public final class FileSystemSimulation implements SimulationObserver {
         List<SimulatedNode> nodes = cluster.nodes();
         for (SimulatedNode node : nodes) {
             votes.put(node.nodeId(), node.configuredVotes());
-            total += node.configuredVotes();
         }
+        onNodeList(votes.keySet());
         TreeStateAncestry lineage = new TreeStateAncestry();
         RandomSource seeds = RandomSource.seeded(cluster.seed() ^ 0x66_696c_6573L);
         for (SimulatedNode node : nodes) {
@@ -173,11 +173,16 @@ public final class FileSystemSimulation implements SimulationObserver {
     }
 
     boolean isMajorityOf(Collection<Integer> nodes) {
-        return nodes.stream()
-                        .distinct()
-                        .mapToInt(id -> votes.getOrDefault(id, 1))
-                        .sum()
-                > total / 2;
+        return nodeLists.stream()
+                .anyMatch(listed -> listed.stream()
+                                .mapToInt(id -> votes.getOrDefault(id, 1) * (nodes.contains(id) ? 1 : -1))
+                                .sum()
+                        > 0);
+    }
+
+    /** Records that a version of corosync.conf lists these nodes, so that a majority of them can commit a change. */
+    public void onNodeList(Collection<Integer> listed) {
+        nodeLists.add(Set.copyOf(listed));
     }
 
     long nowNanos() {

@@ -1,17 +1,22 @@
 package org.quorate.simulation.ha;
 
+import static org.quorate.config.key.TotemKeys.HOLD_MS;
+import static org.quorate.config.key.TotemKeys.SEQNO_UNCHANGED_CONST;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.quorate.config.TotemParameters;
 import org.quorate.ha.spi.Locks;
 import org.quorate.simulation.InvariantViolation;
 
 /**
- * Every service that can run is back within {@link #BOUND_SECONDS} (docs/operating/ha-fencing.md). The time counts from
- * the latest of these: the service stopped, a step of the script, a change of the {@link WorkingGroup}.
+ * Every service that can run is back within {@link #BOUND_SECONDS} with locks, and within {@link #LEASED_BOUND_SECONDS} with leases. The
+ * time counts from the latest of these: the service stopped, a step of the script, a change of the {@link WorkingGroup}. If a calm cluster
+ * with leases loses one node and nothing else happens, the bound is the failover time, and counts from the fault.
  *
  * <p>A service can run if it is configured as started, HA is armed, and there is a working group. It may still have to
  * wait for a node that is gone and not known to be off, but only if nothing proves that this node does not run it.
@@ -24,6 +29,12 @@ public final class BoundedRecovery {
      * that node's lock, which the LRM gets back after another 130 s. Either way, the start takes up to 20 s more.
      */
     public static final int BOUND_SECONDS = 300;
+
+    /** The longest wait is that for a lease, or for a guard that has just started, which is 100 s. The master and the LRM need three rounds. */
+    private static final int LEASED_BOUND_SECONDS = 130;
+
+    /** The writes of a failover, each of which can wait for a token that is held after a single idle round. */
+    private static final int FAILOVER_WRITES = 10;
 
     /** An LRM publishes what it has seen in the same round, and the master reads it in its next one. */
     private static final long REPORT_NANOS = 25 * HaSimulation.SECOND;
@@ -45,6 +56,7 @@ public final class BoundedRecovery {
     private long changedNanos;
     private long checkedNanos;
     private long worstNanos;
+    private boolean mayWaitForLock;
 
     BoundedRecovery(HaSimulation all) {
         this.all = all;
@@ -89,11 +101,12 @@ public final class BoundedRecovery {
                 lastAbsentNanos.put(machine, now);
             }
         }
+        mayWaitForLock &= isWaiting();
         owed.clear();
         for (ModelService service : all.services()) {
             updateSuspects(service, now);
             HaMachine host = service.host();
-            if ((host != null && group.has(host)) || !canRun(service) || mustWait(service)) {
+            if ((host != null && (group.has(host) || keepsServices(host))) || !canRun(service) || mustWait(service)) {
                 lastExcusedNanos.put(service, now);
                 continue;
             }
@@ -106,15 +119,59 @@ public final class BoundedRecovery {
             owed.add(service);
             long waited = now - since;
             worstNanos = Math.max(worstNanos, waited);
-            if (waited > BOUND_SECONDS * HaSimulation.SECOND) {
-                return new InvariantViolation(
-                        "BoundedRecovery",
-                        "at %d s, %s has been able to run on nodes %s for more than %d s, but does not"
-                                .formatted(
-                                        now / HaSimulation.SECOND, service.id(), ids(group.members()), BOUND_SECONDS));
+            if (isPlainFailover(service) && now - all.lastStepNanos() > failoverNanos()) {
+                return violation(service, failoverNanos() / HaSimulation.SECOND);
+            }
+            mayWaitForLock |= all.times().mayUseLocks();
+            int bound = mayWaitForLock ? BOUND_SECONDS : LEASED_BOUND_SECONDS;
+            if (waited > bound * HaSimulation.SECOND) {
+                return violation(service, bound);
             }
         }
         return null;
+    }
+
+    private InvariantViolation violation(ModelService service, long seconds) {
+        return new InvariantViolation(
+                "BoundedRecovery",
+                "at %d s, %s has been able to run on nodes %s for more than %d s, but does not"
+                        .formatted(all.nowNanos() / HaSimulation.SECOND, service.id(), ids(group.members()), seconds));
+    }
+
+    /** A service that runs on a node which the others still reach is not owed, whatever else is wrong there. */
+    private boolean keepsServices(HaMachine host) {
+        return !isLost(host) && (host.holdsLease() || host.hasQuorum());
+    }
+
+    private boolean isLost(HaMachine machine) {
+        return !machine.hasPower()
+                || machine.suspension().isAsleep()
+                || group.members().stream().noneMatch(each -> WorkingGroup.areLinked(all.cluster(), each, machine));
+    }
+
+    private boolean isPlainFailover(ModelService service) {
+        HaMachine host = service.lastHost();
+        return all.isAfterSingleFault()
+                && !all.times().mayUseLocks()
+                && !all.configurations().newest().isTwoNode()
+                && host != null
+                && isLost(host)
+                && group.members().size() == all.members().size() - 1;
+    }
+
+    private long failoverNanos() {
+        TotemParameters totem =
+                group.members().getFirst().node().configuration().totem();
+        long nanos = all.times().failoverNanos();
+        long driftPpm = all.members().stream()
+                .mapToLong(each -> Math.abs(each.node().driftPpm()))
+                .max()
+                .orElse(0);
+        return nanos
+                + nanos / 1_000_000 * driftPpm
+                + (totem.get(SEQNO_UNCHANGED_CONST) > 1
+                        ? 0
+                        : FAILOVER_WRITES * HaSimulation.MILLI * totem.get(HOLD_MS));
     }
 
     private static List<Integer> ids(List<HaMachine> machines) {
@@ -188,16 +245,25 @@ public final class BoundedRecovery {
                         .anyMatch(each -> leader.delays(Locks.agent(each.name())));
     }
 
-    /** Returns whether a node that is gone may still run the service, for all that the others can know. A lease outlives a cluster daemon. */
+    /** Returns whether a node that is gone may still run the service, for all that the others can know.  */
     private boolean mustWait(ModelService service) {
         boolean trustsWatchdogs = group.members().stream().allMatch(HaMachine::hasOnlyMajorityQuorums);
         for (HaMachine machine : all.machines()) {
+            if (all.hazards().isEditedByHand(machine) && (owns(machine, service) || !service.isGuest())) {
+                return true;
+            }
             if (group.has(machine) || isKnownNotToRun(machine, service)) {
                 continue;
             }
             boolean isOwner = owns(machine, service);
+            if (all.hazards().isUnheard(machine) || (isOwner && (machine.isDetached() || !trustsWatchdogs))) {
+                return true;
+            }
             if (((isOwner || !service.isGuest()) && suspectsOf(service).contains(machine))
-                    || (isOwner && (machine.holdsLease() || !trustsWatchdogs || hasUnguardedService(machine)))) {
+                    || (isOwner && hasUnguardedService(machine))) {
+                if (!machine.hasQuorum()) {
+                    all.hazards().on(UnsafeSchedule.UNGUARDED_NODE);
+                }
                 return true;
             }
         }

@@ -12,9 +12,11 @@ import org.quorate.base.RandomSource;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.config.Member;
+import org.quorate.ha.OnIsolation;
 import org.quorate.ha.lrm.ExitReason;
 import org.quorate.ha.spi.Locks;
 import org.quorate.services.votequorum.VotequorumInfo;
+import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.files.SimulatedFileSystem;
 import org.quorate.simulation.files.SimulatedPmxcfsProcess;
@@ -45,12 +47,20 @@ public final class HaMachine {
     private final SimulatedFileSystem files;
     private final SimulatedNode node;
     private final RandomSource random;
-    private final String name;
+
+    /** Draws only how long the managers take to start, so that the policy has no influence on that. */
+    private final RandomSource startTimes;
+
+    private final long rebootNanos;
+    private final List<String> names = new ArrayList<>();
+    private final HeartbeatNetwork heartbeats;
+    private final Suspension suspension;
     private final int votes;
     private final int links;
     private final SimulatedWatchdogDevice device;
     private final List<Runnable> blockedOnMount = new ArrayList<>();
     private final DelayedLocks delayedLocks = new DelayedLocks();
+    private final Map<HaMachine, Integer> observers = new HashMap<>();
     private @Nullable SimulatedMultiplexer multiplexer;
     private @Nullable SimulatedHaProcess managers;
 
@@ -58,6 +68,8 @@ public final class HaMachine {
     private int boots;
 
     private int pids;
+    private int holds;
+    private int fencings;
     private long bootNanos;
     private long lrmEndedNanos;
     private long slowContainmentNanos;
@@ -65,6 +77,7 @@ public final class HaMachine {
     private boolean isGuardInstalled;
     private boolean hasGuard;
     private boolean isLeased;
+    private boolean haveManagersMissedGuard;
     private boolean isFenceDeviceBroken;
     private boolean areManagersToStayDown;
     private boolean isMountHanging;
@@ -72,8 +85,7 @@ public final class HaMachine {
     private boolean areManagersStarting;
     private boolean isGoingDown;
     private boolean isToComeBack;
-    private boolean isHeldOff;
-    private boolean isConfirmedOff;
+
     private boolean hasHandedOver;
     private boolean wasDisarmedAtShutdown;
 
@@ -86,14 +98,18 @@ public final class HaMachine {
                 .filter(each -> each.nodeId() == node.nodeId())
                 .findFirst()
                 .orElseThrow();
-        name = Objects.requireNonNullElse(member.name(), "node" + node.nodeId());
+        names.add(Objects.requireNonNullElse(member.name(), "node" + node.nodeId()));
+        startTimes = RandomSource.seeded(random.nextLong());
+        rebootNanos = between(SHORTEST_REBOOT_MILLIS, LONGEST_REBOOT_MILLIS);
+        heartbeats = new HeartbeatNetwork(all, this, random);
         votes = node.configuredVotes();
         links = Math.max(1, node.configuration().knet().links().size());
         device = new SimulatedWatchdogDevice(all.cluster(), this::reset);
+        device.beSlowBy(random.nextInt(10));
+        suspension = new Suspension(all, this, device);
         LeaseSetup leases = all.setup().leases();
         if (leases != null) {
             isGuardInstalled = !leases.unguarded().contains(nodeId());
-            device.beSlowBy(random.nextInt(10));
         }
     }
 
@@ -101,21 +117,22 @@ public final class HaMachine {
 
     /** Powers the machine on, or starts its cluster daemon if it has power. */
     public void start() {
-        if (isHeldOff) {
+        if (holds > 0) {
             isToComeBack = true;
             return;
         }
         if (!hasPower) {
             hasPower = true;
             hasGuard = isGuardInstalled;
-            isConfirmedOff = false;
+            observers.clear();
+            suspension.onBoot();
             hasHandedOver = false;
             boots++;
             bootNanos = node.clockNanos();
             startManagers();
         }
         isToComeBack = isGoingDown;
-        if (!node.isRunning() && !isGoingDown) {
+        if (!node.isRunning() && !isGoingDown && all.configurations().catchUp(this)) {
             node.start();
         }
     }
@@ -139,16 +156,19 @@ public final class HaMachine {
         all.files().powerLost(nodeId());
         setMountHanging(false);
         node.crash();
+        suspension.end();
     }
 
-    /** Cuts the power as the machine's fence device does, and returns whether the device works. */
-    boolean switchOffByDevice() {
-        if (!isFenceDeviceBroken) {
-            all.note(nodeId(), "is switched off by its fence device");
-            powerOff();
-            isConfirmedOff = true;
-        }
-        return !isFenceDeviceBroken;
+    /** Cuts the power as the machine's fence device does. */
+    void switchOffByDevice(HaMachine master) {
+        all.note(nodeId(), "is switched off by its fence device");
+        fencings += hasPower ? 1 : 0;
+        powerOff();
+        confirmOff(List.of(master));
+    }
+
+    boolean isFenceDeviceBroken() {
+        return isFenceDeviceBroken;
     }
 
     public void setFenceDeviceBroken(boolean isBroken) {
@@ -156,13 +176,14 @@ public final class HaMachine {
     }
 
     private void reset() {
+        fencings++;
         all.onReset(this);
         reboot();
     }
 
     private void reboot() {
         powerOff();
-        later(between(SHORTEST_REBOOT_MILLIS, LONGEST_REBOOT_MILLIS), this::start);
+        later(rebootNanos, this::start);
     }
 
     /** Returns a random time in ns. */
@@ -176,6 +197,7 @@ public final class HaMachine {
             return;
         }
         isGoingDown = true;
+        all.onShutdown();
         isToComeBack = isReboot;
         wasDisarmedAtShutdown = all.operator().hasDisarmed();
         if (managers == null) {
@@ -199,12 +221,16 @@ public final class HaMachine {
 
     /** Keeps a machine that is off from being started, while an operator confirms that it is off. */
     void holdOff() {
-        isHeldOff = true;
+        holds++;
     }
 
-    void releaseHold(boolean isConfirmed) {
-        isHeldOff = false;
-        isConfirmedOff |= isConfirmed;
+    /** Records that the machine is known to be off, until it or all of these observers have booted again. */
+    void confirmOff(List<HaMachine> present) {
+        present.forEach(observer -> observers.put(observer, observer.boots));
+    }
+
+    void releaseHold() {
+        holds--;
         if (isToComeBack) {
             start();
         }
@@ -212,14 +238,30 @@ public final class HaMachine {
 
     void later(long nanos, Runnable action) {
         int boot = boots;
-        all.schedule(nanos, () -> {
-            if (boot == boots) {
-                action.run();
-            }
-        });
+        all.schedule(
+                nanos,
+                () -> suspension.whenAwake(() -> {
+                    if (boot == boots) {
+                        action.run();
+                    }
+                }));
+    }
+
+    public Suspension suspension() {
+        return suspension;
     }
 
     // ---- processes
+
+    SimulatedThread startThread(Runnable body) {
+        return all.threads().start(body, suspension::whenAwake);
+    }
+
+    /** Ends the file system and the services. The cluster daemon and the guard run on, because they are locked in memory. */
+    public void failSystemDisk() {
+        files.kill();
+        all.services().forEach(service -> service.endOn(this, "has lost its disk"));
+    }
 
     /** Starts the process of the CRM and the LRM, and the multiplexer that it wants. */
     public void startManagers() {
@@ -229,8 +271,11 @@ public final class HaMachine {
         }
         startMultiplexer();
         areManagersStarting = true;
-        later(between(SHORTEST_JVM_START_MILLIS, LONGEST_JVM_START_MILLIS), () -> {
+        int millis =
+                SHORTEST_JVM_START_MILLIS + startTimes.nextInt(LONGEST_JVM_START_MILLIS - SHORTEST_JVM_START_MILLIS);
+        later(millis * HaSimulation.MILLI, () -> {
             if (areManagersStarting && !isGoingDown) {
+                haveManagersMissedGuard = multiplexer == null || !multiplexer.isWorking();
                 managers = new SimulatedHaProcess(all, this, ++pids);
             }
             areManagersStarting = false;
@@ -280,6 +325,14 @@ public final class HaMachine {
         return slowContainmentNanos > 0 ? slowContainmentNanos : between(20, 1_000);
     }
 
+    /** Returns how long a containment can take. Only a reset ends it if a service asks for one. */
+    long longestContainmentNanos() {
+        if (all.services().stream().anyMatch(each -> each.onIsolation() == OnIsolation.RESET && each.existsOn(this))) {
+            return Long.MAX_VALUE;
+        }
+        return slowContainmentNanos > 0 ? slowContainmentNanos : HaSimulation.SECOND;
+    }
+
     void killManagersForContainment() {
         if (managers != null) {
             killManagers();
@@ -299,6 +352,9 @@ public final class HaMachine {
         SimulatedHaProcess killed = managers;
         managers = null;
         if (killed != null) {
+            if (multiplexer != null && multiplexer.hasClients()) {
+                all.harm().onLockLost(this);
+            }
             killed.kill();
             if (isGoingDown) {
                 finishShutdown();
@@ -395,12 +451,15 @@ public final class HaMachine {
     /** Steps the wall clock forward, or back if the number is negative. */
     public void stepWallClock(int seconds) {
         files.stepWallClock(seconds);
+        all.onClockStep(seconds);
         if (seconds < 0 && all.setup().wallClockLocks()) {
             delayedLocks.onClockSetBack(all.nowNanos(), -seconds * HaSimulation.SECOND, locks());
         }
     }
 
     void repair() {
+        suspension.end();
+        heartbeats.setBlocked(SimulatedCluster.PathSelection.ALL, false);
         start();
         delayWatchdog(0);
         slowContainment(0);
@@ -440,7 +499,19 @@ public final class HaMachine {
     }
 
     String name() {
-        return name;
+        return names.getLast();
+    }
+
+    boolean hasHadName(String name) {
+        return names.contains(name);
+    }
+
+    void rename(String name) {
+        names.add(name);
+    }
+
+    HeartbeatNetwork heartbeats() {
+        return heartbeats;
     }
 
     int votes() {
@@ -468,7 +539,7 @@ public final class HaMachine {
     }
 
     String bootId() {
-        return name + "-" + boots;
+        return names.getFirst() + "-" + boots;
     }
 
     boolean hasGuard() {
@@ -481,7 +552,11 @@ public final class HaMachine {
     }
 
     long monotonicMillis() {
-        return (node.clockNanos() - bootNanos) / HaSimulation.MILLI;
+        return (node.clockNanos() - bootNanos - suspension.sleptNanos()) / HaSimulation.MILLI;
+    }
+
+    long guardMillis() {
+        return (node.clockNanos() - bootNanos - suspension.uncountedNanos()) / HaSimulation.MILLI;
     }
 
     /** Returns the multiplexer, or null if none is listening. */
@@ -506,17 +581,48 @@ public final class HaMachine {
         return (isGuarded || isLeased) && (reason == null || (reason == ExitReason.DETACH && !isGuarded));
     }
 
+    boolean isListed() {
+        return all.configurations().newest().lists(nodeId());
+    }
+
+    /** Returns how often a watchdog or a fence device has ended the running machine. */
+    int fencings() {
+        return fencings;
+    }
+
+    boolean hasManagers() {
+        return managers != null;
+    }
+
+    /** Returns whether the managers have found no guard since their start, and so announce none. */
+    boolean hasManagersWithoutGuard() {
+        return haveManagersMissedGuard
+                && (multiplexer == null || multiplexer.roster().isEmpty());
+    }
+
+    boolean areManagersRunning() {
+        return managers != null && !managers.isAnyPaused();
+    }
+
+    /** Returns whether the operator has stopped the managers on purpose. */
+    boolean isDetached() {
+        return hasPower && areManagersToStayDown;
+    }
+
     boolean holdsLease() {
         return multiplexer != null && multiplexer.isWorking() && multiplexer.holdsLease();
     }
 
     boolean isConfirmedOff() {
-        return isConfirmedOff;
+        return !hasPower
+                && observers.entrySet().stream()
+                        .anyMatch(each -> each.getKey().boots == each.getValue()
+                                && !each.getKey().isSilent());
     }
 
     /** Returns whether the machine is off, and either that was confirmed or it has shut down in a working cluster. */
     boolean isKnownToBeOff() {
-        return !hasPower && (isConfirmedOff || hasHandedOver);
+        return !hasPower && (isConfirmedOff() || hasHandedOver);
     }
 
     long lrmEndedNanos() {
@@ -537,14 +643,18 @@ public final class HaMachine {
 
     /** Returns whether the cluster daemon, the file system and the mount work. */
     boolean canWork() {
+        return replicates() && !isMountHanging;
+    }
+
+    /** Returns whether the machine does its part for the writes of the others. */
+    boolean replicates() {
         SimulatedPmxcfsProcess process = files.process();
         return process != null
                 && !isSilent()
                 && !node.isStopping()
                 && !node.isRejecting()
                 && !process.isPaused()
-                && !process.tree().hasFailed()
-                && !isMountHanging;
+                && !process.tree().hasFailed();
     }
 
     /** Returns whether the other machines see this one as absent, whatever the network does. */
@@ -573,7 +683,7 @@ public final class HaMachine {
         int relaxed = VotequorumInfo.TWO_NODE | VotequorumInfo.LAST_MAN_STANDING | VotequorumInfo.ALLOW_DOWNSCALE;
         return info != null
                 && !info.has(relaxed)
-                && 2 * info.quorum() > WorkingGroup.votes(all.machines()) + info.qdeviceVotes();
+                && 2 * info.quorum() > all.configurations().newest().votes();
     }
 
     /** Returns whether this machine keeps the lock from expiring, because its clock was set back after the last renewal. */
@@ -585,9 +695,9 @@ public final class HaMachine {
     private Map<String, Integer> locks() {
         SimulatedPmxcfsProcess process = files.process();
         Map<String, Integer> locks = new HashMap<>();
-        List<String> names = new ArrayList<>(List.of(Locks.MASTER));
-        all.machines().forEach(machine -> names.add(Locks.agent(machine.name())));
-        for (String lock : names) {
+        List<String> known = new ArrayList<>(List.of(Locks.MASTER));
+        all.machines().forEach(machine -> known.add(Locks.agent(machine.name())));
+        for (String lock : known) {
             Entry entry = process == null ? null : process.tree().find(TreePath.of("priv/lock/" + lock));
             if (entry != null) {
                 locks.put(lock, entry.mtime());

@@ -39,13 +39,14 @@ public record HaSetup(
      * @param nodeId where it runs at first
      * @param isManaged whether it is added to HA as soon as the cluster can write
      * @param onIsolation what a guard does with it
+     * @param isPausable whether the guard can show that nothing of it reaches shared storage while it is frozen
      */
-    public record Service(String id, int nodeId, boolean isManaged, OnIsolation onIsolation) {
+    public record Service(String id, int nodeId, boolean isManaged, OnIsolation onIsolation, boolean isPausable) {
         private static final Pattern ID = Pattern.compile("vm:[1-9][0-9]{2,8}|systemd:[a-z][a-z0-9-]{0,63}\\.service");
 
-        /** Creates a service that a guard kills. */
+        /** Creates a service that a guard pauses. */
         public Service(String id, int nodeId, boolean isManaged) {
-            this(id, nodeId, isManaged, OnIsolation.KILL);
+            this(id, nodeId, isManaged, OnIsolation.AUTO, true);
         }
 
         /** Returns whether a simulated service can have this id. */
@@ -89,15 +90,19 @@ public record HaSetup(
         return new HaSetup(policy, wallClockLocks, newShutdown, services, leases);
     }
 
-    public HaSetup withLeases(LeaseSetup newLeases) {
+    public HaSetup withLeases(@Nullable LeaseSetup newLeases) {
         return new HaSetup(policy, wallClockLocks, shutdown, services, newLeases);
     }
 
     /** Returns a copy for a cluster without the nodes above {@code count}. Their services move to that node. */
     public HaSetup onNodesUpTo(int count) {
         List<Service> moved = services.stream()
-                .map(each ->
-                        new Service(each.id(), Math.min(each.nodeId(), count), each.isManaged(), each.onIsolation()))
+                .map(each -> new Service(
+                        each.id(),
+                        Math.min(each.nodeId(), count),
+                        each.isManaged(),
+                        each.onIsolation(),
+                        each.isPausable()))
                 .toList();
         return new HaSetup(policy, wallClockLocks, shutdown, moved, leases == null ? null : leases.onNodesUpTo(count));
     }

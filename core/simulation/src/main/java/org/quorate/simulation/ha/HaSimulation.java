@@ -1,14 +1,19 @@
 package org.quorate.simulation.ha;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
+import org.quorate.ha.HaPolicy;
 import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.SimulatedCluster;
+import org.quorate.simulation.device.QdeviceSimulation;
 import org.quorate.simulation.files.FileSystemSimulation;
 import org.quorate.simulation.files.SimulatedFileSystem;
 
@@ -20,10 +25,13 @@ public final class HaSimulation {
     /** Resets and returns restart the time of {@link BoundedRecovery}, but they must come to an end too. */
     private static final long LONGEST_AFTERMATH_SECONDS = 4L * BoundedRecovery.BOUND_SECONDS;
 
-    /** Receives what happens on the machines, for the timeline. */
-    @FunctionalInterface
+    /** What the stack needs from its run. */
     public interface Listener {
+        /** Receives what happens on a machine, for the timeline. */
         void onNote(int nodeId, String text);
+
+        /** Sets the expected votes on a node, as a part of one of the operator's commands. */
+        void setExpectedVotes(int nodeId, int votes);
     }
 
     private final HaSetup setup;
@@ -35,9 +43,20 @@ public final class HaSimulation {
     private final Map<String, ModelService> servicesById = new LinkedHashMap<>();
     private final List<ModelService> services;
     private final SimulatedOperator operator;
-    private final ConfiguredRoster configured;
+    private final @Nullable QdeviceSimulation devices;
+    private final ConfigurationFiles configurations;
+    private final MembershipChanges membership;
+    private final Backup backup = new Backup(this);
+    private final Map<HaMachine, Contact> contacts = new LinkedHashMap<>();
+    private final PromisedTimes times = new PromisedTimes(this);
+    private final Hazards hazards = new Hazards(this);
     private final BoundedRecovery recovery = new BoundedRecovery(this);
-    private final NoNeedlessReset needlessResets = new NoNeedlessReset();
+    private final NoNeedlessHarm harm = new NoNeedlessHarm(this);
+    private List<HaMachine> members = List.of();
+    private long lastStepNanos;
+    private boolean isAfterSingleFault;
+    private boolean isReference;
+    private boolean hasRunTwice;
     private WorkingGroup group = WorkingGroup.NONE;
     private long endNanos = -1;
     private boolean isRepaired;
@@ -47,7 +66,13 @@ public final class HaSimulation {
     private @Nullable InvariantViolation violation;
 
     /** Creates the stack on the machines of these file systems. Nothing runs before {@link #begin}. */
-    public HaSimulation(HaSetup setup, FileSystemSimulation files, CoroutineThreads carriers, Listener listener) {
+    public HaSimulation(
+            HaSetup setup,
+            FileSystemSimulation files,
+            @Nullable QdeviceSimulation devices,
+            CoroutineThreads carriers,
+            Listener listener) {
+        this.devices = devices;
         this.setup = setup;
         this.files = files;
         this.listener = listener;
@@ -61,10 +86,12 @@ public final class HaSimulation {
             }
             machines.add(new HaMachine(this, machine, RandomSource.seeded(seeds.nextLong())));
         }
-        configured = ConfiguredRoster.of(machines);
-        setup.services().forEach(service -> servicesById.put(service.id(), new ModelService(service, this)));
+        configurations = new ConfigurationFiles(this);
+        machines.forEach(machine -> contacts.put(machine, new Contact(this, machine)));
+        setup.services().forEach(service -> servicesById.put(service.id(), new ModelService(service, this, seeds)));
         services = List.copyOf(servicesById.values());
         operator = new SimulatedOperator(this, RandomSource.seeded(seeds.nextLong()));
+        membership = new MembershipChanges(this, operator);
     }
 
     /** Starts the daemons and the services. The cluster daemons must have been started. */
@@ -87,6 +114,15 @@ public final class HaSimulation {
         isRepaired = true;
     }
 
+    /** Blocks or unblocks the selected paths for heartbeats, but not for the ring. */
+    public void blockHeartbeats(SimulatedCluster.PathSelection paths, boolean isBlocked) {
+        machines.forEach(machine -> machine.heartbeats().setBlocked(paths, isBlocked));
+    }
+
+    void setExpectedVotes(HaMachine machine, int votes) {
+        listener.setExpectedVotes(machine.nodeId(), votes);
+    }
+
     // ---- queries
 
     /**
@@ -105,7 +141,7 @@ public final class HaSimulation {
 
     HaMachine machine(String name) {
         return machines.stream()
-                .filter(machine -> machine.name().equals(name))
+                .filter(machine -> machine.hasHadName(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no node '" + name + "' in this cluster"));
     }
@@ -150,8 +186,59 @@ public final class HaSimulation {
         return Collections.unmodifiableList(machines);
     }
 
-    ConfiguredRoster configured() {
-        return configured;
+    /** Returns the machines that corosync.conf lists. */
+    List<HaMachine> members() {
+        return members;
+    }
+
+    public MembershipChanges membership() {
+        return membership;
+    }
+
+    public Backup backup() {
+        return backup;
+    }
+
+    ConfigurationFiles configurations() {
+        return configurations;
+    }
+
+    Optional<QdeviceSimulation> devices() {
+        return Optional.ofNullable(devices);
+    }
+
+    boolean hasFenceDevices() {
+        LeaseSetup leases = setup.leases();
+        return leases != null && leases.hasFenceDevices();
+    }
+
+    WorkingGroup group() {
+        return group;
+    }
+
+    Contact contact(HaMachine machine) {
+        return requireNonNull(contacts.get(machine));
+    }
+
+    PromisedTimes times() {
+        return times;
+    }
+
+    Hazards hazards() {
+        return hazards;
+    }
+
+    NoNeedlessHarm harm() {
+        return harm;
+    }
+
+    long lastStepNanos() {
+        return lastStepNanos;
+    }
+
+    /** Returns whether the last step has hit a calm cluster, and no machine has been shut down by it. */
+    boolean isAfterSingleFault() {
+        return isAfterSingleFault;
     }
 
     SimulatedCluster cluster() {
@@ -176,7 +263,7 @@ public final class HaSimulation {
 
     /** Returns whether all machines work and reach this one, although some may be shutting down. */
     boolean isWhole(HaMachine from) {
-        return machines.stream()
+        return members.stream()
                 .allMatch(each -> each.hasNoFault()
                         && each.hasQuorum()
                         && (each == from || WorkingGroup.areLinked(cluster, from, each)));
@@ -191,13 +278,16 @@ public final class HaSimulation {
     }
 
     /** Records that a step of the script is about to change something. */
-    public void onStep(boolean isFault) {
+    public void onStep() {
         sample();
         isRepaired = false;
         recovery.onChange();
-        if (isFault) {
-            needlessResets.onFault(nowNanos());
+        if (nowNanos() > lastStepNanos) {
+            isAfterSingleFault = times.isCalm()
+                    && services.stream().allMatch(each -> each.isAtRest() || !operator.wantsManaged(each));
         }
+        lastStepNanos = nowNanos();
+        times.onChange();
     }
 
     /** Records that an operator has set the expected votes, after which a merge can roll the files back. */
@@ -207,6 +297,20 @@ public final class HaSimulation {
 
     boolean areVotesSetByHand() {
         return areVotesSetByHand;
+    }
+
+    void onClockStep(int seconds) {
+        if (setup.wallClockLocks() || setup.policy() == HaPolicy.PROXMOX) {
+            machines.forEach(harm::onLockLost);
+        }
+        if (seconds > 0 && group.members().size() < members.size()) {
+            hazards.on(UnsafeSchedule.CLOCK_STEP);
+        }
+    }
+
+    void onShutdown() {
+        isAfterSingleFault = false;
+        harm.onOrderToMove(services);
     }
 
     void onOperatorDone() {
@@ -220,20 +324,39 @@ public final class HaSimulation {
     void onReset(HaMachine machine) {
         resets++;
         note(machine.nodeId(), "is RESET by its watchdog");
-        violated(needlessResets.violation(machine, nowNanos()));
+        harm.onReset(machine);
     }
 
     // ---- invariants
 
+    /** Makes this the run that another is compared with. It goes on whatever its HA stack does. */
+    void beReference() {
+        isReference = true;
+    }
+
+    boolean hasRunTwice() {
+        return hasRunTwice;
+    }
+
+    void onDoubleRun(InvariantViolation found) {
+        hasRunTwice = true;
+        violated(found);
+    }
+
     void violated(@Nullable InvariantViolation found) {
-        if (violation == null) {
+        if (violation == null && !isReference) {
             violation = found;
         }
     }
 
     private void sample() {
-        group = WorkingGroup.among(machines, cluster, configured.deviceVotes());
-        needlessResets.sample(machines, group, nowNanos());
+        configurations.distribute();
+        members = machines.stream().filter(HaMachine::isListed).toList();
+        group = WorkingGroup.in(this);
+        contacts.values().forEach(Contact::sample);
+        times.sample();
+        hazards.sample();
+        harm.sample();
         violated(recovery.check(group));
     }
 
@@ -260,10 +383,10 @@ public final class HaSimulation {
             // A cluster daemon that was leaving at the time of the repair has to be started now.
             machines.stream().filter(HaMachine::hasPower).forEach(HaMachine::start);
         }
-        boolean isComplete = group.members().size() == machines.size()
-                && machines.stream().allMatch(HaMachine::hasQuorum)
+        boolean isComplete = group.members().size() == members.size()
+                && members.stream().allMatch(HaMachine::hasQuorum)
                 && !operator.hasDisarmed();
-        if ((isComplete || !isRepaired) && !recovery.isWaiting()) {
+        if (isReference || ((isComplete || !isRepaired) && !recovery.isWaiting())) {
             return true;
         }
         if (endNanos < 0) {

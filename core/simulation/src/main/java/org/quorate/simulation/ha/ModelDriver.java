@@ -12,9 +12,6 @@ import org.quorate.ha.spi.ResourceDriver;
  * other machines: it starts a unit whenever it is told to, and a guest if its own copy of the tree has the configuration.
  */
 final class ModelDriver implements ResourceDriver {
-    private static final int LONGEST_START_MILLIS = 3_000;
-    private static final int LONGEST_STOP_MILLIS = 8_000;
-    private static final int LONGEST_COPY_MILLIS = 15_000;
 
     private final HaSimulation all;
     private final HaMachine machine;
@@ -58,7 +55,7 @@ final class ModelDriver implements ResourceDriver {
             throw new HaException("Configuration file '" + service.configurationOn(machine) + "' does not exist");
         }
         service.startOn(machine);
-        all.threads().current().sleep(upTo(LONGEST_START_MILLIS));
+        all.threads().current().sleep(service.durations().startNanos());
     }
 
     @Override
@@ -72,9 +69,10 @@ final class ModelDriver implements ResourceDriver {
         if (!service.existsOn(machine)) {
             return;
         }
+        all.harm().onStop(machine, service);
         service.stopBegins();
         long instance = service.changedNanos();
-        long nanos = upTo(LONGEST_STOP_MILLIS);
+        long nanos = service.durations().stopNanos();
         all.schedule(nanos, () -> {
             if (service.changedNanos() == instance) {
                 service.endOn(machine, "was stopped");
@@ -96,7 +94,7 @@ final class ModelDriver implements ResourceDriver {
         if (!reaches(to, boot) || !isAtHome(guest)) {
             return false;
         }
-        all.threads().current().sleep(upTo(LONGEST_COPY_MILLIS));
+        all.threads().current().sleep(guest.durations().copyNanos());
         if (!reaches(to, boot)) {
             return false;
         }
@@ -111,15 +109,14 @@ final class ModelDriver implements ResourceDriver {
     }
 
     private boolean reaches(HaMachine target, int boot) {
-        return target.hasPower() && target.boots() == boot && WorkingGroup.areLinked(all.cluster(), machine, target);
+        return target.hasPower()
+                && !target.suspension().isAsleep()
+                && target.boots() == boot
+                && WorkingGroup.areLinked(all.cluster(), machine, target);
     }
 
     private boolean isAtHome(ModelService guest) {
         return mount.modificationTime(guest.configurationOn(machine)).isPresent();
-    }
-
-    private long upTo(int millis) {
-        return (1 + machine.random().nextInt(millis)) * HaSimulation.MILLI;
     }
 
     /** Nothing but an LRM starts a managed unit in the model, so there is nothing to keep out. */

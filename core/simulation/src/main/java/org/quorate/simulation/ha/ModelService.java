@@ -1,25 +1,40 @@
 package org.quorate.simulation.ha;
 
+import static org.quorate.simulation.ha.HaSimulation.MILLI;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.RandomSource;
 import org.quorate.ha.OnIsolation;
 
 /** The truth about a guest or a unit: where it runs, whatever the managers believe. */
 public final class ModelService {
     private static final String GUEST = "vm:";
+    private static final int LONGEST_START_MILLIS = 3_000;
+    private static final int LONGEST_STOP_MILLIS = 8_000;
+    private static final int LONGEST_COPY_MILLIS = 15_000;
 
     private final String id;
     private final OnIsolation onIsolation;
+    private final boolean isPausable;
+    private final Durations durations;
     private final HaSimulation all;
     private final List<Placement> history = new ArrayList<>();
 
     /** The frozen instances, each with the number of times that the service had begun to run when it was frozen. */
     private final Map<HaMachine, Integer> frozen = new HashMap<>();
+
+    /** The machines that were suspended with an instance when another one started. */
+    private final Set<HaMachine> superseded = new HashSet<>();
+
+    private int interruptions;
 
     private int runs;
     private int instances;
@@ -39,7 +54,15 @@ public final class ModelService {
      */
     public record Placement(long fromNanos, int nodeId) {}
 
-    ModelService(HaSetup.Service declared, HaSimulation all) {
+    /** How long the work on a service takes. It is drawn once, so that it is the same under each policy. */
+    record Durations(long startNanos, long stopNanos, long copyNanos) {}
+
+    ModelService(HaSetup.Service declared, HaSimulation all, RandomSource random) {
+        durations = new Durations(
+                (1 + random.nextInt(LONGEST_START_MILLIS)) * MILLI,
+                (1 + random.nextInt(LONGEST_STOP_MILLIS)) * MILLI,
+                (1 + random.nextInt(LONGEST_COPY_MILLIS)) * MILLI);
+        isPausable = declared.isPausable();
         id = declared.id();
         onIsolation = declared.onIsolation();
         this.all = all;
@@ -73,6 +96,37 @@ public final class ModelService {
 
     OnIsolation onIsolation() {
         return onIsolation;
+    }
+
+    boolean isPausable() {
+        return isPausable;
+    }
+
+    Durations durations() {
+        return durations;
+    }
+
+    /** Returns how often the service has ceased to run, other than for a live migration. */
+    int interruptions() {
+        return interruptions;
+    }
+
+    /** Returns whether the service runs, and is not being stopped or moved. */
+    boolean isAtRest() {
+        return host != null
+                && (handledNanos < changedNanos
+                        || all.nowNanos() > handledNanos + durations.stopNanos() + durations.copyNanos());
+    }
+
+    /** Returns whether the machine has a frozen instance, and no other has run since. */
+    boolean canThawOn(HaMachine machine) {
+        return frozen.getOrDefault(machine, -1) == runs;
+    }
+
+    void demandContainedOn(HaMachine woken) {
+        if (superseded.contains(woken)) {
+            all.onDoubleRun(SingleInstance.notContained(this, woken, all.nowNanos()));
+        }
     }
 
     boolean isGuest() {
@@ -144,12 +198,13 @@ public final class ModelService {
 
     /** Returns whether the machine has an instance that runs or is frozen. */
     boolean existsOn(HaMachine machine) {
-        return host == machine || frozen.containsKey(machine);
+        return host == machine || frozen.containsKey(machine) || superseded.contains(machine);
     }
 
     /** Continues a guest on the target of a live migration. */
     void arriveOn(HaMachine target) {
         startOn(target);
+        interruptions--;
         lastArrivalHost = target;
         arrivedNanos = all.nowNanos();
     }
@@ -171,6 +226,9 @@ public final class ModelService {
         if (host == machine) {
             endOn(machine, "is frozen");
             frozen.put(machine, runs);
+        } else if (superseded.remove(machine)) {
+            all.note(machine.nodeId(), "freezes its outdated " + id);
+            frozen.put(machine, -1);
         }
     }
 
@@ -179,7 +237,7 @@ public final class ModelService {
         if (runsBefore != null) {
             all.note(machine.nodeId(), "thaws " + id);
             if (runsBefore != runs && host == null && !all.areVotesSetByHand()) {
-                all.violated(SingleInstance.staleThaw(this, machine, all.nowNanos()));
+                all.onDoubleRun(SingleInstance.staleThaw(this, machine, all.nowNanos()));
             }
             runOn(machine);
         }
@@ -187,8 +245,11 @@ public final class ModelService {
 
     private void runOn(HaMachine machine) {
         runs++;
-        if (host != null) {
-            all.violated(SingleInstance.violation(this, host, machine, all.nowNanos()));
+        if (host != null && host.suspension().isUnaware()) {
+            superseded.add(host);
+            interruptions++;
+        } else if (host != null) {
+            all.onDoubleRun(SingleInstance.violation(this, host, machine, all.nowNanos()));
         }
         if (lastHost != machine) {
             forgetInspection();
@@ -203,7 +264,10 @@ public final class ModelService {
         if (host == machine) {
             all.note(machine.nodeId(), "no longer runs " + id + ": it " + how);
             host = null;
+            interruptions++;
             record(0);
+        } else if (superseded.remove(machine)) {
+            all.note(machine.nodeId(), "no longer runs its outdated " + id + ": it " + how);
         } else if (frozen.remove(machine) != null) {
             all.note(machine.nodeId(), "no longer has the frozen " + id + ": it " + how);
         }

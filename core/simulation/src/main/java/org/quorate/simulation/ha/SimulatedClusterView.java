@@ -21,6 +21,7 @@ final class SimulatedClusterView implements ClusterView {
     private final HaSimulation all;
     private final HaMachine machine;
     private final SimulatedMount mount;
+    private final String name;
     private SortedMap<String, Boolean> members = Collections.emptySortedMap();
     private Map<String, String> guestHomes = Map.of();
 
@@ -28,20 +29,24 @@ final class SimulatedClusterView implements ClusterView {
         this.all = all;
         this.machine = machine;
         this.mount = mount;
+        name = machine.name();
     }
 
     @Override
     public String localNode() {
-        return machine.name();
+        return name;
     }
 
     @Override
     public void refresh() {
         SimulatedPmxcfsProcess process = mount.enter(CallKind.CALL);
+        if (!name.equals(machine.name())) {
+            throw new HaException("the cluster file system calls this node '" + machine.name() + "'");
+        }
         SortedMap<String, Boolean> present = new TreeMap<>();
-        all.machines().forEach(each -> present.put(each.name(), false));
-        process.members()
-                .forEach(member -> present.put(all.machine(member.nodeId()).name(), true));
+        for (Roster.Member each : all.configurations().localOf(machine).roster().members()) {
+            present.put(each.name(), process.members().stream().anyMatch(member -> member.nodeId() == each.id()));
+        }
         members = present;
 
         Map<String, String> homes = new TreeMap<>();
@@ -81,16 +86,23 @@ final class SimulatedClusterView implements ClusterView {
         if (votes == null) {
             throw new HaException("the cluster daemon does not answer");
         }
-        long configured =
-                (long) WorkingGroup.votes(all.machines()) + all.configured().deviceVotes();
+        CorosyncConf conf = all.configurations().sharedOf(machine);
+        long configured = conf.votes();
         long cast = votes.has(VotequorumInfo.QDEVICE_CAST_VOTE) ? votes.qdeviceVotes() : 0;
-        return new VoteStatus(configured, votes.totalVotes(), relaxation(votes, configured), cast);
+        long counted = conf.hasDevice() ? cast : 0;
+        return new VoteStatus(
+                configured,
+                Math.min(configured, votes.totalVotes() - cast + counted),
+                relaxation(votes, configured),
+                counted);
     }
 
     @Override
     public Optional<Roster> roster() {
         mount.enter(CallKind.CALL);
-        return all.configured().roster();
+        return Optional.of(all.configurations().sharedOf(machine))
+                .filter(CorosyncConf::allowsLeases)
+                .map(CorosyncConf::roster);
     }
 
     private static QuorumRelaxation relaxation(VotequorumInfo votes, long configured) {

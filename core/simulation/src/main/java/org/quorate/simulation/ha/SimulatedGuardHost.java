@@ -9,44 +9,59 @@ import org.quorate.ha.lease.Heartbeat;
 /** What a guard does to the model. It touches only the services that the guard names, so one that the guard forgets runs on. */
 final class SimulatedGuardHost implements Guard.Host {
     private static final long LOOK_AGAIN_NANOS = 500 * HaSimulation.MILLI;
+    private static final long INSPECTION_NANOS = 50 * HaSimulation.MILLI;
 
     private final HaSimulation all;
     private final HaMachine machine;
     private final SimulatedMultiplexer process;
-    private final HeartbeatNetwork network;
 
     SimulatedGuardHost(HaSimulation all, HaMachine machine, SimulatedMultiplexer process) {
         this.all = all;
         this.machine = machine;
         this.process = process;
-        network = new HeartbeatNetwork(all, machine);
     }
 
     @Override
     public void send(int node, Heartbeat heartbeat) {
-        network.send(node, heartbeat);
+        machine.heartbeats().send(node, heartbeat);
     }
 
     @Override
     public void contain(List<GuardedService> services) {
+        all.harm().onContainment(machine);
         // The manager may be the caller, and a simulated thread cannot kill itself.
         process.later(0, machine::killManagersForContainment);
-        kill(services);
+        begin(services);
+    }
+
+    @Override
+    public void kill(List<GuardedService> services) {
+        services.forEach(guarded -> all.harm().onKillOfFrozen(machine, all.service(guarded.sid())));
+        begin(services);
     }
 
     /** The services run until the last moment, which is the worst case. */
-    @Override
-    public void kill(List<GuardedService> services) {
+    private void begin(List<GuardedService> services) {
         process.later(machine.containmentNanos(), () -> finish(services));
+    }
+
+    @Override
+    public void inspect(List<GuardedService> services) {
+        process.later(INSPECTION_NANOS, () -> {
+            if (services.stream().allMatch(guarded -> all.service(guarded.sid()).host() == machine)) {
+                process.servicesRun();
+            }
+        });
     }
 
     private void finish(List<GuardedService> services) {
         boolean isVerified = true;
         for (GuardedService guarded : services) {
             ModelService service = all.service(guarded.sid());
-            if (guarded.onIsolation() == OnIsolation.FREEZE) {
+            if (guarded.onIsolation() == OnIsolation.FREEZE
+                    || (guarded.onIsolation() == OnIsolation.AUTO && service.isPausable())) {
                 service.freezeOn(machine);
-            } else if (guarded.onIsolation() == OnIsolation.KILL) {
+            } else if (guarded.onIsolation() != OnIsolation.RESET) {
                 service.endOn(machine, "was killed by the guard");
             } else {
                 isVerified &= !service.existsOn(machine);

@@ -18,7 +18,6 @@ import org.quorate.ha.spi.GuardLink;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
-import org.quorate.ha.spi.Machine;
 import org.quorate.ha.store.PveLocks;
 import org.quorate.ha.store.PveStore;
 
@@ -38,9 +37,9 @@ final class SimulatedHaProcess {
         this.all = all;
         this.machine = machine;
         this.pid = pid;
-        workers = new SimulatedWorkers(all);
-        crmThread = all.threads().start(() -> orDie(this::runCrm));
-        lrmThread = all.threads().start(() -> orDie(this::runLrm));
+        workers = new SimulatedWorkers(all, machine);
+        crmThread = machine.startThread(() -> orDie(this::runCrm));
+        lrmThread = machine.startThread(() -> orDie(this::runLrm));
     }
 
     private void runCrm() {
@@ -140,7 +139,7 @@ final class SimulatedHaProcess {
                 log,
                 RandomSource.seeded(machine.random().nextLong()),
                 machine.hasGuard() ? new SimulatedGuardLink(all, machine) : GuardLink.NONE,
-                all.setup().leases() == null ? Machine.PLAIN : new SimulatedPower(all, machine));
+                new SimulatedPower(all, machine));
     }
 
     /** Shows the lines of a daemon. Its events and notifications only repeat them. */

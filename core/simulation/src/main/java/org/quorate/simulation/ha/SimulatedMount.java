@@ -50,6 +50,10 @@ final class SimulatedMount implements ClusterFileSystem {
         }
     }
 
+    HaMachine machine() {
+        return machine;
+    }
+
     long wallClock() {
         return machine.files().wallClock();
     }
@@ -95,11 +99,24 @@ final class SimulatedMount implements ClusterFileSystem {
 
     @Override
     public void write(String path, String content) {
+        byte[] bytes = SurrogateEscape.encode(content);
+        // To a reader, one write that replaces the content is the same as the rename below, at a third of the cost.
+        if (find(path) != null
+                && change(
+                        CallKind.RENAME,
+                        List.of(new Operation.Write(TreePath.of(path), 0, bytes, true)),
+                        Errno.ENOENT)) {
+            return;
+        }
         TreePath temporary = TreePath.of(path + temporarySuffix);
-        // The write fails if the creation does, so both can share one trip of the token, which makes a run cheaper.
-        Operation fill = new Operation.Write(temporary, 0, SurrogateEscape.encode(content), true);
-        change(CallKind.CALL, List.of(new Operation.Create(temporary), fill), null);
-        change(new Operation.Rename(temporary, TreePath.of(path)), null);
+        // Each operation fails if the one before it does, so all can share one trip of the token.
+        change(
+                CallKind.RENAME,
+                List.of(
+                        new Operation.Create(temporary),
+                        new Operation.Write(temporary, 0, bytes, true),
+                        new Operation.Rename(temporary, TreePath.of(path))),
+                null);
     }
 
     @Override

@@ -3,15 +3,18 @@ package org.quorate.simulation.ha;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.ha.lease.Guard;
+import org.quorate.ha.lease.GuardConfig;
 import org.quorate.ha.lease.GuardHandover;
 import org.quorate.ha.lease.GuardRequest;
 import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.lease.Heartbeat;
+import org.quorate.ha.lease.Roster;
 import org.quorate.ha.lease.WatchdogTimeouts;
 import org.quorate.ha.watchdog.WatchdogMultiplexer;
 
@@ -70,7 +73,7 @@ final class SimulatedMultiplexer {
         if (isOver) {
             return;
         }
-        if (!isPaused && logic.mayFeed(machine.monotonicMillis())) {
+        if (isWorking() && logic.mayFeed(machine.monotonicMillis())) {
             device.feed();
         }
         all.schedule(HaSimulation.SECOND, this::tick);
@@ -83,18 +86,18 @@ final class SimulatedMultiplexer {
                 new SimulatedGuardHost(all, machine, this),
                 timeouts,
                 machine.random().nextLong() | 1,
-                machine.monotonicMillis());
+                machine.guardMillis());
         return guard;
     }
 
     private void turn(Guard running) {
         long turn = ++turns;
-        long now = machine.monotonicMillis();
+        long now = machine.guardMillis();
         long next = running.tick(now);
         OptionalInt due = running.dueFeed(now);
         // A guard also declines if it has just fed the device, which leaves that decision the last one.
         if (due.isPresent() || running.phase() == GuardStatus.Phase.CONTAINING) {
-            feed = logic.mayFeed(now) ? due : OptionalInt.empty();
+            feed = logic.mayFeed(machine.monotonicMillis()) ? due : OptionalInt.empty();
             feedAsDecided();
         }
         if (afterRetirement != null && running.retire(now)) {
@@ -115,14 +118,14 @@ final class SimulatedMultiplexer {
             boolean changes = device.setTimeout(feed.getAsInt());
             device.feed();
             if (changes && guard != null) {
-                guard.timeoutSet(feed.getAsInt(), machine.monotonicMillis());
+                guard.timeoutSet(feed.getAsInt(), machine.guardMillis());
             }
         }
     }
 
     void receive(Heartbeat heartbeat) {
         if (guard != null && !isBeingReplaced) {
-            handle(() -> requireNonNull(guard).receive(heartbeat, machine.monotonicMillis()));
+            handle(() -> requireNonNull(guard).receive(heartbeat, machine.guardMillis()));
         }
     }
 
@@ -130,7 +133,7 @@ final class SimulatedMultiplexer {
     GuardStatus answer(GuardRequest request) {
         Guard running = requireNonNull(guard);
         GuardStatus.Phase before = running.phase();
-        GuardStatus status = running.handle(request, machine.monotonicMillis());
+        GuardStatus status = running.handle(request, machine.guardMillis());
         if (request instanceof GuardRequest.Acquire || status.phase() != before) {
             turn(running);
         }
@@ -138,7 +141,13 @@ final class SimulatedMultiplexer {
     }
 
     void workDone() {
-        requireNonNull(guard).workDone();
+        Guard running = requireNonNull(guard);
+        running.workDone();
+        turn(running);
+    }
+
+    void servicesRun() {
+        requireNonNull(guard).servicesRun(machine.guardMillis());
     }
 
     /** Lets the process do something after a time, or as soon as it runs again. */
@@ -149,7 +158,7 @@ final class SimulatedMultiplexer {
     /** Replaces the guard by a new one that inherits the lease, the sockets and the device. */
     void upgrade() {
         if (guard != null && isReading()) {
-            handOverUntil = machine.monotonicMillis() + HANDOVER_PATIENCE_MILLIS;
+            handOverUntil = machine.guardMillis() + HANDOVER_PATIENCE_MILLIS;
         }
     }
 
@@ -176,7 +185,7 @@ final class SimulatedMultiplexer {
         }
         all.note(machine.nodeId(), "guard: was upgraded");
         Guard successor = startGuard(handover.timeouts());
-        long now = machine.monotonicMillis();
+        long now = machine.guardMillis();
         if (former.config().isPresent()) {
             GuardStatus _ =
                     successor.handle(new GuardRequest.Configure(former.config().get(), true), now);
@@ -187,6 +196,10 @@ final class SimulatedMultiplexer {
     /** Delivers SIGTERM to a process with a guard, and runs the action when it has ended. */
     void retire(Runnable action) {
         afterRetirement = action;
+    }
+
+    boolean isRetiring() {
+        return afterRetirement != null;
     }
 
     private void end(Runnable action) {
@@ -202,7 +215,21 @@ final class SimulatedMultiplexer {
         return guard != null && guard.phase() == GuardStatus.Phase.RUNNING;
     }
 
+    boolean isContaining() {
+        return guard != null && guard.phase() == GuardStatus.Phase.CONTAINING;
+    }
+
+    /** Returns the nodes with which the guard exchanges heartbeats now. It knows none until a manager has configured it. */
+    Optional<Roster> roster() {
+        return guard == null || !isReading() ? Optional.empty() : guard.config().map(GuardConfig::roster);
+    }
+
     // ---- the clients of the multiplexer
+
+    /** Returns whether a daemon has its watchdog open, or has died with it. */
+    boolean hasClients() {
+        return logic.isActive();
+    }
 
     /** Accepts a client, and returns the number of its connection. */
     int connect(int pid) {
@@ -248,7 +275,8 @@ final class SimulatedMultiplexer {
         }
     }
 
-    private void catchUp() {
+    /** Handles what has piled up while the process did not run. */
+    void catchUp() {
         while (isReading() && !unread.isEmpty()) {
             unread.remove().run();
         }
@@ -270,7 +298,7 @@ final class SimulatedMultiplexer {
     }
 
     boolean isWorking() {
-        return !isOver && !isPaused;
+        return !isOver && !isPaused && !machine.suspension().isAsleep();
     }
 
     /** Returns whether the process handles inputs at this moment. */

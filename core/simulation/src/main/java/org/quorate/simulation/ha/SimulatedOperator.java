@@ -44,7 +44,7 @@ public final class SimulatedOperator {
     private final Map<String, Boolean> wishes = new TreeMap<>();
 
     private final Set<HaMachine> drained = new HashSet<>();
-    private final Set<HaMachine> beingConfirmed = new HashSet<>();
+
     private String failoverTime = "";
     private boolean isClusterSetUp;
     private boolean wantsDisarmed;
@@ -59,7 +59,7 @@ public final class SimulatedOperator {
     /** Creates the guests and the settings as soon as the cluster can write, and adds the managed services. */
     void setUp() {
         all.threads().start(() -> {
-            keepTrying(Integer.MAX_VALUE, () -> true, (mount, _) -> createGuests(mount));
+            insist((mount, _) -> createGuests(mount));
             isClusterSetUp = true;
         });
         all.setup().services().stream()
@@ -82,16 +82,16 @@ public final class SimulatedOperator {
                 mount.write(service.configurationOn(all.machine(declared.nodeId())), "memory: 512\n");
             }
         }
-        LeaseSetup leases = all.setup().leases();
-        if (leases != null) {
+        if (all.setup().leases() != null) {
             writeOptions(mount);
-            if (leases.hasFenceDevices()) {
-                writeFenceDevices(mount);
-            }
+            writeFenceDevices(mount);
         }
     }
 
-    private void writeFenceDevices(SimulatedMount mount) {
+    void writeFenceDevices(SimulatedMount mount) {
+        if (!all.hasFenceDevices()) {
+            return;
+        }
         StringBuilder text = new StringBuilder();
         all.machines().forEach(machine -> text.append("node: " + machine.name() + "\n\tagent fence_ipmilan\n\n"));
         mount.createDirectory("priv");
@@ -112,19 +112,24 @@ public final class SimulatedOperator {
     }
 
     private static String isolationLine(ModelService service) {
-        return service.onIsolation() == OnIsolation.KILL ? "" : "\ton-isolation " + word(service.onIsolation()) + "\n";
+        return service.onIsolation() == OnIsolation.AUTO ? "" : "\ton-isolation " + word(service.onIsolation()) + "\n";
     }
 
-    /** Sets the failover time in seconds, or turns leases off with 0. */
+    /** Sets the failover time in seconds, or turns leases off with 0. The default time removes the setting. */
     public void setFailoverTime(int seconds) {
-        failoverTime = seconds == 0 ? "off" : String.valueOf(seconds);
-        configure(this::writeOptions);
+        failoverTime = seconds == 0 ? "off" : seconds == PromisedTimes.PATIENT ? "" : String.valueOf(seconds);
+        all.times().onFailoverTime(seconds);
+        configure(mount -> {
+            writeOptions(mount);
+            all.times().onChange();
+        });
     }
 
     /** Orders the nodes that are present to stop their services and to power off. */
     public void shutDownCluster() {
+        all.harm().onOrderToMove(all.services());
         all.threads()
-                .start(() -> keepTrying(COMMAND_TRIES, () -> true, (mount, store) -> {
+                .start(() -> attempt((mount, store) -> {
                     SortedMap<String, String> boots = new TreeMap<>();
                     mount.enter(CallKind.CALL).members().stream()
                             .map(member -> all.machine(member.nodeId()))
@@ -137,6 +142,7 @@ public final class SimulatedOperator {
     public void setManaged(String serviceId, boolean isManaged) {
         if (isManaged || wishes.containsKey(serviceId)) {
             wishes.put(serviceId, isManaged);
+            all.harm().onOrder();
             writeResources();
         }
     }
@@ -153,7 +159,7 @@ public final class SimulatedOperator {
             while (!isClusterSetUp) {
                 all.threads().current().sleep(RETRY_NANOS);
             }
-            keepTrying(Integer.MAX_VALUE, () -> true, (mount, store) -> store.locked(() -> writer.accept(mount)));
+            insist((mount, store) -> store.locked(() -> writer.accept(mount)));
         });
     }
 
@@ -187,22 +193,25 @@ public final class SimulatedOperator {
     }
 
     public void migrate(String serviceId, HaMachine target) {
+        all.harm().onOrderToMove(List.of(all.service(serviceId)));
         command("migrate " + serviceId + " " + target.name());
     }
 
     public void setMaintenance(HaMachine machine, boolean isOn) {
         if (isOn) {
             drained.add(machine);
+            all.harm().onOrderToMove(all.services());
         }
         command((isOn ? "enable" : "disable") + "-node-maintenance " + machine.name());
     }
 
     private void command(String line) {
-        all.threads().start(() -> keepTrying(COMMAND_TRIES, () -> true, (_, store) -> store.queueCommand(line)));
+        all.threads().start(() -> attempt((_, store) -> store.queueCommand(line)));
     }
 
     public void disarm(DisarmMode mode) {
         wantsDisarmed = true;
+        all.harm().onOrder();
         hasDisarmed = true;
         all.threads()
                 .start(() -> keepTrying(
@@ -240,27 +249,51 @@ public final class SimulatedOperator {
 
     /** Confirms that the machine is off, if it is, and keeps it off until the command has returned. */
     public void confirmOff(HaMachine machine) {
-        if (machine.hasPower() || !beingConfirmed.add(machine)) {
+        if (machine.hasPower()) {
             return;
         }
         machine.holdOff();
         all.threads().start(() -> {
-            boolean isDone = keepTrying(COMMAND_TRIES, () -> true, (mount, store) -> {
-                if (mount.enter(CallKind.CALL).members().stream().anyMatch(each -> each.nodeId() == machine.nodeId())) {
-                    throw new HaException("node '" + machine.name() + "' is online");
-                }
-                store.confirmOff(machine.name(), "root@pam");
-            });
-            all.note(machine.nodeId(), isDone ? "is confirmed to be off" : "could not be confirmed to be off");
-            beingConfirmed.remove(machine);
-            all.schedule(0, () -> machine.releaseHold(isDone));
+            confirmNow(machine);
+            all.schedule(0, machine::releaseHold);
         });
+    }
+
+    boolean confirmNow(HaMachine machine) {
+        boolean isDone = attempt((mount, store) -> {
+            List<HaMachine> present = mount.enter(CallKind.CALL).members().stream()
+                    .map(each -> all.machine(each.nodeId()))
+                    .toList();
+            if (present.contains(machine)) {
+                throw new HaException("node '" + machine.name() + "' is online");
+            }
+            HaMachine own = mount.machine();
+            store.confirmOff(
+                    machine.name(),
+                    "root@pam",
+                    own.name(),
+                    own.bootId(),
+                    present.stream().map(HaMachine::name).toList());
+            machine.confirmOff(present);
+        });
+        all.note(machine.nodeId(), isDone ? "is confirmed to be off" : "could not be confirmed to be off");
+        return isDone;
+    }
+
+    /** Tries the work a few times, and returns whether it succeeded. */
+    boolean attempt(BiConsumer<SimulatedMount, PveStore> work) {
+        return keepTrying(COMMAND_TRIES, () -> true, work);
+    }
+
+    /** Tries the work until it succeeds. */
+    void insist(BiConsumer<SimulatedMount, PveStore> work) {
+        keepTrying(Integer.MAX_VALUE, () -> true, work);
     }
 
     /** Returns whether the work succeeded within that many tries, and while it was still wanted. */
     private boolean keepTrying(int tries, BooleanSupplier isWanted, BiConsumer<SimulatedMount, PveStore> work) {
         for (int tried = 0; tried < tries && isWanted.getAsBoolean(); tried++) {
-            List<HaMachine> usable = all.machines().stream()
+            List<HaMachine> usable = all.members().stream()
                     .filter(machine -> machine.canWork() && machine.hasQuorum())
                     .toList();
             if (!usable.isEmpty() && tryOn(usable.get(random.nextInt(usable.size())), work)) {
@@ -291,6 +324,10 @@ public final class SimulatedOperator {
 
     private static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    boolean wantsManaged(ModelService service) {
+        return wishes.getOrDefault(service.id(), false);
     }
 
     boolean hasAdded(ModelService service) {

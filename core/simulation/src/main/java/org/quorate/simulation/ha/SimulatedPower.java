@@ -3,6 +3,7 @@ package org.quorate.simulation.ha;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.spi.Machine;
@@ -23,11 +24,27 @@ record SimulatedPower(HaSimulation all, HaMachine machine) implements Machine {
     /** The agent dies with its own machine. Its target can be started again before the agent has reported. */
     @Override
     public Supplier<Optional<PowerOutcome>> switchOff(FenceDevice device) {
+        return runAgent(device, target -> {
+            if (target.hasPower()) {
+                all.harm().onPowerOff(target, machine);
+            }
+            target.switchOffByDevice(machine);
+            return PowerOutcome.OFF;
+        });
+    }
+
+    @Override
+    public Supplier<Optional<PowerOutcome>> queryPower(FenceDevice device) {
+        return runAgent(device, target -> target.hasPower() ? PowerOutcome.ON : PowerOutcome.OFF);
+    }
+
+    private Supplier<Optional<PowerOutcome>> runAgent(FenceDevice device, Function<HaMachine, PowerOutcome> action) {
         List<PowerOutcome> outcome = new ArrayList<>();
         HaMachine target = all.machine(device.node());
         machine.later(machine.between(200, 2_000), () -> {
-            PowerOutcome result =
-                    target.switchOffByDevice() ? PowerOutcome.OFF : new PowerOutcome("the device does not answer");
+            PowerOutcome result = target.isFenceDeviceBroken()
+                    ? new PowerOutcome("the device does not answer")
+                    : action.apply(target);
             machine.later(machine.between(100, 1_000), () -> outcome.add(result));
         });
         return () -> outcome.stream().findFirst();

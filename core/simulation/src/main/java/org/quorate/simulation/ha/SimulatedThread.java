@@ -9,6 +9,7 @@ final class SimulatedThread {
     private final SimulatedThreads all;
     private final SimulatedCluster cluster;
     private final Coroutine coroutine;
+    private final Consumer<Runnable> scheduler;
 
     /** Counts the waits, so that the late end of an earlier one is ignored. */
     private long waits;
@@ -19,7 +20,8 @@ final class SimulatedThread {
     private @Nullable CallKind pauseBefore;
     private int callsUntilPause;
 
-    SimulatedThread(SimulatedThreads all, SimulatedCluster cluster, Coroutine coroutine) {
+    SimulatedThread(SimulatedThreads all, SimulatedCluster cluster, Coroutine coroutine, Consumer<Runnable> scheduler) {
+        this.scheduler = scheduler;
         this.all = all;
         this.cluster = cluster;
         this.coroutine = coroutine;
@@ -67,7 +69,7 @@ final class SimulatedThread {
         if (wait == waits) {
             waits++;
             isRunnable = true;
-            runIfPossible();
+            scheduler.accept(this::runIfPossible);
         }
     }
 
@@ -99,7 +101,7 @@ final class SimulatedThread {
     void resume() {
         pauseBefore = null;
         isPaused = false;
-        runIfPossible();
+        scheduler.accept(this::runIfPossible);
     }
 
     void kill() {

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.SimulatedCluster;
 
@@ -21,7 +22,12 @@ final class SimulatedThreads {
 
     /** Creates a thread, which begins to run after the current event. */
     SimulatedThread start(Runnable body) {
-        SimulatedThread thread = new SimulatedThread(this, cluster, new Coroutine(carriers, body));
+        return start(body, Runnable::run);
+    }
+
+    /** Creates a thread that runs only when its scheduler lets it. */
+    SimulatedThread start(Runnable body, Consumer<Runnable> scheduler) {
+        SimulatedThread thread = new SimulatedThread(this, cluster, new Coroutine(carriers, body), scheduler);
         alive.add(thread);
         return thread;
     }

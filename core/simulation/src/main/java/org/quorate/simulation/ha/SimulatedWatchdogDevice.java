@@ -14,6 +14,8 @@ final class SimulatedWatchdogDevice {
     private long checkNanos = Long.MAX_VALUE;
     private long fedNanos;
     private long lateNanos;
+    private boolean isStopped;
+    private long stoppedNanos;
 
     SimulatedWatchdogDevice(SimulatedCluster cluster, Runnable reset) {
         this.cluster = cluster;
@@ -49,11 +51,24 @@ final class SimulatedWatchdogDevice {
         lateNanos = nanos;
     }
 
+    void stopTimer() {
+        isStopped = true;
+        stoppedNanos = cluster.nowNanos();
+    }
+
+    void continueTimer() {
+        isStopped = false;
+        fedNanos = Math.min(cluster.nowNanos(), fedNanos + cluster.nowNanos() - stoppedNanos);
+        if (isArmed) {
+            scheduleCheck();
+        }
+    }
+
     private long deadlineNanos() {
         return fedNanos + timeoutNanos() + lateNanos;
     }
 
-    private long timeoutNanos() {
+    long timeoutNanos() {
         return timeoutSeconds * HaSimulation.SECOND * (100 + slowPercent) / 100;
     }
 
@@ -70,6 +85,9 @@ final class SimulatedWatchdogDevice {
             return;
         }
         checkNanos = Long.MAX_VALUE;
+        if (isStopped) {
+            return;
+        }
         if (isArmed && cluster.nowNanos() >= deadlineNanos()) {
             reset.run();
         } else if (isArmed) {

@@ -11,12 +11,14 @@ import org.quorate.ha.spi.Workers;
 /** Runs each job of one LRM on a thread of its own. */
 final class SimulatedWorkers implements Workers {
     private final HaSimulation all;
+    private final HaMachine machine;
     private final List<SimulatedThread> workers = new ArrayList<>();
     private @Nullable Runnable wakeLrm;
     private boolean hasJobEnded;
     private int actionsUntilPause;
 
-    SimulatedWorkers(HaSimulation all) {
+    SimulatedWorkers(HaSimulation all, HaMachine machine) {
+        this.machine = machine;
         this.all = all;
     }
 
@@ -25,7 +27,7 @@ final class SimulatedWorkers implements Workers {
         all.threads().current().enter(CallKind.JOB);
         OptionalInt[] result = {OptionalInt.empty()};
         workers.removeIf(SimulatedThread::isOver);
-        workers.add(all.threads().start(() -> {
+        workers.add(machine.startThread(() -> {
             result[0] = OptionalInt.of(work.getAsInt());
             hasJobEnded = true;
             if (wakeLrm != null) {

@@ -3,10 +3,12 @@ package org.quorate.simulation.ha;
 import org.quorate.simulation.InvariantViolation;
 
 /**
- * No service ever runs on two nodes. {@link ModelService} checks this at every start, and there is no exception: an
- * instance counts from the moment at which its start begins until its stop has ended or its machine has lost power. A frozen
- * instance does not run, so a thaw is a start. It must not follow a run of another instance, unless the operator has let the files be
- * rolled back by setting the expected votes.
+ * No service ever runs on two nodes. {@link ModelService} checks this at every start: an instance counts from the moment at which its
+ * start begins until its stop has ended or its machine has lost power. A frozen instance does not run, so a thaw is a start. It must not
+ * follow a run of another instance, unless the operator has let the files be rolled back by setting the expected votes.
+ *
+ * <p>No software can keep a suspended machine from continuing its services. They must be contained within a heartbeat and the time of
+ * the containment, which is the only exception.
  */
 final class SingleInstance {
     private SingleInstance() {}
@@ -23,5 +25,12 @@ final class SingleInstance {
                 "SingleInstance",
                 "%s starts on node %d at %d s, while it still runs on node %d"
                         .formatted(service.id(), second.nodeId(), nowNanos / HaSimulation.SECOND, first.nodeId()));
+    }
+
+    static InvariantViolation notContained(ModelService service, HaMachine woken, long nowNanos) {
+        return new InvariantViolation(
+                "SingleInstance",
+                "%s still runs on node %d at %d s, although it was taken over while that node was suspended"
+                        .formatted(service.id(), woken.nodeId(), nowNanos / HaSimulation.SECOND));
     }
 }

@@ -11,7 +11,8 @@ import org.quorate.simulation.SimulatedCluster;
  *
  * <p>All their processes work and they reach each other. They have a majority of the configured votes, or else all
  * other machines are known to be off. Every other machine is gone: it is off, cut off, or has no cluster daemon or file
- * system. A machine that is neither, such as a member with a hanging file system, is a fault that still lasts.
+ * system. A machine that is neither, such as a member with a hanging file system, is a fault that still lasts. Under leases,
+ * a member whose managers or mount have failed counts as gone, because the others must not wait for it.
  *
  * @param members empty if there is no such group
  */
@@ -20,7 +21,9 @@ record WorkingGroup(List<HaMachine> members) {
 
     private static final long MOST_DELAY_NANOS = 50_000_000;
 
-    static WorkingGroup among(List<HaMachine> machines, SimulatedCluster cluster, long deviceVotes) {
+    static WorkingGroup in(HaSimulation all) {
+        List<HaMachine> machines = all.members();
+        SimulatedCluster cluster = all.cluster();
         List<HaMachine> healthy = machines.stream().filter(HaMachine::isHealthy).toList();
         for (HaMachine first : healthy) {
             List<HaMachine> members = new ArrayList<>();
@@ -29,7 +32,7 @@ record WorkingGroup(List<HaMachine> members) {
                     members.add(other);
                 }
             }
-            if (mayAct(members, machines, deviceVotes) && isClosed(members, machines, cluster)) {
+            if (mayAct(members, all) && isClosed(members, all)) {
                 return new WorkingGroup(members);
             }
         }
@@ -40,26 +43,40 @@ record WorkingGroup(List<HaMachine> members) {
         return members.contains(machine);
     }
 
-    private static boolean mayAct(List<HaMachine> members, List<HaMachine> machines, long deviceVotes) {
+    static boolean mayAct(List<HaMachine> members, HaSimulation all) {
+        List<HaMachine> machines = all.members();
+        long deviceVotes = all.configurations().newest().roster().deviceVotes();
         long excess = 2L * votes(members)
                 - votes(machines)
-                + (members.stream().allMatch(HaMachine::hasDeviceVote) ? deviceVotes : -deviceVotes);
+                + (deviceVotes > 0 && members.stream().allMatch(HaMachine::hasDeviceVote) ? deviceVotes : -deviceVotes);
         // A clean shutdown counts only for a group that has half of the votes.
         Predicate<HaMachine> isOff = excess == 0 ? HaMachine::isKnownToBeOff : HaMachine::isConfirmedOff;
         return excess > 0 || machines.stream().allMatch(each -> members.contains(each) || isOff.test(each));
     }
 
     static int votes(List<HaMachine> machines) {
-        return machines.stream().mapToInt(HaMachine::votes).sum();
+        int votes = 0;
+        for (HaMachine machine : machines) {
+            votes += machine.votes();
+        }
+        return votes;
     }
 
-    /** Returns whether the members reach each other well, and no machine outside takes part in their ring. */
-    private static boolean isClosed(List<HaMachine> members, List<HaMachine> machines, SimulatedCluster cluster) {
+    /** Returns whether the members reach each other well, and no machine outside holds them up. */
+    private static boolean isClosed(List<HaMachine> members, HaSimulation all) {
+        SimulatedCluster cluster = all.cluster();
+        boolean hasLeases = !all.times().mayUseLocks();
         for (HaMachine member : members) {
-            for (HaMachine other : machines) {
+            for (HaMachine other : all.members()) {
                 boolean isWrong = members.contains(other)
                         ? other != member && !isSound(cluster, member, other)
-                        : !other.isSilent() && areLinked(cluster, member, other);
+                        : !other.isSilent()
+                                && areLinked(cluster, member, other)
+                                && !(hasLeases
+                                        && (other.replicates()
+                                                || all.contact(member).hasSteadyWriters())
+                                        && isSound(cluster, member, other)
+                                        && isSound(cluster, other, member));
                 if (isWrong) {
                     return false;
                 }
@@ -79,7 +96,7 @@ record WorkingGroup(List<HaMachine> members) {
     }
 
     /** A ring on a lossy or very slow network may break again and again, so no time can be promised there. */
-    private static boolean isSound(SimulatedCluster cluster, HaMachine from, HaMachine to) {
+    static boolean isSound(SimulatedCluster cluster, HaMachine from, HaMachine to) {
         for (int link = 0; link < from.links(); link++) {
             PathFaults path = cluster.path(from.nodeId(), to.nodeId(), link);
             long delay = path.delayNanos() + path.jitterNanos() + (path.reordering() > 0 ? path.reorderNanos() : 0);

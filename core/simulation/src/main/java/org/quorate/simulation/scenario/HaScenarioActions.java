@@ -1,6 +1,8 @@
 package org.quorate.simulation.scenario;
 
 import java.util.List;
+import org.quorate.ha.lease.LeaseTimes;
+import org.quorate.simulation.ha.Backup;
 import org.quorate.simulation.ha.CallKind;
 import org.quorate.simulation.ha.HaMachine;
 import org.quorate.simulation.ha.HaSimulation;
@@ -34,6 +36,12 @@ final class HaScenarioActions {
         MOUNT_RESPONDS("mount", "responds"),
         MAINTENANCE_ON("maintenance", "on"),
         MAINTENANCE_OFF("maintenance", "off"),
+        SYSTEM_DISK_FAILS("system-disk", "fails"),
+        ADD_NODE("addnode", ""),
+        REMOVE_NODE_BY_HAND("delnode", "by-hand"),
+        REMOVE_NODE("delnode", ""),
+        RENAME_BY_HAND("rename", "by-hand"),
+        RENAME("rename", ""),
         SHUTDOWN("shutdown", ""),
         REBOOT("reboot", ""),
         CONFIRM_OFF("confirm-off", "");
@@ -74,19 +82,16 @@ final class HaScenarioActions {
                 case MOUNT_RESPONDS -> machine.setMountHanging(false);
                 case MAINTENANCE_ON -> ha.operator().setMaintenance(machine, true);
                 case MAINTENANCE_OFF -> ha.operator().setMaintenance(machine, false);
+                case SYSTEM_DISK_FAILS -> machine.failSystemDisk();
+                case ADD_NODE -> ha.membership().add(machine);
+                case REMOVE_NODE_BY_HAND -> ha.membership().remove(machine, true);
+                case REMOVE_NODE -> ha.membership().remove(machine, false);
+                case RENAME_BY_HAND -> ha.membership().rename(machine, true);
+                case RENAME -> ha.membership().rename(machine, false);
                 case SHUTDOWN -> machine.shutDown(false);
                 case REBOOT -> machine.shutDown(true);
                 case CONFIRM_OFF -> ha.operator().confirmOff(machine);
             }
-        }
-
-        @Override
-        public boolean isFault() {
-            return switch (verb) {
-                case HA_RESTARTED, MAINTENANCE_ON, MAINTENANCE_OFF, CONFIRM_OFF -> false;
-                case HA_STOPPED, GUARD_UPGRADED, GUARD_RESTARTED, GUARD_INSTALLED, GUARD_REMOVED -> false;
-                default -> true;
-            };
         }
 
         @Override
@@ -143,11 +148,6 @@ final class HaScenarioActions {
         }
 
         @Override
-        public boolean isFault() {
-            return false;
-        }
-
-        @Override
         public List<Integer> nodeIds() {
             return List.of(nodeId);
         }
@@ -166,13 +166,11 @@ final class HaScenarioActions {
         }
 
         @Override
-        public boolean isFault() {
-            return false;
-        }
-
-        @Override
         public String text() {
-            return "failover-time " + (seconds == 0 ? "off" : String.valueOf(seconds));
+            return "failover-time "
+                    + (seconds == 0
+                            ? "off"
+                            : seconds == LeaseTimes.DEFAULT_FAILOVER_SECONDS ? "default" : String.valueOf(seconds));
         }
     }
 
@@ -224,11 +222,6 @@ final class HaScenarioActions {
         }
 
         @Override
-        public boolean isFault() {
-            return false;
-        }
-
-        @Override
         public String text() {
             return "service " + serviceId + " " + ScenarioKeywords.of(verb);
         }
@@ -238,11 +231,6 @@ final class HaScenarioActions {
         @Override
         public void applyTo(HaSimulation ha) {
             ha.operator().migrate(serviceId, ha.machine(nodeId));
-        }
-
-        @Override
-        public boolean isFault() {
-            return false;
         }
 
         @Override
@@ -263,11 +251,6 @@ final class HaScenarioActions {
         }
 
         @Override
-        public boolean isFault() {
-            return false;
-        }
-
-        @Override
         public String text() {
             return "disarm " + ScenarioKeywords.of(mode);
         }
@@ -280,13 +263,79 @@ final class HaScenarioActions {
         }
 
         @Override
-        public boolean isFault() {
-            return false;
+        public String text() {
+            return "arm";
+        }
+    }
+
+    record HeartbeatCut(boolean cut, NetworkPathSelector paths) implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.blockHeartbeats(paths.selection(), cut);
+        }
+
+        @Override
+        public List<Integer> nodeIds() {
+            return List.of(paths.from(), paths.to());
         }
 
         @Override
         public String text() {
-            return "arm";
+            return "heartbeats " + (cut ? "cut" : "join") + paths.text();
+        }
+    }
+
+    record Suspend(int nodeId, long nanos, boolean isCounted) implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.machine(nodeId).suspension().begin(nanos, isCounted);
+        }
+
+        @Override
+        public List<Integer> nodeIds() {
+            return List.of(nodeId);
+        }
+
+        @Override
+        public String text() {
+            return "suspend " + nodeId + " for " + ScenarioValueFormatter.duration(nanos)
+                    + (isCounted ? "" : " uncounted");
+        }
+    }
+
+    record TakeBackup() implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.backup().take();
+        }
+
+        @Override
+        public String text() {
+            return "backup";
+        }
+    }
+
+    record Import(Backup.Scope scope) implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.backup().restore(scope);
+        }
+
+        @Override
+        public String text() {
+            return "import " + ScenarioKeywords.of(scope);
+        }
+    }
+
+    record RemoveDevice() implements ScenarioAction.HaAction {
+        @Override
+        public void applyTo(HaSimulation ha) {
+            ha.membership().removeDevice();
+        }
+
+        @Override
+        public String text() {
+            return "remove-qdevice";
         }
     }
 }

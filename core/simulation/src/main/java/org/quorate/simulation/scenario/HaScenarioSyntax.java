@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaPolicy;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.lease.LeaseTimes;
+import org.quorate.simulation.ha.Backup;
 import org.quorate.simulation.ha.CallKind;
 import org.quorate.simulation.ha.HaMachine;
 import org.quorate.simulation.ha.HaSetup;
@@ -35,14 +36,23 @@ final class HaScenarioSyntax {
             "disarm",
             "arm",
             "confirm-off",
+            "suspend",
+            "system-disk",
+            "backup",
+            "import",
+            "addnode",
+            "delnode",
+            "rename",
+            "remove-qdevice",
             "guard",
             "containment",
             "fence-device",
             "failover-time",
-            "shutdown-cluster");
+            "shutdown-cluster",
+            "heartbeats");
 
     private static final List<String> ACTIONS_OF_LEASES =
-            List.of("guard", "containment", "fence-device", "failover-time", "shutdown-cluster");
+            List.of("guard", "containment", "fence-device", "failover-time", "shutdown-cluster", "heartbeats");
 
     private static final long SECOND = 1_000_000_000L;
     private static final long LONGEST_STEP_NANOS = 24 * 3600 * SECOND;
@@ -97,8 +107,8 @@ final class HaScenarioSyntax {
         boolean isManaged = !line.accept("unmanaged");
         OnIsolation onIsolation = line.accept("on-isolation")
                 ? line.choice(OnIsolation.class, "what the guard does with the service")
-                : OnIsolation.KILL;
-        return new HaSetup.Service(id, node, isManaged, onIsolation);
+                : OnIsolation.AUTO;
+        return new HaSetup.Service(id, node, isManaged, onIsolation, !line.accept("unpausable"));
     }
 
     static String text(HaSetup setup) {
@@ -118,11 +128,16 @@ final class HaScenarioSyntax {
             text.append("service " + service.id() + " on " + service.nodeId())
                     .append(service.isManaged() ? "" : " unmanaged")
                     .append(
-                            service.onIsolation() == OnIsolation.KILL
-                                    ? "\n"
-                                    : " on-isolation " + ScenarioKeywords.of(service.onIsolation()) + "\n");
+                            service.onIsolation() == OnIsolation.AUTO
+                                    ? ""
+                                    : " on-isolation " + ScenarioKeywords.of(service.onIsolation()))
+                    .append(service.isPausable() ? "\n" : " unpausable\n");
         }
         return text.toString();
+    }
+
+    static boolean needsGuards(ScenarioAction action) {
+        return ACTIONS_OF_LEASES.contains(action.text().split(" ", 2)[0]);
     }
 
     /** Reads an action that begins with one of {@link #ACTIONS}. */
@@ -139,15 +154,32 @@ final class HaScenarioSyntax {
                 new HaScenarioActions.FailoverTime(
                         line.accept("off")
                                 ? 0
-                                : line.number(
-                                        "off or a number of seconds",
-                                        LeaseTimes.MIN_FAILOVER_SECONDS,
-                                        LeaseTimes.MAX_FAILOVER_SECONDS));
+                                : line.accept("default")
+                                        ? LeaseTimes.DEFAULT_FAILOVER_SECONDS
+                                        : line.number(
+                                                "off, default or a number of seconds",
+                                                LeaseTimes.MIN_FAILOVER_SECONDS,
+                                                LeaseTimes.MAX_FAILOVER_SECONDS));
             case "containment" -> {
                 int node = line.node(nodes);
                 line.expect("takes");
                 yield new HaScenarioActions.SlowContainment(node, line.duration("a time"));
             }
+            case "heartbeats" -> {
+                boolean cut = line.accept("cut");
+                if (!cut && !line.accept("join")) {
+                    throw line.error("expected 'cut' or 'join'");
+                }
+                yield new HaScenarioActions.HeartbeatCut(cut, NetworkPathSelector.read(line, nodes));
+            }
+            case "suspend" -> {
+                int node = line.node(nodes);
+                line.expect("for");
+                yield new HaScenarioActions.Suspend(node, line.duration("a time"), !line.accept("uncounted"));
+            }
+            case "backup" -> new HaScenarioActions.TakeBackup();
+            case "import" -> new HaScenarioActions.Import(line.choice(Backup.Scope.class, "which files come back"));
+            case "remove-qdevice" -> new HaScenarioActions.RemoveDevice();
             case "arm" -> new HaScenarioActions.Arm();
             case "disarm" ->
                 new HaScenarioActions.Disarm(line.choice(SimulatedOperator.DisarmMode.class, "a resource mode"));

@@ -1,5 +1,6 @@
 package org.quorate.simulation.scenario;
 
+import org.quorate.config.LinkParameters;
 import org.quorate.simulation.SimulatedCluster.PathSelection;
 
 /**
@@ -42,5 +43,31 @@ public record NetworkPathSelector(int from, int to, boolean bothWays, int link) 
         return link == ANY
                 ? text.toString()
                 : text.append(" on link ").append(link).toString();
+    }
+
+    static NetworkPathSelector read(ScenarioLineReader line, ScenarioLineReader.NodeNumbers nodes)
+            throws ScenarioSyntaxException {
+        int from = ANY;
+        int to = ANY;
+        boolean bothWays = false;
+        if (line.accept("between")) {
+            from = line.node(nodes);
+            line.expect("and");
+            to = line.node(nodes);
+            bothWays = true;
+        } else {
+            if (line.accept("from")) {
+                from = line.node(nodes);
+            }
+            if (line.accept("to")) {
+                to = line.node(nodes);
+            }
+        }
+        int link = ANY;
+        if (line.accept("on")) {
+            line.expect("link");
+            link = line.number("a link", 0, LinkParameters.MAX_LINKS - 1);
+        }
+        return new NetworkPathSelector(from, to, bothWays, link);
     }
 }

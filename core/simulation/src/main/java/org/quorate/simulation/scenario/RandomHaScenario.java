@@ -23,12 +23,19 @@ import org.quorate.simulation.scenario.ScenarioAction.NodeVerb;
  */
 public final class RandomHaScenario {
     private static final long MS = 1_000_000;
+    private static final String UNIT = "systemd:web.service";
 
     /** Long enough for a fault to lead to a takeover while it lasts. */
     private static final int TAKEOVER_MILLIS = 150_000;
 
-    /** The same with leases. The run goes on anyway while a service is owed. */
-    private static final int LEASED_TAKEOVER_MILLIS = 40_000;
+    /** The same with leases and the default failover time. The run goes on anyway while a service is owed. */
+    private static final int PATIENT_TAKEOVER_MILLIS = 105_000;
+
+    /** The same with a short failover time. */
+    private static final int HASTY_TAKEOVER_MILLIS = 40_000;
+
+    /** By then, the managers of either policy have taken charge of the services. */
+    private static final int SETTLED_MILLIS = 45_000;
 
     private final RandomSource random;
 
@@ -42,50 +49,67 @@ public final class RandomHaScenario {
     private final @Nullable RandomLeaseActions leaseActions;
     private long atMillis;
     private int victim;
+    private boolean isHasty;
 
-    private RandomHaScenario(ScenarioSetup setup, HaSetup ha) {
+    private RandomHaScenario(ScenarioSetup setup, boolean keepsDefaults) {
+        HaSetup ha = requireNonNull(setup.ha());
         this.setup = setup;
         services = ha.services();
         random = RandomSource.seeded(setup.seed() ^ 0x6861L);
         coincidences = RandomSource.seeded(setup.seed() ^ 0x636fL);
         drainedNode = anyNode();
-        leaseActions = ha.leases() == null ? null : new RandomLeaseActions(setup, ha.leases(), random, this::addAfter);
+        leaseActions = ha.leases() == null
+                ? null
+                : new RandomLeaseActions(setup, ha.leases(), random, this::addAfter, keepsDefaults);
     }
 
     /** Generates the scenario of a seed: the cluster, its services, and one or two bursts. Four of five seeds have guards. */
     public static Scenario of(long seed) {
-        return Math.floorMod(seed, 5) == 0 ? withoutGuards(seed) : withGuards(seed);
+        return Math.floorMod(seed, 5) == 0 ? withoutGuards(seed) : withGuards(seed, false);
     }
 
     /** Generates a scenario in which the nodes have only locks. */
     public static Scenario withoutGuards(long seed) {
         RandomSource random = RandomSource.seeded(seed);
-        ScenarioSetup setup = cluster(seed, random);
-        RandomHaScenario drawn = new RandomHaScenario(
-                setup.nodes() == 2 ? setup.withQuorum("two_node: 1") : setup, requireNonNull(setup.ha()));
+        ScenarioSetup setup = cluster(seed, UNIT, random);
+        RandomHaScenario drawn =
+                new RandomHaScenario(setup.nodes() == 2 ? setup.withQuorum("two_node: 1") : setup, false);
         drawn.atMillis = 10_000 + random.nextInt(60_000);
         return drawn.withBursts(TAKEOVER_MILLIS, random);
     }
 
-    private static Scenario withGuards(long seed) {
-        RandomSource random = RandomSource.seeded(seed);
-        ScenarioSetup setup = RandomLeaseActions.addGuards(cluster(seed, random), random);
-        RandomHaScenario drawn = new RandomHaScenario(setup, requireNonNull(setup.ha()));
-        requireNonNull(drawn.leaseActions).addConditions();
-        drawn.atMillis = 10_000 + random.nextInt(35_000);
-        return drawn.withBursts(LEASED_TAKEOVER_MILLIS, random);
+    /** Generates a scenario for a {@link DifferentialRun}, with only guests, guards on all nodes, and no failover time. */
+    public static Scenario withDefaults(long seed) {
+        return withGuards(seed, true);
+    }
+
+    private static Scenario withGuards(long seed, boolean keepsDefaults) {
+        RandomSource random = RandomSource.seeded(keepsDefaults ? ~seed : seed);
+        ScenarioSetup setup = RandomLeaseActions.addGuards(
+                cluster(seed, keepsDefaults ? "vm:103" : UNIT, random), random, keepsDefaults);
+        RandomHaScenario drawn = new RandomHaScenario(setup, keepsDefaults);
+        drawn.isHasty = !keepsDefaults && random.nextInt(2) == 0;
+        requireNonNull(drawn.leaseActions).addConditions(drawn.isHasty);
+        drawn.atMillis = keepsDefaults ? SETTLED_MILLIS + random.nextInt(10_000) : 10_000 + random.nextInt(45_000);
+        return drawn.withBursts(drawn.isHasty ? HASTY_TAKEOVER_MILLIS : PATIENT_TAKEOVER_MILLIS, random);
     }
 
     private Scenario withBursts(int takeoverMillis, RandomSource shape) {
-        addBurst();
+        boolean hasEpisode = shape.nextInt(4) == 0 || !setup.nodeLists().isEmpty();
+        if (hasEpisode) {
+            atMillis = Math.max(atMillis, SETTLED_MILLIS);
+            atMillis += new RandomHaEpisodes(setup, random, this::addAfter, takeoverMillis).add(oneOf(services));
+        } else {
+            addBurst();
+        }
         if (shape.nextInt(2) == 0) {
-            atMillis += shape.nextInt(takeoverMillis);
+            atMillis += hasEpisode ? 0 : shape.nextInt(takeoverMillis);
             addBurst();
         }
         return endAt(atMillis + takeoverMillis, shape.nextInt(3) == 0);
     }
 
-    private static ScenarioSetup cluster(long seed, RandomSource random) {
+    private static ScenarioSetup cluster(long seed, String thirdService, RandomSource random) {
         int kind = random.nextInt(20);
         int nodes = kind < 3 ? 2 : kind < 18 ? 3 : kind - 14;
         List<HaSetup.Shutdown> policies = List.of(HaSetup.Shutdown.values());
@@ -93,10 +117,15 @@ public final class RandomHaScenario {
                 .withShutdown(policies.get(random.nextInt(policies.size())))
                 .with(new HaSetup.Service("vm:101", 1 + random.nextInt(nodes), true))
                 .with(new HaSetup.Service("vm:102", 1 + random.nextInt(nodes), random.nextInt(2) == 0))
-                .with(new HaSetup.Service("systemd:web.service", 1 + random.nextInt(nodes), random.nextInt(3) > 0));
+                .with(new HaSetup.Service(thirdService, 1 + random.nextInt(nodes), random.nextInt(3) > 0));
         ha = random.nextInt(5) == 0 ? ha.withWallClockLocks() : ha;
-        return ScenarioSetup.DEFAULT
-                .withNodes(nodes)
+        ScenarioSetup setup = ScenarioSetup.DEFAULT.withNodes(nodes);
+        if (nodes > 2 && random.nextInt(30) == 0) {
+            // One more machine waits to be added.
+            List<Integer> listed = IntStream.rangeClosed(1, nodes).boxed().toList();
+            setup = setup.withNodes(nodes + 1).withNodeList(listed, listed);
+        }
+        return setup.withTotem("config_version: 1")
                 // By default the token makes 30 idle rounds after each write, which would be most of the run's cost.
                 .withTotem("seqno_unchanged_const: 1")
                 .withTraffic(TrafficProfile.NONE)
@@ -115,7 +144,7 @@ public final class RandomHaScenario {
         if (ha == null || ha.services().isEmpty()) {
             throw new IllegalArgumentException("random HA faults need a service");
         }
-        RandomHaScenario drawn = new RandomHaScenario(setup, ha);
+        RandomHaScenario drawn = new RandomHaScenario(setup, false);
         for (drawn.atMillis = 45_000; drawn.atMillis * MS < durationNanos; drawn.atMillis += TAKEOVER_MILLIS) {
             drawn.addBurst();
         }
@@ -193,7 +222,7 @@ public final class RandomHaScenario {
 
     private void addFault() {
         int node = node();
-        switch (random.nextInt(20)) {
+        switch (random.nextInt(21)) {
             case 0, 1, 2, 3 -> isolate(node);
             case 4 -> add(new ScenarioAction.Cut(true, oneWay(node)), new ScenarioAction.Heal());
             case 5, 6, 7 -> powerOff(node);
@@ -211,6 +240,7 @@ public final class RandomHaScenario {
             }
             case 15, 16 -> pause(HaMachine.Daemon.LRM, node, MachineVerb.LRM_RESUMED);
             case 17 -> pause(HaMachine.Daemon.CRM, node, MachineVerb.CRM_RESUMED);
+            case 18 -> add(on(MachineVerb.SYSTEM_DISK_FAILS, node), on(FilesVerb.STARTED, node));
             default -> stepClocks();
         }
     }
@@ -323,7 +353,9 @@ public final class RandomHaScenario {
                 + random.nextInt(oneOf(
                         leaseActions == null
                                 ? List.of(15_000, 80_000, 160_000, 600_000)
-                                : List.of(8_000, 25_000, 50_000, 120_000)));
+                                : isHasty
+                                        ? List.of(8_000, 25_000, 50_000, 120_000)
+                                        : List.of(15_000, 60_000, 120_000, 300_000)));
     }
 
     private int node() {

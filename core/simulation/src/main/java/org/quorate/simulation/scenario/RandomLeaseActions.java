@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.List;
 import org.quorate.base.RandomSource;
 import org.quorate.ha.OnIsolation;
+import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.simulation.device.ProcessLifecycleAction;
 import org.quorate.simulation.ha.HaSetup;
 import org.quorate.simulation.ha.LeaseSetup;
@@ -15,7 +16,7 @@ import org.quorate.simulation.scenario.ScenarioAction.NodeVerb;
 final class RandomLeaseActions {
     private static final long MS = 1_000_000;
     private static final int ANY = NetworkPathSelector.ANY;
-    private static final String DEVICE = "device.model: net";
+    static final String DEVICE = "device.model: net";
 
     /** The greatest error of a clock that leases allow for. */
     private static final int MOST_DRIFT_PPM = 9_999;
@@ -30,8 +31,11 @@ final class RandomLeaseActions {
     private final LeaseSetup leases;
     private final RandomSource random;
     private final Steps steps;
+    private final boolean keepsDefaults;
 
-    RandomLeaseActions(ScenarioSetup setup, LeaseSetup leases, RandomSource random, Steps steps) {
+    RandomLeaseActions(
+            ScenarioSetup setup, LeaseSetup leases, RandomSource random, Steps steps, boolean keepsDefaults) {
+        this.keepsDefaults = keepsDefaults;
         this.setup = setup;
         this.leases = leases;
         this.random = random;
@@ -39,34 +43,41 @@ final class RandomLeaseActions {
     }
 
     /** Gives a cluster guards, and two nodes a QDevice or {@code two_node}. */
-    static ScenarioSetup addGuards(ScenarioSetup plain, RandomSource random) {
+    static ScenarioSetup addGuards(ScenarioSetup plain, RandomSource random, boolean keepsDefaults) {
         ScenarioSetup setup = plain;
         boolean isTwoNode = plain.nodes() == 2 && random.nextInt(5) < 2;
         if (isTwoNode) {
             setup = setup.withQuorum("two_node: 1");
+            setup = random.nextInt(3) == 0 ? setup.withQuorum("wait_for_all: 0") : setup;
         } else if (plain.nodes() == 2) {
             setup = setup.withQuorum(DEVICE)
                     .withQuorum("device.votes: 1")
                     .withQuorum("device.net.host: first")
                     .withQuorum("device.net.algorithm: ffsplit");
+            setup = random.nextInt(4) == 0 ? setup.withTotem("token: 10000") : setup;
         }
         LeaseSetup leases = LeaseSetup.DEFAULT;
         leases = random.nextInt(8) < (isTwoNode ? 6 : 1) ? leases.withFenceDevices() : leases;
-        leases = random.nextInt(25) == 0 ? leases.withoutGuardOn(1 + random.nextInt(plain.nodes())) : leases;
+        leases = random.nextInt(25) == 0 && !keepsDefaults
+                ? leases.withoutGuardOn(1 + random.nextInt(plain.nodes()))
+                : leases;
         HaSetup ha = requireNonNull(plain.ha());
         List<HaSetup.Service> services = ha.services().stream()
-                .map(each -> new HaSetup.Service(each.id(), each.nodeId(), each.isManaged(), onIsolation(random)))
+                .map(each -> new HaSetup.Service(
+                        each.id(), each.nodeId(), each.isManaged(), onIsolation(random), random.nextInt(3) > 0))
                 .toList();
         return setup.withHa(ha.withServices(services).withLeases(leases));
     }
 
     private static OnIsolation onIsolation(RandomSource random) {
         int kind = random.nextInt(10);
-        return kind == 0 ? OnIsolation.RESET : kind < 6 ? OnIsolation.FREEZE : OnIsolation.KILL;
+        return kind == 0
+                ? OnIsolation.RESET
+                : kind < 3 ? OnIsolation.FREEZE : kind < 4 ? OnIsolation.KILL : OnIsolation.AUTO;
     }
 
     /** Adds what holds from the beginning: the errors of the clocks, slow containments, and the failover time. */
-    void addConditions() {
+    void addConditions(boolean isHasty) {
         boolean drifts = random.nextInt(2) == 0;
         for (int node = 1; node <= setup.nodes(); node++) {
             if (drifts) {
@@ -76,8 +87,8 @@ final class RandomLeaseActions {
                 add(new HaScenarioActions.SlowContainment(node, (1_000 + random.nextInt(15_000)) * MS));
             }
         }
-        if (random.nextInt(6) == 0) {
-            add(failoverTime());
+        if (isHasty) {
+            add(new HaScenarioActions.FailoverTime(random.nextInt(3) == 0 ? 15 : 20));
         }
     }
 
@@ -87,23 +98,40 @@ final class RandomLeaseActions {
             moveVote(millis);
             return;
         }
-        switch (random.nextInt(12)) {
+        // The last cases change the settings, or are commands that Proxmox does not have.
+        switch (random.nextInt(keepsDefaults ? 10 : 16)) {
             case 0, 1 -> add(on(MachineVerb.GUARD_UPGRADED, node));
-            case 2 -> add(on(MachineVerb.GUARD_RESTARTED, node));
-            case 3 -> add(on(MachineVerb.HA_STOPPED, node), millis, on(MachineVerb.HA_STARTED, node));
-            case 4 -> add(failoverTime());
-            case 5, 6 -> add(new HaScenarioActions.FailoverTime(0), millis, failoverTime());
-            case 7 ->
+            case 2 -> add(on(MachineVerb.HA_STOPPED, node), millis, on(MachineVerb.HA_STARTED, node));
+            case 3, 4 -> add(new ScenarioAction.Cut(true, NetworkPathSelector.ALL), millis, new ScenarioAction.Heal());
+            case 5 ->
                 add(
-                        new ScenarioAction.Cut(true, new NetworkPathSelector(ANY, ANY, false, ANY)),
-                        millis,
-                        new ScenarioAction.Heal());
-            case 8 ->
-                add(on(MachineVerb.MUX_PAUSED, node), 1 + random.nextInt(3_500), on(MachineVerb.MUX_RESUMED, node));
-            case 9 -> shutDownCluster(millis);
-            case 10 -> swapGuard(node);
-            default -> addFaultOfDevice(node, millis);
+                        on(MachineVerb.MUX_PAUSED, node),
+                        1 + random.nextInt(random.nextInt(2) == 0 ? 3_500 : 8_000),
+                        on(MachineVerb.MUX_RESUMED, node));
+            case 6 -> addFaultOfDevice(node, millis);
+            case 7, 8, 9 -> cutHeartbeats(node, 3 * millis);
+            case 10 -> add(on(MachineVerb.GUARD_RESTARTED, node));
+            case 11 -> add(failoverTime());
+            case 12, 13 -> add(new HaScenarioActions.FailoverTime(0), millis, failoverTime());
+            case 14 -> shutDownCluster(millis);
+            default -> swapGuard(node);
         }
+    }
+
+    private void cutHeartbeats(int node, int millis) {
+        NetworkPathSelector from = new NetworkPathSelector(node, ANY, false, ANY);
+        NetworkPathSelector to = new NetworkPathSelector(ANY, node, false, ANY);
+        List<NetworkPathSelector> chosen = switch (random.nextInt(6)) {
+            case 0 -> List.of(from);
+            case 1 -> List.of(to);
+            case 2 -> List.of(from, to);
+            case 3 -> List.of(new NetworkPathSelector(node, 1 + node % setup.nodes(), false, ANY));
+            default -> List.of(NetworkPathSelector.ALL);
+        };
+        chosen.forEach(paths -> add(
+                new HaScenarioActions.HeartbeatCut(true, paths),
+                millis,
+                new HaScenarioActions.HeartbeatCut(false, paths)));
     }
 
     /** The first node gets the vote after a cut, and then loses it to the second, which has missed its changes. */
@@ -154,7 +182,8 @@ final class RandomLeaseActions {
     }
 
     private ScenarioAction failoverTime() {
-        return new HaScenarioActions.FailoverTime(List.of(15, 15, 20, 33, 60).get(random.nextInt(5)));
+        return new HaScenarioActions.FailoverTime(
+                List.of(15, 20, 33, 60, LeaseTimes.DEFAULT_FAILOVER_SECONDS).get(random.nextInt(5)));
     }
 
     private static ScenarioAction on(MachineVerb verb, int node) {

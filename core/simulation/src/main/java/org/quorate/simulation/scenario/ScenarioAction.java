@@ -22,11 +22,6 @@ public sealed interface ScenarioAction {
     /** Returns the action in script syntax, which the parser reads back as an equal action. */
     String text();
 
-    /** Returns whether the action may disturb the cluster so much that a watchdog is right to reset a node. */
-    default boolean isFault() {
-        return true;
-    }
-
     // ---- the network
 
     /** Changes the faults of some network paths. */

@@ -356,27 +356,6 @@ public final class ScenarioParser {
     }
 
     private NetworkPathSelector paths(ScenarioLineReader line) throws ScenarioSyntaxException {
-        int from = NetworkPathSelector.ANY;
-        int to = NetworkPathSelector.ANY;
-        boolean bothWays = false;
-        if (line.accept("between")) {
-            from = line.node(nodes());
-            line.expect("and");
-            to = line.node(nodes());
-            bothWays = true;
-        } else {
-            if (line.accept("from")) {
-                from = line.node(nodes());
-            }
-            if (line.accept("to")) {
-                to = line.node(nodes());
-            }
-        }
-        int link = NetworkPathSelector.ANY;
-        if (line.accept("on")) {
-            line.expect("link");
-            link = line.number("a link", 0, MAX_LINK);
-        }
-        return new NetworkPathSelector(from, to, bothWays, link);
+        return NetworkPathSelector.read(line, nodes());
     }
 }

@@ -116,7 +116,9 @@ public final class ScenarioRun {
                 : new FileSystemSimulation(
                         cluster, scenario.setup().files(), scenario.setup().majorityWrites(), this::fileSystemSays);
         devices = QdeviceSimulation.areConfiguredIn(cluster) ? new QdeviceSimulation(cluster, this::note) : null;
-        ha = haSetup == null || files == null ? null : new HaSimulation(haSetup, files, threads, this::note);
+        ha = haSetup == null || files == null
+                ? null
+                : new HaSimulation(haSetup, files, devices, threads, new HaListener());
         clients.show(files, devices == null ? SimulationObserver.NONE : devices);
         random = RandomSource.seeded(scenario.setup().seed() ^ 0x7261_6666_6963L);
     }
@@ -217,17 +219,7 @@ public final class ScenarioRun {
      * @throws AssertionError if an invariant was violated
      */
     public long run() {
-        if (listener != null) {
-            listener.onCluster(cluster);
-        }
-        cluster.startAll();
-        for (ScenarioStep step : scenario.steps()) {
-            cluster.schedule(step.atNanos(), () -> take(step));
-        }
-        scheduleTraffic();
-        if (files != null) {
-            files.begin();
-        }
+        begin(scenario.steps());
         if (ha != null) {
             runWithHa(ha);
         } else {
@@ -238,6 +230,21 @@ public final class ScenarioRun {
         }
         history.check();
         return cluster.fingerprint();
+    }
+
+    /** Starts everything but the HA stack, and schedules these steps. */
+    void begin(List<ScenarioStep> steps) {
+        if (listener != null) {
+            listener.onCluster(cluster);
+        }
+        cluster.startAll();
+        for (ScenarioStep step : steps) {
+            cluster.schedule(step.atNanos(), () -> take(step));
+        }
+        scheduleTraffic();
+        if (files != null) {
+            files.begin();
+        }
     }
 
     private void checkRecovery() {
@@ -269,17 +276,17 @@ public final class ScenarioRun {
         }
     }
 
-    private void take(ScenarioStep step) {
+    void take(ScenarioStep step) {
         if (listener != null) {
             listener.onStep(step);
         }
         if (ha != null && !(step.action() instanceof ScenarioAction.Check)) {
-            ha.onStep(step.action().isFault());
+            ha.onStep();
         }
         step.action().apply(this);
     }
 
-    private void runUntil(long endNanos) {
+    void runUntil(long endNanos) {
         while (cluster.nowNanos() < endNanos) {
             long left = endNanos - cluster.nowNanos();
             cluster.runForNanos(Math.min((ha == null ? SLICE_MILLIS : HA_SLICE_MILLIS) * NANOS_PER_MS, left));
@@ -393,5 +400,17 @@ public final class ScenarioRun {
             history.join(node);
         }
         return history.send(node, client, traffic.nextSize(random));
+    }
+
+    private final class HaListener implements HaSimulation.Listener {
+        @Override
+        public void onNote(int nodeId, String text) {
+            note(nodeId, text);
+        }
+
+        @Override
+        public void setExpectedVotes(int nodeId, int votes) {
+            new ScenarioAction.ExpectedVotes(votes, nodeId).apply(ScenarioRun.this);
+        }
     }
 }

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.InvariantViolation;
-import org.quorate.simulation.ha.CoroutineThreads;
 
 /**
  * Minimizes a failing scenario while it keeps failing in the same way: fewer steps, fewer nodes, one link, no crypto
@@ -14,15 +14,15 @@ import org.quorate.simulation.ha.CoroutineThreads;
  */
 public final class ScenarioShrinker {
     private final BooleanSupplier goesOn;
-    private final CoroutineThreads threads;
+    private final Consumer<Scenario> runner;
     private final String kind;
     private Scenario smallest;
     private AssertionError failure;
     private int runs;
 
     private ScenarioShrinker(
-            Scenario failing, AssertionError failure, BooleanSupplier goesOn, CoroutineThreads threads) {
-        this.threads = threads;
+            Scenario failing, AssertionError failure, BooleanSupplier goesOn, Consumer<Scenario> runner) {
+        this.runner = runner;
         this.smallest = failing;
         this.failure = failure;
         this.kind = kindOf(failure);
@@ -38,32 +38,35 @@ public final class ScenarioShrinker {
      * @param goesOn called before each run; when it returns false, the smallest scenario so far is returned
      */
     public static Result shrink(Scenario failing, AssertionError failure, BooleanSupplier goesOn) {
-        return shrink(failing, failure, goesOn, CoroutineThreads.NONE);
+        return shrink(failing, failure, goesOn, ScenarioShrinker::runPlainly);
     }
 
-    /** Minimizes a failing scenario that may have an HA stack. */
+    /** Minimizes a failing scenario with a runner that throws its failure. */
     public static Result shrink(
-            Scenario failing, AssertionError failure, BooleanSupplier goesOn, CoroutineThreads threads) {
-        ScenarioShrinker shrinker = new ScenarioShrinker(failing, failure, goesOn, threads);
+            Scenario failing, AssertionError failure, BooleanSupplier goesOn, Consumer<Scenario> runner) {
+        ScenarioShrinker shrinker = new ScenarioShrinker(failing, failure, goesOn, runner);
         shrinker.shrink();
         return new Result(shrinker.smallest, shrinker.failure, shrinker.runs);
     }
 
     /** Runs a scenario and returns its failure, or {@code null} if it passes. */
     public static @Nullable AssertionError failureOf(Scenario scenario) {
-        return failureOf(new ScenarioRun(scenario));
+        return failureOf(scenario, ScenarioShrinker::runPlainly);
     }
 
-    private static @Nullable AssertionError failureOf(ScenarioRun run) {
+    private static @Nullable AssertionError failureOf(Scenario scenario, Consumer<Scenario> runner) {
         try {
-            long ignored = run.run();
+            runner.accept(scenario);
             return null;
         } catch (AssertionError violation) {
             return violation;
         } catch (RuntimeException broken) {
-            return new AssertionError(
-                    "the simulator crashed after " + run.cluster().nowNanos() / 1_000_000 + " ms: " + broken, broken);
+            return new AssertionError("the simulator crashed: " + broken, broken);
         }
+    }
+
+    private static void runPlainly(Scenario scenario) {
+        new ScenarioRun(scenario).run();
     }
 
     private static String kindOf(AssertionError failure) {
@@ -79,7 +82,7 @@ public final class ScenarioShrinker {
             return false;
         }
         runs++;
-        AssertionError other = failureOf(new ScenarioRun(candidate, threads));
+        AssertionError other = failureOf(candidate, runner);
         if (other == null || !kindOf(other).equals(kind)) {
             return false;
         }

@@ -115,7 +115,8 @@ final class FailoverTest {
                 duration 520s
                 """);
 
-        assertThat(ha.service("vm:100").nodeId()).hasValue(1);
+        assertThat(ha.service("vm:100").nodeId()).hasValue(2);
+        assertThat(ha.service("vm:100").instances()).isEqualTo(2);
     }
 
     @Test

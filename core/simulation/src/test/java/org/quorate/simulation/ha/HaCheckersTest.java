@@ -8,8 +8,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.ha.HaPolicy;
 import org.quorate.simulation.scenario.RandomHaScenario;
 import org.quorate.simulation.scenario.Scenario;
@@ -17,56 +15,6 @@ import org.quorate.simulation.scenario.Scenario;
 /** Shows that the invariants of HA notice what they are for. */
 final class HaCheckersTest {
     private static final int MOST_SEEDS = 20_000;
-
-    /** The ways in which Proxmox's policy runs a service twice (spec 75 §16). */
-    enum Hole {
-        /** The guest is added just after its node was cut off, so that node never opens its watchdog. */
-        UNGUARDED_NODE("""
-                service vm:100 on 1
-                service vm:101 on 3 unmanaged
-                at 60s partition 1,2 | 3
-                at 61s service vm:101 managed
-                """),
-        TWO_NODE("""
-                nodes 2
-                quorum two_node: 1
-                service vm:100 on 1
-                service vm:101 on 2
-                at 60s partition 1 | 2
-                """),
-        LOWERED_VOTES("""
-                service vm:100 on 1
-                service vm:101 on 3
-                at 60s partition 1,2 | 3
-                at 75s expect 1 on 3
-                """),
-        /** The step frees the lock of node 3 and ends the fence delay, long before its watchdog fires. */
-        CLOCK_STEP("""
-                ha locks wall-clock
-                service vm:100 on 1
-                service vm:101 on 3
-                at 1s ha 3 killed
-                at 20s ha 3 started
-                at 60s partition 1,2 | 3
-                at 77s clock 1 forward by 100s
-                at 77s clock 2 forward by 100s
-                """);
-
-        private final String script;
-
-        Hole(String script) {
-            this.script = script + "duration 420s\n";
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void proxmoxRunsAServiceTwiceWhereTheSafePolicyDoesNot(Hole hole) {
-        Scenario scenario = HaScripts.parse(hole.script);
-
-        assertThat(HaScripts.violated(asProxmox(scenario))).isEqualTo("SingleInstance");
-        assertThat(HaScripts.violated(scenario)).isNull();
-    }
 
     @Test
     void aLateWatchdogLetsAServiceRunTwice() {
@@ -86,7 +34,7 @@ final class HaCheckersTest {
                 at 1s ha 1 killed
                 at 20s ha 1 started
                 at 40s migrate vm:100 to 2
-                at 45s lrm 1 paused
+                at 58s lrm 1 paused
                 at 70s kill 1
                 at 71s start 1
                 at 230s service vm:100 crashes
@@ -105,6 +53,18 @@ final class HaCheckersTest {
                         at 31s ha 1 started
                         duration 200s
                         """))).isEqualTo("NoNeedlessReset");
+    }
+
+    /** Neither its clock nor a peer tells the node that its lease has ended, which breaks an assumption of leases. */
+    @Test
+    void aWokenInstanceThatRunsOnIsNoticed() {
+        assertThat(HaScripts.violated(HaScripts.parse("""
+                        ha leases
+                        service vm:100 on 3
+                        at 0s failover-time 20
+                        at 40s suspend 3 for 40s uncounted
+                        at 79s partition 1,2 | 3
+                        """))).isEqualTo("SingleInstance");
     }
 
     @Test

@@ -2,9 +2,11 @@ package org.quorate.simulation.ha;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.InvariantViolation;
 import org.quorate.simulation.VirtualCoroutineThreads;
+import org.quorate.simulation.scenario.DifferentialRun;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.ScenarioParser;
 import org.quorate.simulation.scenario.ScenarioRun;
@@ -37,18 +39,28 @@ final class HaScripts {
         return run(parse(script));
     }
 
-    /** On a virtual thread, control passes to a daemon without the kernel's scheduler, which is slow under load. */
     private static HaSimulation run(Scenario scenario) {
         ScenarioRun run = new ScenarioRun(scenario, new VirtualCoroutineThreads());
+        onVirtualThread(run::run);
+        return run.ha().orElseThrow();
+    }
+
+    /** Compares a script with its run under Proxmox's policy. */
+    static DifferentialRun.Outcome compare(String script) {
+        return onVirtualThread(() -> DifferentialRun.compare(parse(script), new VirtualCoroutineThreads()));
+    }
+
+    /** On a virtual thread, control passes to a daemon without the kernel's scheduler, which is slow under load. */
+    private static <T> T onVirtualThread(Supplier<T> work) {
         try {
-            CompletableFuture.runAsync(run::run, Thread::startVirtualThread).join();
+            return CompletableFuture.supplyAsync(work, Thread::startVirtualThread)
+                    .join();
         } catch (CompletionException failed) {
             if (failed.getCause() instanceof AssertionError violation) {
                 throw violation;
             }
             throw failed;
         }
-        return run.ha().orElseThrow();
     }
 
     /** Returns the name of the invariant that the scenario violates, or null if it passes. */
@@ -59,5 +71,14 @@ final class HaScripts {
         } catch (InvariantViolation violation) {
             return violation.invariant();
         }
+    }
+
+    /** Returns whether Proxmox's policy runs a service twice, whatever other harm it does before. */
+    static boolean runsTwiceUnderProxmox(Scenario scenario) {
+        ScenarioRun run = new ScenarioRun(DifferentialRun.underProxmox(scenario), new VirtualCoroutineThreads());
+        HaSimulation ha = run.ha().orElseThrow();
+        ha.beReference();
+        onVirtualThread(run::run);
+        return ha.hasRunTwice();
     }
 }

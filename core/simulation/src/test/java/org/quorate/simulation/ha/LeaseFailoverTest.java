@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an operator expects of leases. Each fault begins at 40 s, when the services have settled. */
@@ -21,11 +22,16 @@ final class LeaseFailoverTest {
             quorum device.net.algorithm: ffsplit
             """;
 
-    /** Declares a guest that is killed and a unit that is frozen. */
+    /** Declares a guest that is killed and a unit that is frozen, with a failover time of 20 s. */
     private static String servicesOn(int node) {
+        return patientServicesOn(node) + "at 0s failover-time 20\n";
+    }
+
+    /** Declares the same services with the default failover time. */
+    private static String patientServicesOn(int node) {
         return """
                 ha leases
-                service vm:100 on %d
+                service vm:100 on %d unpausable
                 service systemd:web.service on %d on-isolation freeze
                 """.formatted(node, node);
     }
@@ -138,6 +144,7 @@ final class LeaseFailoverTest {
         HaSimulation ha = HaScripts.runTimed("""
                 ha leases
                 service vm:100 on 3 on-isolation reset
+                at 0s failover-time 20
                 at 40s partition 1,2 | 3
                 at 57s check resets 1
                 duration 60s
@@ -201,7 +208,7 @@ final class LeaseFailoverTest {
     @ValueSource(strings = {"kill 2", "partition 1 | 2"})
     void twoNodesWithFenceDevicesFailOverByPower(String fault) {
         HaSimulation ha = HaScripts.run("nodes 2\nquorum two_node: 1\nha fence-devices\n" + servicesOn(2)
-                + "service vm:101 on 1\nat 40s " + fault + "\nduration 65s\n");
+                + "service vm:101 on 1\nservice vm:102 on 1\nat 40s " + fault + "\nduration 65s\n");
 
         assertRunElsewhereBy(ha, 2, 65);
     }
@@ -244,5 +251,40 @@ final class LeaseFailoverTest {
         assertThat(ha.resets()).isZero();
         assertThat(ha.services())
                 .allSatisfy(service -> assertThat(service.instances()).isEqualTo(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void byDefaultServicesStartWithin100SecondsOfAPowerLoss(int node) {
+        assertRunElsewhereBy(
+                HaScripts.runTimed(patientServicesOn(node) + "at 40s kill " + node + "\nduration 140s\n"), node, 140);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void byDefaultTwoNodesWithAQdeviceFailOverWithin100Seconds(int node) {
+        assertRunElsewhereBy(
+                HaScripts.runTimed(QDEVICE + patientServicesOn(node) + "at 40s kill " + node + "\nduration 140s\n"),
+                node,
+                140);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {"partition 1,2 | 3; 0", "mux 3 paused; 1", "mux 3 killed; 1"})
+    void byDefaultOnlyAFailedGuardCostsAReset(String fault, int resets) {
+        HaSimulation ha = HaScripts.runTimed(
+                patientServicesOn(3) + "at 40s " + fault + "\nat 52s partition 1,2 | 3\nduration 152s\n");
+
+        assertRunElsewhereBy(ha, 3, 152);
+        assertThat(ha.resets()).isEqualTo(resets);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"crash N", "files N killed", MANAGER_PAUSED})
+    void byDefaultADaemonThatFailsOnAllNodesInterruptsNothing(String fault) {
+        assertUndisturbed(HaScripts.run(
+                patientServicesOn(3) + onEach("at 40s " + fault, "123") + "at 200s repair\nduration 240s\n"));
     }
 }

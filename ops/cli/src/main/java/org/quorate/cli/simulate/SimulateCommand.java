@@ -22,6 +22,7 @@ import org.quorate.simulation.files.FileSystemSimulation;
 import org.quorate.simulation.ha.HaSetup;
 import org.quorate.simulation.ha.HaSimulation;
 import org.quorate.simulation.ha.ModelService;
+import org.quorate.simulation.scenario.DifferentialRun;
 import org.quorate.simulation.scenario.FaultProfile;
 import org.quorate.simulation.scenario.RandomHaScenario;
 import org.quorate.simulation.scenario.RandomScenario;
@@ -98,6 +99,12 @@ public final class SimulateCommand implements Callable<Integer> {
                     + " With '--faults all', its daemons fail too, and an operator acts.")
     private boolean ha;
 
+    @Option(
+            names = "--differential",
+            description = "Also run the HA stack under Proxmox's policy, and check that Quorate"
+                    + " interrupts nothing more and recovers no later.")
+    private boolean differential;
+
     @Option(names = "--json", description = "Print one JSON object instead of text.")
     private boolean json;
 
@@ -111,6 +118,10 @@ public final class SimulateCommand implements Callable<Integer> {
     public Integer call() throws CommandFailure {
         ConfFileClusterBuilder operator = config == null ? null : readConfiguration(config);
         Scenario planned = plan(operator);
+        if (differential && planned.setup().ha() == null) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "--differential compares HA policies, so it needs --ha or a script with a service");
+        }
         if (showScenario) {
             System.out.print(planned.text());
             return ExitCode.OK;
@@ -124,8 +135,14 @@ public final class SimulateCommand implements Callable<Integer> {
         long fingerprint = 0;
         String violation = "";
         boolean isDemand = false;
+        String comparison = "";
         try {
-            fingerprint = run.run();
+            if (differential) {
+                comparison = compare(planned, source, run);
+                fingerprint = run.cluster().fingerprint();
+            } else {
+                fingerprint = run.run();
+            }
         } catch (ScenarioCheckFailure failed) {
             violation = String.valueOf(failed.getMessage());
             isDemand = true;
@@ -134,10 +151,27 @@ public final class SimulateCommand implements Callable<Integer> {
         }
         timeline.end();
         show(planned, run, timeline, fingerprint, violation, isDemand);
+        (json ? System.err : System.out).print(comparison);
         if (isDemand) {
             return ExitCode.ERROR;
         }
         return violation.isEmpty() ? ExitCode.OK : ExitCode.BROKEN_PROMISE;
+    }
+
+    /** Runs the scenario under both policies, and describes the result. */
+    private static String compare(Scenario planned, ScenarioRun.ClusterSource source, ScenarioRun run) {
+        ScenarioRun reference =
+                new ScenarioRun(DifferentialRun.underProxmox(planned), source, null, new VirtualCoroutineThreads());
+        DifferentialRun.Outcome outcome = new DifferentialRun(planned, run, reference).run();
+        StringBuilder text = new StringBuilder();
+        outcome.omitted()
+                .forEach(step -> text.append("Left out, because the two runs differed by then: " + step.text() + "\n"));
+        return text
+                + outcome.exception()
+                        .map(kind ->
+                                "Quorate was more cautious than Proxmox's policy, which can run a service twice in such a schedule ("
+                                        + kind + ").\n")
+                        .orElse("Quorate did no more harm than Proxmox's policy, and recovered no later.\n");
     }
 
     /** Creates the simulated cluster. If its configuration is rejected, that is reported as an error in the script. */

@@ -1,0 +1,100 @@
+package org.quorate.simulation.ha;
+
+import static org.quorate.simulation.ha.HaSimulation.SECOND;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.simulation.InvariantViolation;
+
+/**
+ * Compares two runs that advance together. Quorate interrupts no service and ends no machine more often than Proxmox's policy does, and
+ * has each service back no later, unless the schedule is an {@link UnsafeSchedule}. Proxmox manages no units, so only guests count.
+ */
+public final class NoMoreHarmThanProxmox {
+    /** The rounds of the two runs drift apart, so either may notice an event up to one round before the other. */
+    private static final long ROUND_NANOS = 11 * SECOND;
+
+    private final HaSimulation ours;
+    private final HaSimulation theirs;
+    private final List<ModelService> guests;
+    private Optional<UnsafeSchedule> lateExcuse = Optional.empty();
+
+    public NoMoreHarmThanProxmox(HaSimulation ours, HaSimulation theirs) {
+        this.ours = ours;
+        this.theirs = theirs;
+        guests = ours.services().stream().filter(ModelService::isGuest).toList();
+        theirs.beReference();
+    }
+
+    /** Returns whether a new fault would hit the same services and the same working machines in both runs. */
+    public boolean areAlike() {
+        return guests.stream().allMatch(own -> {
+                    ModelService other = theirs.service(own.id());
+                    return own.nodeId().equals(other.nodeId()) && own.isAtRest() == other.isAtRest();
+                })
+                && ours.machines().stream().allMatch(own -> {
+                    HaMachine other = theirs.machine(own.nodeId());
+                    return own.hasPower() == other.hasPower()
+                            && own.isHealthy() == other.isHealthy()
+                            && own.isListed() == other.isListed();
+                });
+    }
+
+    /** Looks for a service that is late, and throws unless that is excused. It must be called about once a second. */
+    public void sample() {
+        for (ModelService own : guests) {
+            ModelService other = theirs.service(own.id());
+            long sinceNanos = Math.max(own.changedNanos(), other.changedNanos());
+            if (lateExcuse.isEmpty()
+                    && own.host() == null
+                    && other.host() != null
+                    && other.interruptions() >= own.interruptions()
+                    && ours.nowNanos() - sinceNanos > ROUND_NANOS) {
+
+                // What happens later is no excuse.
+                lateExcuse =
+                        Optional.of(excuseFor("%s is down at %d s, but has been back since %d s under Proxmox's policy"
+                                .formatted(own.id(), ours.nowNanos() / SECOND, other.changedNanos() / SECOND)));
+            }
+        }
+    }
+
+    /** Returns whether more time could change the verdict. */
+    public boolean isOpen() {
+        return lateExcuse.isEmpty()
+                && !theirs.hasRunTwice()
+                && (extraHarm().isPresent()
+                        || guests.stream()
+                                .anyMatch(each ->
+                                        each.host() == null && ours.operator().wantsManaged(each)));
+    }
+
+    private Optional<String> extraHarm() {
+        Stream<String> machines = ours.machines().stream()
+                .filter(own -> own.fencings() > theirs.machine(own.nodeId()).fencings())
+                .map(own -> "node " + own.nodeId() + " is reset or powered off");
+        Stream<String> services = guests.stream()
+                .filter(own -> own.interruptions() > theirs.service(own.id()).interruptions())
+                .map(own -> own.id() + " is interrupted");
+        return Stream.concat(machines, services)
+                .findFirst()
+                .map(harm -> harm + " more often than under Proxmox's policy");
+    }
+
+    /**
+     * Returns the kind of schedule that excuses a difference, or nothing if Quorate did no worse.
+     *
+     * @throws InvariantViolation if it did worse without an excuse
+     */
+    public Optional<UnsafeSchedule> verdict() {
+        return lateExcuse.or(() -> extraHarm().map(this::excuseFor));
+    }
+
+    private UnsafeSchedule excuseFor(String difference) {
+        return Stream.concat(ours.hazards().seen().stream(), theirs.hazards().seen().stream())
+                .min(Comparator.naturalOrder())
+                .orElseThrow(() -> new InvariantViolation("NoMoreHarmThanProxmox", difference));
+    }
+}

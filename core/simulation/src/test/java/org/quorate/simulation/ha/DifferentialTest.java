@@ -1,0 +1,73 @@
+package org.quorate.simulation.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Shows that the comparison with Proxmox's policy notices harm, and that each of its exceptions is needed. */
+final class DifferentialTest {
+    private static final String GUEST = "ha leases\nservice vm:100 on 3\n";
+
+    private static String scriptOf(UnsafeSchedule kind) throws IOException {
+        return Files.readString(Path.of(
+                "src/test/resources/unsafe-schedules",
+                kind.name().toLowerCase(Locale.ROOT).replace('_', '-') + ".scn"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void proxmoxRunsAServiceTwiceWhereQuorateDoesNot(UnsafeSchedule kind) throws IOException {
+        String script = scriptOf(kind);
+
+        assertThat(HaScripts.runsTwiceUnderProxmox(HaScripts.parse(script))).isTrue();
+        assertThat(HaScripts.run(script).hazards().seen()).contains(kind);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SUSPENDED_NODE")
+    void locksAreSafeToo(UnsafeSchedule kind) throws IOException {
+        assertThat(HaScripts.violated(HaScripts.parse(scriptOf(kind).replace("ha leases\n", ""))))
+                .isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill 3", "partition 1,2 | 3", "cut\nat 105s heal", "system-disk 3 fails"})
+    void anOrdinaryFaultIsOfNoUnsafeKind(String fault) {
+        String script = GUEST + "at 60s " + fault + "\nduration 170s\n";
+
+        assertThat(HaScripts.compare(script).exception()).isEmpty();
+        assertThat(HaScripts.run(script).hazards().seen()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cut, heal, vm:100 is interrupted", "mux 3 paused, mux 3 resumed, node 3 is reset"})
+    void thePriceOfAShortFailoverTimeIsNoticed(String fault, String cure, String harm) {
+        assertThatThrownBy(
+                        () -> HaScripts.compare(GUEST + "at 0s failover-time 20\nat 60s " + fault + "\nat 68s " + cure))
+                .hasMessageContainingAll("NoMoreHarmThanProxmox", harm);
+    }
+
+    @Test
+    void aLaterRecoveryIsNoticedAndNamesItsException() {
+        assertThat(HaScripts.compare("nodes 2\nquorum two_node: 1\nha leases\nservice vm:100 on 2\nat 60s kill 2\n")
+                        .exception())
+                .contains(UnsafeSchedule.TWO_NODE);
+    }
+
+    @Test
+    void aFaultThatWouldHitOnlyOneRunIsLeftOut() {
+        assertThat(HaScripts.compare(GUEST + "at 60s kill 3\nat 165s service vm:100 crashes\nat 166s start 3\n")
+                        .omitted())
+                .extracting(step -> step.action().text())
+                .containsExactly("service vm:100 crashes");
+    }
+}

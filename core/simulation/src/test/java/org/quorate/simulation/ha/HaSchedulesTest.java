@@ -1,0 +1,79 @@
+package org.quorate.simulation.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.simulation.ha.HaSimulation.SECOND;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs the scripts in {@code ha-schedules}, and enforces their comments {@code # right: RESULT}. No invariant may be violated, which is all
+ * that {@code once} asks for. {@code undisturbed SID...} means that the services never stop, {@code continued SID...} that they run at the
+ * end without having been started again, and {@code back SID T} that the service has been started again by second T.
+ */
+final class HaSchedulesTest {
+    private static final Path FOLDER = Path.of("src/test/resources/ha-schedules");
+    private static final String RIGHT = "# right: ";
+
+    static List<Path> usual() throws IOException {
+        return scriptsIn(FOLDER);
+    }
+
+    static List<Path> rare() throws IOException {
+        return scriptsIn(FOLDER.resolve("soak"));
+    }
+
+    private static List<Path> scriptsIn(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("usual")
+    void aScheduleHasItsRightResult(Path file) throws IOException {
+        enforce(file);
+    }
+
+    @ParameterizedTest
+    @MethodSource("rare")
+    @Tag("soak")
+    void aRareScheduleHasItsRightResult(Path file) throws IOException {
+        enforce(file);
+    }
+
+    private static void enforce(Path file) throws IOException {
+        String script = Files.readString(file);
+        HaSimulation ha = HaScripts.runTimed(script);
+
+        assertThat(script.lines().filter(line -> line.startsWith(RIGHT)))
+                .isNotEmpty()
+                .allSatisfy(line ->
+                        demand(ha, List.of(line.substring(RIGHT.length()).split(" "))));
+    }
+
+    private static void demand(HaSimulation ha, List<String> words) {
+        List<String> rest = words.subList(1, words.size());
+        switch (words.getFirst()) {
+            case "once" -> assertThat(ha.hasRunTwice()).isFalse();
+            case "undisturbed" ->
+                rest.forEach(id -> assertThat(ha.service(id).history()).hasSize(1));
+            case "continued" ->
+                rest.forEach(id -> {
+                    assertThat(ha.service(id).instances()).isOne();
+                    assertThat(ha.service(id).nodeId()).isPresent();
+                });
+            case "back" ->
+                assertThat(ha.service(rest.getFirst()).history().stream().skip(1))
+                        .anyMatch(start ->
+                                start.nodeId() != 0 && start.fromNanos() <= Long.parseLong(rest.getLast()) * SECOND);
+            default -> throw new IllegalArgumentException("unknown result " + words);
+        }
+    }
+}
