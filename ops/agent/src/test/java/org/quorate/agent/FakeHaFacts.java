@@ -16,6 +16,8 @@ public final class FakeHaFacts {
     public boolean firstIsInMaintenance;
     public String missingProofOfThird = "";
     public String disarm = "";
+    public List<String> silentPeersOfFirst = List.of();
+    public boolean rebuildAwaitsThird;
 
     private boolean usesLeases;
 
@@ -76,7 +78,16 @@ public final class FakeHaFacts {
                 missingProof,
                 false,
                 usesLeases
-                        ? new HaGuardFacts(services > 0, "none", true, false, false, false, List.of(), Map.of())
-                        : null);
+                        ? new HaGuardFacts(
+                                services > 0,
+                                "none",
+                                true,
+                                false,
+                                false,
+                                false,
+                                number == 1 ? silentPeersOfFirst : List.of(),
+                                Map.of())
+                        : null,
+                number == 3 && rebuildAwaitsThird);
     }
 }

@@ -112,6 +112,11 @@ record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, Li
             lines.add(new Status(StatusLevel.WARNING, "There is no takeover by watchdog: " + state.noTakeover() + '.'));
         }
         for (HaClusterState.Node node : state.nodes()) {
+            if (node.awaitedForRebuild()) {
+                lines.add(new Status(
+                        StatusLevel.WARNING,
+                        "The master is rebuilding its status, and waits for " + node.name() + '.'));
+            }
             if (!node.missingProof().isEmpty()) {
                 lines.add(new Status(
                         StatusLevel.FAILURE,
@@ -124,6 +129,17 @@ record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, Li
             lines.add(new Status(
                     StatusLevel.OK,
                     "Fencing is armed: the services of a failed node are recovered " + proof(state) + '.'));
+        }
+        HaLeaseFacts leases = state.leases();
+        if (leases != null
+                && ha.isCurrent()
+                && state.nodes().stream()
+                        .anyMatch(node -> !ha.silentPeersOf(node).isEmpty())) {
+            lines.add(
+                    new Status(
+                            StatusLevel.WARNING,
+                            "UDP port " + leases.port()
+                                    + " is closed between some nodes, or a guard is down. The services keep running while /etc/pve works."));
         }
         return lines;
     }

@@ -68,4 +68,14 @@ class HaPanelTest {
         assertThat(panel().summary()).extracting(HaPanel.Status::level).containsOnly(StatusLevel.UNKNOWN);
         assertThat(panel().services().getFirst().state().level()).isEqualTo(StatusLevel.UNKNOWN);
     }
+
+    @Test
+    void aClosedPortAndARebuildAreShown() {
+        ha.withLeases().silentPeersOfFirst = List.of("n2");
+        ha.rebuildAwaitsThird = true;
+        assertThat(panel().summary())
+                .extracting(HaPanel.Status::text)
+                .contains("The master is rebuilding its status, and waits for n3.")
+                .anyMatch(text -> text.startsWith("UDP port 5413 is closed"));
+    }
 }

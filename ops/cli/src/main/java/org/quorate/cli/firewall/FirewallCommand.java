@@ -13,14 +13,20 @@ import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.command.WatchOption;
 import org.quorate.cli.report.FirewallOutputFormatter;
 import org.quorate.cli.selection.DaemonTargetOptions;
+import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.audit.ConfigurationAudit;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.management.OperationException;
 import org.quorate.management.firewall.FirewallAllowList;
 import org.quorate.management.firewall.FirewallDialect;
 import org.quorate.management.firewall.FirewallRollbackTimer;
+import org.quorate.management.firewall.LeasePort;
 import org.quorate.management.firewall.LoadedFirewallRules;
 import org.quorate.management.firewall.PacketFilter;
+import org.quorate.management.ha.HaPreconditions;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.linux.LinuxManagedHost;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -157,6 +163,9 @@ public final class FirewallCommand implements Callable<Integer> {
     private void apply() throws CommandFailure, IOException {
         List<ConfigurationAudit> clusters = scope.clusters();
         FirewallAllowList rules = scope.allowList(clusters);
+        if (isRoot()) {
+            requireHaUndisturbed(rules);
+        }
         if (dryRun) {
             new FirewallApplyDialog(chosen(isRoot() ? inUse() : List.of()), rules, seconds).printPlan();
             return;
@@ -179,6 +188,24 @@ public final class FirewallCommand implements Callable<Integer> {
                 PeerReachability.noticeTime(clusters.getFirst().cluster()),
                 !yes);
         trial.printNextSteps(scope.asArguments());
+    }
+
+    /** The rollback of rules that were made from another corosync.conf can come too late for a lease or a watchdog. */
+    private static void requireHaUndisturbed(FirewallAllowList rules) throws IOException {
+        ManagedHost host = LinuxManagedHost.INSTANCE;
+        HaPreconditions ha = new HaPreconditions(host);
+        if (!host.etcPve().isQuorate() || !host.etcPve().isInCluster() || !ha.isInUse()) {
+            return;
+        }
+        ClusterConfiguration cluster = host.configuration(EtcPve.COROSYNC_CONF);
+        List<String> blocked = rules.blocked(new FirewallAllowList()
+                .guardRing(cluster, List.of())
+                .guard(LeasePort.read(EtcPve.ROOT), FirewallAllowList.addressesOf(cluster)));
+        if (!blocked.isEmpty()) {
+            ha.requireNoProtectedServices(
+                    "these rules would block " + TextFormatting.all(blocked),
+                    "Generate them from " + EtcPve.COROSYNC_CONF + ", or add --allow.");
+        }
     }
 
     private int check() throws CommandFailure, IOException {

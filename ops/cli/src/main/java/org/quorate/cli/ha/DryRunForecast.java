@@ -3,7 +3,6 @@ package org.quorate.cli.ha;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 import org.quorate.ha.HaException;
@@ -48,9 +47,9 @@ final class DryRunForecast {
     }
 
     /** Returns manager_status as it is once a node is fenced. No time passes in a forecast, so its master never gets that far. */
-    static String statusAfterFencing(HaSnapshot snapshot, String node, Set<String> confirmedOff) {
+    static String statusAfterFencing(HaSnapshot snapshot, String node) {
         ManagerStatus status = snapshot.status().copy();
-        if (awaitsOtherConfirmations(snapshot, node, confirmedOff)) {
+        if (awaitsOtherConfirmations(snapshot, node)) {
             return ManagerStatusJson.format(status);
         }
         status.nodes.replace(node, NodeState.FENCE, NodeState.UNKNOWN);
@@ -70,12 +69,14 @@ final class DryRunForecast {
     }
 
     /** A master without a majority recovers nothing until every absent node is confirmed off. */
-    private static boolean awaitsOtherConfirmations(HaSnapshot snapshot, String node, Set<String> confirmedOff) {
+    private static boolean awaitsOtherConfirmations(HaSnapshot snapshot, String node) {
         FencingReport fencing = snapshot.status().fencing;
         return fencing != null
                 && fencing.waiting().get(node) == FenceWait.NO_MAJORITY
                 && snapshot.members().presence().entrySet().stream()
-                        .anyMatch(each -> !each.getValue() && !confirmedOff.contains(each.getKey()));
+                        .anyMatch(each -> !each.getValue()
+                                && !each.getKey().equals(node)
+                                && !snapshot.confirmedOff().contains(each.getKey()));
     }
 
     /** Returns what happens to the service, such as {@code move from a to b}. */

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.quorate.ha.plan.Forecast;
-import org.quorate.ha.status.OffConfirmationsJson;
 import org.quorate.ha.store.PveStore;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -104,10 +103,7 @@ record HaChangeCommand(
             files.put(
                     PveStore.MANAGER_STATUS,
                     DryRunForecast.statusAfterFencing(
-                            snapshot,
-                            call.parameters().getOrDefault("node", ""),
-                            OffConfirmationsJson.parse(files.getOrDefault(PveStore.CONFIRMATIONS, ""))
-                                    .keySet()));
+                            snapshot, call.parameters().getOrDefault("node", "")));
         }
         return DryRunForecast.of(target, snapshot, files);
     }

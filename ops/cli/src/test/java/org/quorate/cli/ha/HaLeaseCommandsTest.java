@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
+import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.QuorumRelaxation;
 import org.quorate.ha.status.ShutdownOrder;
 import org.quorate.ha.store.PveStore;
@@ -41,7 +42,7 @@ class HaLeaseCommandsTest {
 
     @Test
     void theOptionsAreShownAndChanged() {
-        assertThat(cluster.output("options")).isEqualTo("failover-time 20\nlease-in-vms 0\nlease-port 5413\n");
+        assertThat(cluster.output("options")).isEqualTo("failover-time 100\nlease-in-vms 0\nlease-port 5413\n");
         cluster.output("options --failover-time 30 --lease-in-vms yes --lease-port 5413");
 
         assertThat(cluster.output("options --json"))
@@ -182,5 +183,76 @@ class HaLeaseCommandsTest {
 
         assertThat(cluster.output("status")).contains("'ha-manager fence-test node3' shows the error");
         assertThat(cluster.output("confirm-off node3 --dry-run")).contains(DB + ": move from node3 to node2");
+    }
+
+    @Test
+    void aShortTimeNamesItsCostAndCanBeUndone() throws IOException {
+        cluster.output("fence-device set node2 --agent fence_ipmilan");
+        for (String word : List.of("default", "100")) {
+            HaFixture.Result result = cluster.run("options --failover-time 20");
+            assertThat(result.out()).isEmpty();
+            assertThat(result.err()).contains("about 6 s (default: 60 s)", "without a fence device: node1, node3.");
+            assertThat(cluster.run("options --failover-time " + word)).isEqualTo(new HaFixture.Result("", "", 0));
+            assertThat(cluster.read("ha/quorate.cfg")).doesNotContain("failover-time");
+        }
+    }
+
+    private void report(String node, long timestamp, String boot, String lease) throws IOException {
+        cluster.write(PveStore.lrmStatusPath(node), """
+                {"state": "active", "timestamp": %d,
+                 "quorate": {"guard": "leased", "watchdog": 1, "boot": "%s", "lease": {%s}}}""".formatted(timestamp, boot, lease));
+    }
+
+    @Test
+    void theStatusNamesAClosedPortAndARebuild() throws IOException {
+        report("node1", NOW, "boot-node1", "\"unreachable\": [\"node2\", \"node3\"]");
+        cluster.setMembers(true, false);
+        cluster.changeStatus(status -> {
+            status.isRebuilding = true;
+            status.fencing = new FencingReport(QuorumRelaxation.NONE, new TreeMap<>(), new TreeSet<>(List.of("node3")));
+        });
+        assertThat(cluster.output("status"))
+                .contains(
+                        "UDP port 5413 is closed",
+                        "node1 gets no answer from node2. ",
+                        "rebuilding its status",
+                        "until node3 has reported");
+    }
+
+    @Test
+    void aFormerNodeWithoutServicesIsNeitherShownNorConfirmed() throws IOException {
+        cluster.changeStatus(status -> status.nodes.put("former", NodeState.GONE));
+        for (String line : List.of("status", "status --verbose", "explain " + WEB)) {
+            assertThat(cluster.run(line).toString()).doesNotContain("unable to read");
+        }
+        assertThat(cluster.refusal("confirm-off former")).contains("nothing waits for it");
+    }
+
+    @Test
+    void theFormerNameOfAMemberIsConfirmedOnlyAfterItsReboot() throws IOException {
+        cluster.changeEntry(DB, entry -> entry.node = "former");
+        report("former", NOW - 100, "boot-node2", "\"id\": 2");
+        assertThat(cluster.refusal("confirm-off former")).contains("former name of node 'node2'");
+        cluster.write(PveStore.lrmStatusPath("node2"), "{}");
+        assertThat(cluster.refusal("confirm-off former")).contains("former name of node 'node2'");
+        report("former", NOW - 5, "", "");
+        assertThat(cluster.refusal("confirm-off former")).contains("within the last 30 s");
+        report("former", NOW - 100, "boot-node2", "\"id\": 2");
+        report("node2", NOW, "next", "");
+        assertThat(cluster.output("confirm-off former")).startsWith("Confirmed.");
+    }
+
+    @Test
+    void aConfirmationRecordsTheBootsOfThePresentNodes() throws IOException {
+        cluster.loseNode3(FenceWait.UNGUARDED);
+        cluster.output("confirm-off node3");
+        assertThat(cluster.read(PveStore.CONFIRMATIONS)).contains("boot-node1", "boot-node2");
+    }
+
+    @Test
+    void theDefaultContainmentCanBeSetAndIsExplained() throws IOException {
+        lease("node1", NOW, false);
+        cluster.output("set " + WEB + " --on-isolation auto");
+        assertThat(cluster.output("explain " + WEB)).contains("it is frozen, and killed unless");
     }
 }

@@ -83,6 +83,7 @@ public record HaClusterState(
      * @param missingProof why the master cannot recover the services without an operator; empty if it does not wait for one
      * @param fenceDeviceFails whether the master has tried in vain to switch the node off
      * @param guard {@code null} unless the node has announced a guard that takes part in leases
+     * @param awaitedForRebuild whether the master rebuilds its status, and still needs the report of this node
      */
     public record Node(
             String name,
@@ -96,7 +97,8 @@ public record HaClusterState(
             int activeServices,
             String missingProof,
             boolean fenceDeviceFails,
-            @Nullable HaGuardFacts guard) {
+            @Nullable HaGuardFacts guard,
+            boolean awaitedForRebuild) {
         /** Creates a node without a guard. */
         public Node(
                 String name,
@@ -121,7 +123,8 @@ public record HaClusterState(
                     activeServices,
                     missingProof,
                     false,
-                    null);
+                    null,
+                    false);
         }
 
         /** Returns whether the node has announced a guard of which this is true. */

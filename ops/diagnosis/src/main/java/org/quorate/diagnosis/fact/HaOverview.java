@@ -91,6 +91,17 @@ public record HaOverview(ClusterFacts cluster, RespondingNode source, HaClusterS
                 .toList();
     }
 
+    /** Returns the members whose guards do not answer that of this member, although both have had the time to start. */
+    public List<String> silentPeersOf(HaClusterState.Node node) {
+        HaGuardFacts guard = node.guard();
+        if (guard == null || !isMember(node.name()) || !hasLiveLrm(node) || !hasSettled(node.name())) {
+            return List.of();
+        }
+        return guard.unreachable().stream()
+                .filter(peer -> isMember(peer) && hasSettled(peer))
+                .toList();
+    }
+
     /** Returns whether the manager of a node has left its services to the guard, and that guard has not ended since. */
     public boolean isDetached(HaClusterState.Node node) {
         return node.hasGuard(HaGuardFacts::detached)

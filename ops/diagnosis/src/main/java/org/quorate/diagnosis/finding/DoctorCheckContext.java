@@ -6,9 +6,11 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
@@ -53,8 +55,10 @@ public final class DoctorCheckContext {
 
     /** Returns the findings, most urgent first. */
     public List<Finding> findings() {
+        Optional<HaCommandReview> review = HaOverview.of(cluster).map(HaCommandReview::new);
         return drafts.stream()
                 .map(FindingBuilder::finish)
+                .map(finding -> review.map(ha -> ha.apply(finding)).orElse(finding))
                 .sorted(Comparator.comparing(Finding::severity))
                 .toList();
     }

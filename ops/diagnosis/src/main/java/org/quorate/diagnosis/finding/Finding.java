@@ -50,6 +50,10 @@ public record Finding(
         return new Finding(code, Severity.NOTE, stage, node, headline, extended, advice, command, risk, effects);
     }
 
+    Finding withRisk(String otherRisk) {
+        return new Finding(code, severity, stage, node, headline, evidence, advice, command, otherRisk, effects);
+    }
+
     public Finding withoutCommand(String otherAdvice) {
         return new Finding(code, severity, stage, node, headline, evidence, otherAdvice, "", "", effects);
     }

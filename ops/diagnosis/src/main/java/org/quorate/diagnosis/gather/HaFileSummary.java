@@ -219,7 +219,10 @@ final class HaFileSummary {
                         .count(),
                 wait != null && wait.needsProof() ? wait.reason() : "",
                 wait == FenceWait.POWER_FAILED,
-                guard(lrm.guard()));
+                guard(lrm.guard()),
+                manager.isRebuilding
+                        && manager.fencing != null
+                        && manager.fencing.unprobed().contains(name));
     }
 
     /** Proxmox's LRM does not report its watchdog, which may be open in every state but the first. */

@@ -105,7 +105,9 @@ public final class NodeReconciler {
         attempt(
                 "starting the HA manager again",
                 () -> ifFree(manager.areStopped() && !new NodeRename(managedHost).isUnfinished(), manager::resume));
-        attempt("restoring the expected votes", () -> new ExpectedVotesOverride(managedHost).withdrawIfPossible(log));
+        ExpectedVotesOverride votes = new ExpectedVotesOverride(managedHost);
+        attempt("lowering the expected votes again", () -> ifFree(votes.isPending(), () -> votes.finishPending(log)));
+        attempt("restoring the expected votes", () -> votes.withdrawIfPossible(log));
         attempt("removing a node whose join has stalled", this::watchPendingJoin);
         attempt("deleting temporary files", this::deleteTemporaryFiles);
     }

@@ -26,6 +26,9 @@ public final class ExpectedVotesOverride {
      */
     private static final Path LOWERED = StandardPaths.PMXCFS_RUN.resolve("expected-votes-lowered");
 
+    /** A marker file with the version of corosync.conf whose reload is about to cost this partition its quorum. */
+    private static final Path PENDING = StandardPaths.PMXCFS_RUN.resolve("expected-votes-pending");
+
     private static final int WRITABLE_SECONDS = 30;
 
     /** A reload takes the quorum within one rotation of the token. */
@@ -125,10 +128,40 @@ public final class ExpectedVotesOverride {
                 : Optional.of(HaAbsentNodes.warning(absent));
     }
 
+    /** Notes that {@link #lowerAfterReload} must follow the next version of corosync.conf, even if this process is killed. */
+    void prepareForReload() throws IOException {
+        files.replace(PENDING, Long.toString(etcPve.conf().version() + 1), "rw-------");
+    }
+
+    public boolean isPending() throws IOException {
+        return files.exists(PENDING);
+    }
+
+    /** Finishes for an interrupted command, because HA services cannot wait until the operator repeats it. */
+    public void finishPending(OperatorConsole operator) throws IOException {
+        EditableCorosyncConf conf = etcPve.conf();
+        if (corosyncControl.version() < conf.version()) {
+            return;
+        }
+        HaAbsentNodes ha = new HaAbsentNodes(managedHost);
+        List<NodelistEntry> absent = corosyncControl.absent(conf);
+        if (files.text(PENDING).equals(Long.toString(conf.version()))
+                && !absent.isEmpty()
+                && ha.needsConfirmations()
+                && ha.unconfirmed(absent).isEmpty()) {
+            lowerAfterReload(
+                    conf.votes()
+                            - absent.stream().mapToInt(NodelistEntry::votes).sum(),
+                    operator);
+        }
+        files.deleteIfExists(PENDING);
+    }
+
     /** Lowers the votes after a new corosync.conf has reset them. The operator has declared the absent nodes to be off. */
     void lowerAfterReload(int expected, OperatorConsole operator) throws IOException {
         boolean _ = managedHost.time().waitUntil(RECOUNT_SECONDS, () -> !corosyncControl.isQuorate());
         apply(expected, outlook(expected), operator);
+        files.deleteIfExists(PENDING);
     }
 
     private void apply(int expected, Preview preview, OperatorConsole operator) throws IOException {

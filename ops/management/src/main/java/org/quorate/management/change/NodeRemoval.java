@@ -88,6 +88,9 @@ public final class NodeRemoval {
                     .isPresent()) {
                 files.delete(PendingJoin.FILE);
             }
+            if (keepsLoweredVotes) {
+                new ExpectedVotesOverride(managedHost).prepareForReload();
+            }
             NodeAdditionPlanner.singleFailureWarning(change.publish(conf -> conf.remove(node.name())))
                     .ifPresent(frailty -> operator.advise("note: " + frailty));
             if (keepsLoweredVotes) {

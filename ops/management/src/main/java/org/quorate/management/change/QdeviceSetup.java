@@ -311,6 +311,9 @@ public final class QdeviceSetup {
             }
             try (CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, operator)) {
                 if (conf.hasQuorumDevice()) {
+                    if (needsFewerVotes) {
+                        new ExpectedVotesOverride(managedHost).prepareForReload();
+                    }
                     change.publish(EditableCorosyncConf::removeQuorumDevice);
                     if (needsFewerVotes) {
                         new ExpectedVotesOverride(managedHost).lowerAfterReload(nodes.size(), operator);

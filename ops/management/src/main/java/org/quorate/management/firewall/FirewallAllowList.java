@@ -108,6 +108,16 @@ public final class FirewallAllowList {
         return differences;
     }
 
+    /** Returns the needed sources that these rules drop, each with its port. */
+    public List<String> blocked(FirewallAllowList needed) {
+        return needed.ports().stream()
+                .filter(sources::containsKey)
+                .flatMap(port -> needed.sources(port).stream()
+                        .filter(source -> !covers(sources(port), source))
+                        .map(source -> source.text() + " at " + port))
+                .toList();
+    }
+
     private static boolean covers(List<Subnet> networks, Subnet part) {
         return networks.stream()
                 .anyMatch(network -> network.prefixBits() <= part.prefixBits() && network.contains(part.address()));

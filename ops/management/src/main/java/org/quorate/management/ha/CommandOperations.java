@@ -8,6 +8,7 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.placement.CompiledRules;
 import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.LeaseReport;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ServiceEntry;
@@ -97,9 +98,17 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         }
         files.change("", () -> {
             // The wait for the lock can be long enough for the node to return.
-            requireAbsent(ClusterMembers.read(host.files()), node);
+            ClusterMembers members = ClusterMembers.read(host.files());
+            requireAbsent(members, node);
             requireOutsideRing(node);
-            files.store.confirmOff(node, LoginTickets.ROOT);
+            files.store.confirmOff(
+                    node,
+                    LoginTickets.ROOT,
+                    members.localNode(),
+                    files.bootId(),
+                    members.presence().keySet().stream()
+                            .filter(each -> members.presence().getOrDefault(each, false))
+                            .toList());
         });
         try {
             host.clusterLog().notice("HA: node '" + node + "' was confirmed to be powered off");
@@ -134,7 +143,11 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         }
         GuardReport now = files.requiredLrmStatus(member).guard();
         String boot = member.equals(files.members.localNode()) ? files.bootId() : now == null ? "" : now.boot();
-        return !boot.isEmpty() && boot.equals(then.boot());
+        if (!boot.isEmpty() && !then.boot().isEmpty()) {
+            return boot.equals(then.boot());
+        }
+        LeaseReport lease = then.lease();
+        return lease != null && ClusterMembers.idOf(host.files(), member).equals(OptionalInt.of(lease.nodeId()));
     }
 
     private static void requireAwaited(ManagerStatus status, String node) {

@@ -22,6 +22,7 @@ public final class FencingAdvice {
         withoutTakeover(snapshot, report.relaxation()).ifPresent(warnings::add);
         report.waiting().forEach((node, wait) -> warnings.add(waiting(node, wait)));
         report.unprobed().forEach(node -> warnings.add(unprobed(snapshot, node)));
+        closedPort(snapshot).ifPresent(warnings::add);
         snapshot.lrms().keySet().forEach(node -> withoutWatchdog(snapshot, node).ifPresent(warnings::add));
         snapshot.lrms().keySet().forEach(node -> detached(snapshot, node).ifPresent(warnings::add));
         return warnings;
@@ -42,6 +43,29 @@ public final class FencingAdvice {
                         ? " For an automatic takeover, run 'ha-manager fence-device set' for "
                                 + String.join(", ", withoutDevice) + '.'
                         : ""));
+    }
+
+    private static Optional<String> closedPort(HaSnapshot snapshot) {
+        List<String> paths = new ArrayList<>();
+        snapshot.lrms().forEach((node, lrm) -> {
+            List<String> silent = Optional.ofNullable(lrm.guard()).map(GuardReport::lease).stream()
+                    .flatMap(lease -> lease.unreachable().stream())
+                    .filter(peer -> isReporting(snapshot, peer))
+                    .toList();
+            if (isReporting(snapshot, node) && !silent.isEmpty()) {
+                paths.add(node + " gets no answer from " + String.join(", ", silent));
+            }
+        });
+        return paths.isEmpty()
+                ? Optional.empty()
+                : Optional.of("UDP port " + snapshot.leasePort() + " is closed, or a guard is down: "
+                        + String.join("; ", paths)
+                        + ". The services keep running while /etc/pve works. Open the port between all nodes.");
+    }
+
+    private static boolean isReporting(HaSnapshot snapshot, String node) {
+        return snapshot.members().presence().getOrDefault(node, false)
+                && snapshot.now().toEpochSecond() - snapshot.lrm(node).timestamp() <= HaStatusEntries.MAX_AGE_SECONDS;
     }
 
     static String waiting(String node, FenceWait wait) {
@@ -72,7 +96,10 @@ public final class FencingAdvice {
     }
 
     static String unprobed(HaSnapshot snapshot, String node) {
-        return "A new unit does not start until " + node + " has reported whether it runs there. "
+        return (snapshot.status().isRebuilding
+                        ? "The master is rebuilding its status, which had gone back in time, and starts nothing until "
+                                + node + " has reported which services it runs. "
+                        : "A new unit does not start until " + node + " has reported whether it runs there. ")
                 + (snapshot.members().presence().getOrDefault(node, false)
                         ? "If this lasts more than a minute, see 'journalctl -u quorate-ha' on that node."
                         : "Bring the node back, or " + confirmation(node));

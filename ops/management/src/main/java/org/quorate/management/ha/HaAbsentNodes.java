@@ -41,8 +41,11 @@ public final class HaAbsentNodes {
 
     /** Does {@code ha-manager confirm-off} for each of the nodes. {@code /etc/pve} must be writable. */
     public void confirmOff(List<NodelistEntry> nodes, OperatorConsole operator) throws IOException {
+        if (!needsConfirmations()) {
+            return;
+        }
         try {
-            for (NodelistEntry node : unconfirmed(nodes)) {
+            for (NodelistEntry node : nodes) {
                 JsonNode _ = new HaOperations(HaHost.of(managedHost), operator)
                         .run(HaRequest.CONFIRM_OFF, Map.of("node", node.name()));
                 operator.print("HA: node '" + node.name() + "' is confirmed to be off, so its services are recovered.");

@@ -11,13 +11,13 @@ import org.quorate.ha.status.ServiceEntry;
 
 /** The managed services, and the nodes to which the master has assigned them. */
 public record HaAssignments(Resources resources, ManagerStatus status) {
-    /** Returns the services that belong to the node or move to it, in any state. */
+    /** Returns the services that belong to the node or move to it, in any state. During a rebuild of the status, any service may. */
     SortedSet<String> on(String node) {
         SortedSet<String> sids = new TreeSet<>();
         resources.bySid().forEach((sid, resource) -> {
             ServiceEntry entry = status.services.get(sid);
             boolean isAssigned = entry != null && (node.equals(entry.node) || node.equals(entry.target));
-            if (resource.isManaged() && (isAssigned || node.equals(resource.home()))) {
+            if (resource.isManaged() && (isAssigned || status.isRebuilding || node.equals(resource.home()))) {
                 sids.add(sid);
             }
         });
@@ -44,6 +44,9 @@ public record HaAssignments(Resources resources, ManagerStatus status) {
     private boolean isStopped(Resource resource) {
         ServiceEntry entry = status.services.get(resource.sid());
         boolean isWanted = resource.state() == RequestedState.STARTED;
+        if (status.isRebuilding) {
+            return false;
+        }
         if (entry == null) {
             return !isWanted;
         }

@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.Rule;
@@ -18,6 +19,7 @@ import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.config.StartOrder;
 import org.quorate.ha.placement.CompiledRules;
 import org.quorate.ha.placement.RuleChecks;
+import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.OffConfirmation;
@@ -74,12 +76,27 @@ final class HaFiles {
         return host.bootId().get();
     }
 
-    /** Returns whether this node's manager takes the node to be off. */
+    /** Returns whether the node was confirmed to be off, and a member that would have seen it return has run ever since. */
     boolean isConfirmedOff(String node) {
+        return isConfirmedOff(node, requiredLrmStatus(node));
+    }
+
+    private boolean isConfirmedOff(String node, LrmStatus lrm) {
         OffConfirmation confirmation = store.readConfirmations().get(node);
         return confirmation != null
                 && !members.presence().getOrDefault(node, false)
-                && confirmation.holdsFor(requiredLrmStatus(node));
+                && confirmation.lrmTimestamp() == lrm.timestamp()
+                && confirmation.witnesses().entrySet().stream()
+                        .anyMatch(boot -> isStillUp(boot.getKey(), boot.getValue()));
+    }
+
+    private boolean isStillUp(String node, String boot) {
+        if (node.equals(members.localNode())) {
+            return boot.equals(bootId());
+        }
+        GuardReport guard =
+                members.presence().getOrDefault(node, false) ? lrmStatus(node).guard() : null;
+        return guard != null && guard.boot().equals(boot);
     }
 
     /** Returns the parameter {@code sid}, in which a bare number stands for the guest that has it. */
@@ -170,7 +187,11 @@ final class HaFiles {
                 store.readResources(),
                 comments,
                 scheduler(),
-                store.readFenceDevices().keySet());
+                store.readFenceDevices().keySet(),
+                store.readOptions().port(),
+                lrms.keySet().stream()
+                        .filter(node -> isConfirmedOff(node, lrms.getOrDefault(node, LrmStatus.MISSING)))
+                        .collect(Collectors.toSet()));
     }
 
     /** The master remembers a renamed or removed node for an hour. That is of interest only while it has services. */

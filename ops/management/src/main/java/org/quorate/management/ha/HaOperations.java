@@ -77,7 +77,7 @@ public final class HaOperations {
             case READ_RULE -> new RuleOperations(files).read(parameters.text("rule"));
             case LIST_GROUPS -> new GroupOperations(files).list();
             case READ_GROUP -> new GroupOperations(files).read(parameters.text("group"));
-            case READ_OPTIONS -> new OptionOperations(files).read();
+            case READ_OPTIONS -> new OptionOperations(files, console).read();
             case LIST_FENCE_DEVICES -> new FenceDeviceOperations(files, host).list();
             case TEST_FENCE_DEVICE -> new FenceDeviceOperations(files, host).test(parameters.text("node"));
             case EXPLAIN -> ServiceExplanation.of(files, files.sid(parameters));
@@ -94,7 +94,7 @@ public final class HaOperations {
             case SHUTDOWN -> {
                 return new ShutdownOperation(files, host, console).order(parameters);
             }
-            case SET_OPTIONS -> new OptionOperations(files).set(parameters);
+            case SET_OPTIONS -> new OptionOperations(files, console).set(parameters);
             case SET_FENCE_DEVICE -> new FenceDeviceOperations(files, host).set(parameters);
             case REMOVE_FENCE_DEVICE -> new FenceDeviceOperations(files, host).remove(parameters.text("node"));
             case STOP -> commands.stop(parameters);

@@ -98,7 +98,11 @@ final class HaParameters {
     static final ParameterSchema NEW_GROUP = GROUP.required("nodes", NODES);
 
     static final ParameterSchema OPTIONS = ParameterSchema.NONE
-            .optional("failover-time", propertyOf("cluster"))
+            .optional(
+                    "failover-time",
+                    (key, value) -> OptionOperations.meansDefaultTime(value)
+                            ? null
+                            : propertyOf("cluster").validate(key, value))
             .flag("lease-in-vms")
             .optional("lease-port", propertyOf("cluster"));
 

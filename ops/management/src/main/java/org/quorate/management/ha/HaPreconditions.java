@@ -26,7 +26,7 @@ public final class HaPreconditions {
     }
 
     /** Returns whether the cluster has an HA resource. Without one, every precondition holds. */
-    boolean isInUse() throws IOException {
+    public boolean isInUse() throws IOException {
         for (SectionFormat format : List.of(SectionFormat.RESOURCES, SectionFormat.UNITS)) {
             String text = managedHost.files().text(EtcPve.ROOT.resolve(format.path()));
             if (!format.parse(text, _ -> {}).sections().isEmpty()) {
@@ -53,6 +53,10 @@ public final class HaPreconditions {
             SortedSet<String> sids = assignments.on(node);
             if (sids.isEmpty()) {
                 return;
+            }
+            if (assignments.status().isRebuilding) {
+                throw new HaException("the HA master is rebuilding its status, so the services of node '" + node
+                        + "' are unknown; see 'ha-manager status'");
             }
             throw new HaException(
                     "node '" + node + "' has HA services, which would be left unmanaged: " + String.join(", ", sids)
@@ -143,12 +147,18 @@ public final class HaPreconditions {
 
     /** Requires that no service depends on the quorum that the operation is about to interrupt. */
     public void requireQuorumDispensable() throws IOException {
+        requireNoProtectedServices(
+                "the running nodes would lose quorum during this change", "Start the missing nodes.");
+    }
+
+    /** Requires that no lease and no watchdog protects a service, because the operation is about to cut nodes off. */
+    public void requireNoProtectedServices(String disruption, String fix) throws IOException {
         check(files -> {
             HaAssignments assignments = files.assignments();
             if (!assignments.isDisarmed() && !assignments.mayRun().isEmpty()) {
                 throw new HaException(
-                        "the running nodes would lose quorum during this change, and would then stop their HA services or be reset."
-                                + "\nStart the missing nodes. Alternatively, run 'ha-manager crm-command disarm-ha freeze' first, and 'ha-manager crm-command arm-ha' afterwards.");
+                        disruption + ", so HA might stop services or reset nodes.\n" + fix
+                                + " Alternatively, run 'ha-manager crm-command disarm-ha freeze' first, and 'ha-manager crm-command arm-ha' afterwards.");
             }
         });
     }

@@ -19,6 +19,7 @@ import org.quorate.ha.status.ServiceEntry;
  * @param comments the comments of the resources, by service id
  * @param scheduler the scheduler that datacenter.cfg names
  * @param nodesWithFenceDevice the nodes that the master can switch off
+ * @param confirmedOff the absent nodes whose confirmation counts on this node
  */
 public record HaSnapshot(
         ClusterMembers members,
@@ -28,7 +29,9 @@ public record HaSnapshot(
         Resources resources,
         Map<String, String> comments,
         String scheduler,
-        Set<String> nodesWithFenceDevice) {
+        Set<String> nodesWithFenceDevice,
+        int leasePort,
+        Set<String> confirmedOff) {
     public LrmStatus lrm(String node) {
         return lrms.getOrDefault(node, LrmStatus.MISSING);
     }

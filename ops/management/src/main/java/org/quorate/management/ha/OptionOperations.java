@@ -1,17 +1,28 @@
 package org.quorate.management.ha;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.ClusterOptions;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.status.GuardReport;
+import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.peer.ApiJson;
 
 /** Reads and changes the settings of leases. */
-record OptionOperations(HaFiles files) {
+record OptionOperations(HaFiles files, OperatorConsole console) {
+    /** The printed default is accepted too, so that a client can write back what it has read. */
+    static boolean meansDefaultTime(String value) {
+        return List.of("default", Integer.toString(LeaseTimes.DEFAULT_FAILOVER_SECONDS))
+                .contains(value.strip());
+    }
+
     /** Returns the settings with their defaults filled in. */
     ObjectNode read() {
         ClusterOptions options = files.store.readOptions();
@@ -25,12 +36,34 @@ record OptionOperations(HaFiles files) {
         files.change("update HA options failed: ", () -> {
             SectionFile file = files.store.read(SectionFormat.OPTIONS);
             Section former = file.get(ClusterOptions.EMPTY.id()).orElse(ClusterOptions.EMPTY);
-            SectionFile changed = file.with(Sections.updated(former, parameters));
+            Section updated = Sections.updated(former, parameters);
+            SectionFile changed = file.with(
+                    meansDefaultTime(parameters.text("failover-time")) ? updated.without("failover-time") : updated);
             if (ClusterOptions.of(changed).port() != ClusterOptions.of(file).port()) {
                 requireNoLeases(ClusterOptions.of(file));
             }
             files.store.write(changed);
+            ClusterOptions options = ClusterOptions.of(changed);
+            if (parameters.has("failover-time") && options.usesLeases() && !options.isPatient()) {
+                console.warn(cost(options.failoverSeconds()));
+            }
         });
+    }
+
+    private String cost(int failoverSeconds) {
+        Set<String> unfenced = new TreeSet<>(files.members.presence().keySet());
+        unfenced.removeAll(files.store.readFenceDevices().keySet());
+        long patient = LeaseTimes.tolerance(LeaseTimes.DEFAULT_FAILOVER_SECONDS) / 1000;
+        return "note: with a failover time of " + failoverSeconds + " s, a network outage of about "
+                + LeaseTimes.tolerance(failoverSeconds) / 1000 + " s (default: " + patient
+                + " s) interrupts the services of every node without a working fence device."
+                + " They are paused, or killed if that is not safe, and a node with a container is reset.\nA node with a tested fence device still tolerates "
+                + patient + " s if all nodes are cut off, but is powered off within " + failoverSeconds
+                + " s if it is cut off from a majority.\n"
+                + (unfenced.isEmpty()
+                        ? "Every node has a fence device."
+                        : "Nodes without a fence device: " + String.join(", ", unfenced) + '.')
+                + " To go back, run 'ha-manager options --failover-time default'.";
     }
 
     /** The guards do not change their port at the same moment, and one that is not heard loses its lease. */

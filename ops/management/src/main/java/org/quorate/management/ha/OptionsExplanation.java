@@ -84,6 +84,8 @@ record OptionsExplanation(HaSnapshot snapshot, Resource resource) {
         return "If its node is isolated, "
                 + switch (order.onIsolation(resource.sid())) {
                     case FREEZE -> "it is frozen, and continues unless another node has taken it over.";
+                    case AUTO ->
+                        "it is frozen, and killed unless the guard can show that nothing of it can still reach shared storage.";
                     case RESET -> "the node is reset.";
                     case KILL ->
                         resource.options().onIsolation() == OnIsolation.FREEZE

@@ -119,7 +119,7 @@ final class ServiceExplanation {
 
     private String ofEntry(Resource resource, ServiceEntry entry) {
         if (entry.custody == Custody.PROBING) {
-            reasons.add("The master first asks every node whether it already runs the unit.");
+            reasons.add("The master first asks every node whether it already runs the service.");
             Optional.ofNullable(snapshot.status().fencing)
                     .ifPresent(report ->
                             report.unprobed().forEach(node -> reasons.add(FencingAdvice.unprobed(snapshot, node))));

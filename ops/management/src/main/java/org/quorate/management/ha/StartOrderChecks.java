@@ -24,7 +24,7 @@ record StartOrderChecks(HaFiles files, Resources before, Resources after) {
             if (cannotFreeze(after, each) && !cannotFreeze(before, each)) {
                 throw new HaException("'" + each + "' can have on-isolation freeze only if each of its prerequisites ("
                         + String.join(", ", after.order().prerequisites(each))
-                        + ") is an address or is frozen too; give it on-isolation kill");
+                        + ") is an address or is frozen too; give it on-isolation auto or kill");
             }
         }
     }

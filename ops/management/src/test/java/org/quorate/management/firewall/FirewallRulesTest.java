@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.base.IpAddress;
 import org.quorate.base.Subnet;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.audit.ConfigurationAudit;
@@ -153,5 +154,16 @@ final class FirewallRulesTest {
         assertThat(whole.foreignChanges()).isEmpty();
         assertThat(XtablesDialect.iptables().read(List.of("-P INPUT ACCEPT\n", "-P INPUT ACCEPT\n")))
                 .isEmpty();
+    }
+
+    @Test
+    void onlyAGuardedPortBlocksANode() {
+        List<Subnet> nodes = List.of(Subnet.of(IpAddress.of("10.0.0.1")), Subnet.of(IpAddress.of("10.0.0.2")));
+        FirewallPort lease = FirewallPort.udp(5413);
+        FirewallAllowList needed =
+                new FirewallAllowList().guard(FirewallPort.udp(5405), nodes).guard(lease, nodes);
+        assertThat(new FirewallAllowList().guard(lease, nodes.subList(0, 1)).blocked(needed))
+                .containsExactly("10.0.0.2 at " + lease);
+        assertThat(needed.blocked(needed)).isEmpty();
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.management.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -117,7 +118,7 @@ final class FaultSweep {
     }
 
     private void run(FakeCluster cluster, FaultPlan plan, InjectedFault fault) {
-        cluster.checker.watch(members, confs, scenario.assertedOff());
+        cluster.checker.watch(scenario.interruptsQuorum() ? Set.of() : members, confs, scenario.assertedOff());
         cluster.plan = plan;
         boolean hasSucceeded = scenario.operation().run(cluster);
         cluster.plan = null;
@@ -126,6 +127,12 @@ final class FaultSweep {
         }
         if (fault == InjectedFault.KILL_AND_RETRY) {
             hasSucceeded = scenario.recovery().run(cluster);
+        }
+        if (scenario.interruptsQuorum() && fault != InjectedFault.POWER_CUT && fault != InjectedFault.RESET) {
+            cluster.advance(Duration.ofSeconds(2));
+            assertThat(quorate(cluster))
+                    .as("the nodes with quorum after one run of the reconciler")
+                    .containsAll(members);
         }
         cluster.idle();
         ClusterState state = ClusterState.of(cluster, old);

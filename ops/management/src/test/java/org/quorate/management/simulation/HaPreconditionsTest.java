@@ -17,9 +17,16 @@ import static org.quorate.management.simulation.OperationScenarios.write;
 import java.nio.file.DirectoryNotEmptyException;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.store.PveStore;
 import org.quorate.management.OperationException;
 import org.quorate.management.change.ClusterLeave;
 import org.quorate.management.host.EtcPve;
@@ -94,6 +101,9 @@ class HaPreconditionsTest {
         assertRefused(switchedOff(withHaGuest(THREE, "b"), "b"), delnode("b"), "vm:500", "ha-manager confirm-off b");
         FakeCluster cluster = withMachine(switchedOff(withHaGuest(TWO, "b"), "b"), "new-b", "b", 2);
         assertRefused(cluster, replace("new-b"), "vm:500", "--others-are-off");
+        FakeCluster rebooted = after(cluster, expectOneVote(true));
+        rebooted.node("a").put(FakeHaManager.BOOT_ID, "next");
+        assertRefused(rebooted, replace("new-b"), "ha-manager confirm-off b");
         assertThat(after(cluster, expectOneVote(true), replace("new-b")).transcript)
                 .anyMatch(line -> line.contains("fence-test b"));
     }
@@ -131,5 +141,16 @@ class HaPreconditionsTest {
         assertThat(String.join("\n", cluster.transcript))
                 .containsSubsequence("'b' is confirmed to be off", "Quorum needs 1 of 1");
         assertThat(HaChecker.confirmedOff(cluster.node("a"))).containsExactly("b");
+    }
+
+    @Test
+    void noNodeIsRemovedWhileTheStatusIsRebuilt() {
+        ManagerStatus status = new ManagerStatus();
+        status.isRebuilding = true;
+        status.fencing = new FencingReport(QuorumRelaxation.NONE, new TreeMap<>(), new TreeSet<>(List.of("b")));
+        assertRefused(
+                after(withHaGuest(THREE, "a"), write("a", PveStore.MANAGER_STATUS, ManagerStatusJson.format(status))),
+                delnode("b"),
+                "rebuilding");
     }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
  * @param endsByItself whether the {@code NodeReconciler} alone must complete the operation or roll it back
  * @param leftovers operations that each produce a state which, according to the manual, a failed attempt may leave
  * @param assertedOff the machines that the operator has declared to be off, as the manual demands for this operation
+ * @param interruptsQuorum whether a reload takes the quorum of a minority, which must then regain it without the operator
  */
 record OperationScenario(
         String name,
@@ -21,7 +22,8 @@ record OperationScenario(
         Operation recovery,
         boolean endsByItself,
         List<Operation> leftovers,
-        Set<String> assertedOff) {
+        Set<String> assertedOff,
+        boolean interruptsQuorum) {
     /** Runs commands, and returns whether the last reports success. */
     @FunctionalInterface
     interface Operation {
@@ -30,24 +32,40 @@ record OperationScenario(
 
     /** Creates a scenario whose recovery is to run the same command again. */
     static OperationScenario of(String name, FakeCluster start, String peer, Operation operation) {
-        return new OperationScenario(name, start, operation, peer, operation, false, List.of(), Set.of());
+        return new OperationScenario(name, start, operation, peer, operation, false, List.of(), Set.of(), false);
     }
 
     OperationScenario recoveredBy(Operation other) {
-        return new OperationScenario(name, start, operation, peer, other, endsByItself, leftovers, assertedOff);
+        return new OperationScenario(
+                name, start, operation, peer, other, endsByItself, leftovers, assertedOff, interruptsQuorum);
     }
 
     OperationScenario endingByItself() {
-        return new OperationScenario(name, start, operation, peer, recovery, true, leftovers, assertedOff);
+        return new OperationScenario(
+                name, start, operation, peer, recovery, true, leftovers, assertedOff, interruptsQuorum);
     }
 
     OperationScenario mayLeave(Operation... operations) {
         return new OperationScenario(
-                name, start, operation, peer, recovery, endsByItself, List.of(operations), assertedOff);
+                name,
+                start,
+                operation,
+                peer,
+                recovery,
+                endsByItself,
+                List.of(operations),
+                assertedOff,
+                interruptsQuorum);
     }
 
     OperationScenario assertingOff(String... labels) {
-        return new OperationScenario(name, start, operation, peer, recovery, endsByItself, leftovers, Set.of(labels));
+        return new OperationScenario(
+                name, start, operation, peer, recovery, endsByItself, leftovers, Set.of(labels), interruptsQuorum);
+    }
+
+    OperationScenario interruptingQuorum() {
+        return new OperationScenario(
+                name, start, operation, peer, recovery, endsByItself, leftovers, assertedOff, true);
     }
 
     @Override

@@ -265,6 +265,7 @@ final class OperationScenarios {
                                 lastNode,
                                 "",
                                 removeDevice("others-are-off", "1"))
+                        .interruptingQuorum()
                         .assertingOff("b"));
     }
 

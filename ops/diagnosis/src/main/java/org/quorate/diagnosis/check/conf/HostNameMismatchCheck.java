@@ -2,6 +2,7 @@ package org.quorate.diagnosis.check.conf;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.IdentityFacts;
 import org.quorate.diagnosis.fact.MountFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
@@ -117,8 +118,16 @@ public final class HostNameMismatchCheck extends HealthCheck {
                                 node.id(),
                                 restore(node, identity)
                                         + (breaksFiles || breaksCorosync
-                                                ? " && " + FixCommandBuilder.restartPmxcfs()
+                                                ? " && " + FixCommandBuilder.restartPmxcfs() + restartHaManager(node)
                                                 : "")));
+    }
+
+    /** The HA manager also reads the host name only when it starts. */
+    private static String restartHaManager(RespondingNode node) {
+        return node.facts().haUnits().stream()
+                .filter(SystemdUnitFacts::isActive)
+                .map(unit -> " && systemctl restart " + FixCommandBuilder.name(unit.name()))
+                .collect(Collectors.joining());
     }
 
     /** Whoever has changed the name has often changed /etc/hosts too. */

@@ -19,8 +19,8 @@ public final class UnreachableGuardCheck extends HealthCheck {
         super("QR-HA-016", DoctorCheckStage.RISK, "The guards of some nodes do not answer each other", """
                 The nodes are members of the cluster, but the heartbeats between their guards get no answer. The guards use UDP port
                 5413, or lease-port, on the addresses of all links. Usually a firewall blocks that port, or watchdog-mux is not running.
-                A node that reaches too few guards gets no lease or loses it, and the master may be unable to prove that a lease has
-                expired.
+                The services keep running, because a node that reaches too few guards extends its lease through /etc/pve. But a
+                failure of corosync, pmxcfs or the HA manager on that node then ends the lease, and interrupts them.
                 """);
     }
 
@@ -34,25 +34,20 @@ public final class UnreachableGuardCheck extends HealthCheck {
         if (leases == null) {
             return;
         }
-        List<String> silent = ha.membersWithGuard(guard -> !guard.unreachable().isEmpty()).stream()
-                .filter(node -> ha.hasSettled(node.name()))
+        List<String> silent = ha.state().nodes().stream()
                 .flatMap(node -> describe(ha, node).stream())
                 .toList();
         if (!silent.isEmpty()) {
             exam.report(Severity.WARNING, 0, "HA guards get no answer on UDP port " + leases.port())
                     .because(silent)
                     .suggestFix(
-                            "Open UDP port " + leases.port()
+                            "The services keep running while /etc/pve works. Open UDP port " + leases.port()
                                     + " between all nodes, and check on each with 'systemctl status watchdog-mux' that the guard is running.");
         }
     }
 
     private static Optional<String> describe(HaOverview ha, HaClusterState.Node node) {
-        List<String> peers = Optional.ofNullable(node.guard()).stream()
-                .flatMap(guard -> guard.unreachable().stream())
-                .filter(peer -> ha.isMember(peer) && ha.hasSettled(peer))
-                .map(ha::title)
-                .toList();
+        List<String> peers = ha.silentPeersOf(node).stream().map(ha::title).toList();
         if (peers.isEmpty()) {
             return Optional.empty();
         }

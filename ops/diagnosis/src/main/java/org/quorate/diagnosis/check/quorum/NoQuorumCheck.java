@@ -19,6 +19,7 @@ public final class NoQuorumCheck extends HealthCheck {
                 start. Bring the other nodes back. Only if you have seen that they are powered off, and they stay off, use
                 'pvecm expected' to give the remaining nodes quorum. If they were merely unreachable and also wrote
                 to /etc/pve (split brain), one side loses its changes; see 'quorate fs conflicts'.
+                With HA services, add --others-are-off, because lowered votes alone do not let the remaining nodes run them.
                 """);
     }
 
