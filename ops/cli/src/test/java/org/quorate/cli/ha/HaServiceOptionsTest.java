@@ -39,7 +39,7 @@ class HaServiceOptionsTest {
                 .isEqualTo(
                         "ocf:data\n\tagent heartbeat:Filesystem\n\tparams device=/dev/sdb directory=\"/srv/a b\"\n\n");
         assertThat(cluster.output("config --type systemd --json"))
-                .contains("\"on_isolation\":\"kill\",\"check\":\"tcp:80\",\"check_timeout\":2,\"check_failures\":3")
+                .contains("\"on_isolation\":\"auto\",\"check\":\"tcp:80\",\"check_timeout\":2,\"check_failures\":3")
                 .contains("\"after\":[\"ip:fd00::5\",\"ocf:data\"]");
         assertThat(cluster.output("status")).contains("service ip:fd00::5 (---, queued)");
     }

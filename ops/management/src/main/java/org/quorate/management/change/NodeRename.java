@@ -53,12 +53,14 @@ public final class NodeRename {
             String old = isBegun ? files.text(FORMER) : managedHost.name();
             HaManagerUnits manager = new HaManagerUnits(managedHost);
             if (!isBegun || etcPve.requireCluster().node(old).isPresent()) {
+
                 if (isBegun) {
                     manager.stop(operator);
                     setHostName(old);
                 }
                 requirePossible(old, name, operator);
                 manager.stop(operator);
+
                 // The master may have placed a service here meanwhile. After a refusal, quorate-api starts the manager
                 // again.
                 new HaPreconditions(managedHost).requireEvacuated(old);
@@ -90,7 +92,10 @@ public final class NodeRename {
 
     private void requirePossible(String old, String name, OperatorConsole operator) throws IOException {
         EditableCorosyncConf before = etcPve.requireCluster();
-        if (before.node(name).isPresent() || files.exists(EtcPve.NODES.resolve(name))) {
+        // After a reboot in the middle of a rename, this machine's own daemons have created the directory.
+        boolean isResumed =
+                isUnfinished() && etcPve.guests(EtcPve.NODES.resolve(name)).isEmpty();
+        if (before.node(name).isPresent() || (!isResumed && files.exists(EtcPve.NODES.resolve(name)))) {
             throw new OperationException(
                     "the name '" + name + "' already exists in corosync.conf or in " + EtcPve.NODES);
         }
