@@ -111,7 +111,7 @@ public final class FirewallAllowList {
     /** Returns the needed sources that these rules drop, each with its port. */
     public List<String> blocked(FirewallAllowList needed) {
         return needed.ports().stream()
-                .filter(sources::containsKey)
+                .filter(ports()::contains)
                 .flatMap(port -> needed.sources(port).stream()
                         .filter(source -> !covers(sources(port), source))
                         .map(source -> source.text() + " at " + port))

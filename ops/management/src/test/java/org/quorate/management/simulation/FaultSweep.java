@@ -129,6 +129,8 @@ final class FaultSweep {
             hasSucceeded = scenario.recovery().run(cluster);
         }
         if (scenario.interruptsQuorum() && fault != InjectedFault.POWER_CUT && fault != InjectedFault.RESET) {
+            // The end of the command has freed the machine's lock, so the reconciler's next run must not be skipped.
+            cluster.changes++;
             cluster.advance(Duration.ofSeconds(2));
             assertThat(quorate(cluster))
                     .as("the nodes with quorum after one run of the reconciler")
