@@ -134,7 +134,8 @@ class HaFilesProbeTest {
                 new TreeSet<>(List.of("a")),
                 new TreeMap<>(Map.of("vm:1", "nfs")),
                 true,
-                true);
+                true,
+                2);
         GuardReport guard = new GuardReport(
                 GuardState.LEASED_WITHOUT_RESET, false, new TreeSet<>(), new TreeMap<>(), StrayReport.NONE, "", lease);
         write(
