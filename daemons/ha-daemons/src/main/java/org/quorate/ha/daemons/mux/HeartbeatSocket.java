@@ -29,6 +29,9 @@ import org.quorate.ha.lease.Roster;
 /**
  * Sends and receives heartbeats for one configuration (spec 75 §19). A thread of its own authenticates what arrives, so that a flood
  * does not delay the feeding of the watchdog. Replies go to the configured addresses, and never to the source of a datagram.
+ *
+ * <p>A heartbeat leaves from the address and the port to which the peer sends its own. A firewall with connection tracking, such as that
+ * of Proxmox VE, therefore takes the heartbeats of each side for replies to those of the other, and needs no rule for them.
  */
 final class HeartbeatSocket implements AutoCloseable {
     private static final int MAX_DATAGRAM_BYTES = 2048;
@@ -70,12 +73,15 @@ final class HeartbeatSocket implements AutoCloseable {
         }
     }
 
+    /** The two ends of one link to a peer. */
+    private record Link(InetSocketAddress source, InetSocketAddress destination) {}
+
     private final GuardConfig config;
     private final Consumer<String> warnings;
-    private final Map<Integer, List<InetSocketAddress>> peers = new HashMap<>();
-    private final Map<InetSocketAddress, String> failures = new HashMap<>();
-    /** Datagrams that wait for ARP fill a socket's buffer, so each address has a socket of its own. */
-    private final Map<InetSocketAddress, DatagramChannel> senders = new HashMap<>();
+    private final Map<Integer, List<Link>> peers = new HashMap<>();
+    private final Map<Link, String> failures = new HashMap<>();
+    /** Datagrams that wait for ARP fill a socket's buffer, so each link has a socket of its own. */
+    private final Map<Link, DatagramChannel> senders = new HashMap<>();
 
     private final DatagramChannel channel;
     private final Selector selector;
@@ -89,20 +95,56 @@ final class HeartbeatSocket implements AutoCloseable {
     HeartbeatSocket(GuardConfig config, Consumer<Heartbeat> receiver, Consumer<String> warnings) throws IOException {
         this.config = config;
         this.warnings = warnings;
-        for (Roster.Member member : config.roster().members()) {
-            peers.put(member.id(), addressesOf(member));
-        }
+        Map<Integer, List<InetSocketAddress>> addresses = new HashMap<>();
+        config.roster().members().forEach(member -> addresses.put(member.id(), addressesOf(member)));
+        List<InetSocketAddress> own = addresses.getOrDefault(config.self(), List.of());
+        addresses.forEach((node, theirs) -> peers.put(
+                node, theirs.stream().map(each -> linkTo(each, theirs, own)).toList()));
         outgoing = new Seal(config.key());
-        channel = DatagramChannel.open();
+        selector = Selector.open();
         try {
-            channel.bind(new InetSocketAddress(config.port())).configureBlocking(false);
-            selector = Selector.open();
-            channel.register(selector, SelectionKey.OP_READ);
+            channel = bind(new InetSocketAddress(config.port()));
         } catch (IOException e) {
-            channel.close();
+            selector.close();
             throw e;
         }
         Thread.ofPlatform().daemon().name("heartbeats").start(() -> receive(receiver));
+    }
+
+    /** Addresses are in the order of their links. If a host name has spoiled that order, the routing table chooses the source. */
+    private static Link linkTo(
+            InetSocketAddress destination, List<InetSocketAddress> theirs, List<InetSocketAddress> own) {
+        List<InetSocketAddress> sources = ofSameFamily(own, destination);
+        List<InetSocketAddress> destinations = ofSameFamily(theirs, destination);
+        return new Link(
+                sources.size() == destinations.size()
+                        ? sources.get(destinations.indexOf(destination))
+                        : new InetSocketAddress(destination.getPort()),
+                destination);
+    }
+
+    private static List<InetSocketAddress> ofSameFamily(List<InetSocketAddress> addresses, InetSocketAddress example) {
+        return addresses.stream()
+                .filter(each ->
+                        each.getAddress().getClass().equals(example.getAddress().getClass()))
+                .toList();
+    }
+
+    /** The kernel delivers to any of the sockets that share the port, so all are read. Only the same user can add another. */
+    private DatagramChannel bind(InetSocketAddress address) throws IOException {
+        DatagramChannel opened = DatagramChannel.open();
+        try {
+            opened.setOption(StandardSocketOptions.SO_REUSEPORT, true)
+                    .setOption(StandardSocketOptions.IP_TOS, LOW_DELAY)
+                    .bind(address)
+                    .configureBlocking(false)
+                    .register(selector, SelectionKey.OP_READ);
+        } catch (IOException | IllegalArgumentException e) {
+            opened.close();
+            throw e;
+        }
+        selector.wakeup();
+        return opened;
     }
 
     private List<InetSocketAddress> addressesOf(Roster.Member member) {
@@ -129,27 +171,26 @@ final class HeartbeatSocket implements AutoCloseable {
     /** Sends on all links, and never blocks. */
     void send(int node, Heartbeat heartbeat) {
         byte[] datagram = outgoing.close(node, heartbeat);
-        for (InetSocketAddress address : peers.getOrDefault(node, List.of())) {
+        for (Link link : peers.getOrDefault(node, List.of())) {
             try {
-                if (senderFor(address).send(ByteBuffer.wrap(datagram), address) == 0) {
+                if (senderFor(link).send(ByteBuffer.wrap(datagram), link.destination()) == 0) {
                     throw new IOException("the send buffer is full");
                 }
-                failures.remove(address);
+                failures.remove(link);
             } catch (IOException | IllegalArgumentException e) {
-                if (failures.put(address, e.toString()) == null) {
-                    warnings.accept("cannot send heartbeats to " + address.getHostString() + ": " + e.getMessage());
+                if (failures.put(link, e.toString()) == null) {
+                    warnings.accept(
+                            "cannot send heartbeats to " + link.destination().getHostString() + ": " + e.getMessage());
                 }
             }
         }
     }
 
-    private DatagramChannel senderFor(InetSocketAddress address) throws IOException {
-        DatagramChannel sender = senders.get(address);
+    private DatagramChannel senderFor(Link link) throws IOException {
+        DatagramChannel sender = senders.get(link);
         if (sender == null) {
-            sender = DatagramChannel.open();
-            senders.put(address, sender);
-            sender.configureBlocking(false);
-            sender.setOption(StandardSocketOptions.IP_TOS, LOW_DELAY);
+            sender = bind(link.source());
+            senders.put(link, sender);
         }
         return sender;
     }
@@ -157,13 +198,16 @@ final class HeartbeatSocket implements AutoCloseable {
     private void receive(Consumer<Heartbeat> receiver) {
         Seal incoming = new Seal(config.key());
         ByteBuffer buffer = ByteBuffer.allocate(MAX_DATAGRAM_BYTES);
+        List<DatagramChannel> ready = new ArrayList<>();
         while (channel.isOpen()) {
             try {
-                if (channel.receive(buffer.clear()) == null) {
-                    selector.select(_ -> {});
-                } else {
-                    incoming.open(config.self(), buffer.array(), buffer.position())
-                            .ifPresent(receiver);
+                ready.clear();
+                selector.select(key -> ready.add((DatagramChannel) key.channel()));
+                for (DatagramChannel each : ready) {
+                    if (each.receive(buffer.clear()) != null) {
+                        incoming.open(config.self(), buffer.array(), buffer.position())
+                                .ifPresent(receiver);
+                    }
                 }
             } catch (IOException | IllegalStateException e) {
                 if (channel.isOpen()) {

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.ha.lease.Heartbeat;
 
 class HeartbeatSealTest {
-    private static final Heartbeat REQUEST =
+    static final Heartbeat REQUEST =
             new Heartbeat.Request(1, new Heartbeat.Stamp(7, 1000), 18_000, true, new Heartbeat.Stamp(9, 500));
 
     private final HeartbeatSocket.Seal seal = new HeartbeatSocket.Seal("the key of the cluster");
