@@ -1,6 +1,7 @@
 package org.quorate.ha.daemons.mux;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -68,6 +69,17 @@ record GuardFiles(Path directory) {
         } else {
             Files.deleteIfExists(directory.resolve("leased"));
         }
+    }
+
+    /** Returns the value that the first caller of this boot has passed. */
+    long suspendedAtFirstStart(long suspendedMillis) throws IOException {
+        Path file = directory.resolve("suspended");
+        if (!Files.exists(file)) {
+            replace(
+                    "suspended",
+                    ByteBuffer.allocate(Long.BYTES).putLong(suspendedMillis).array());
+        }
+        return ByteBuffer.wrap(Files.readAllBytes(file)).getLong();
     }
 
     private void replace(String name, byte[] content) throws IOException {

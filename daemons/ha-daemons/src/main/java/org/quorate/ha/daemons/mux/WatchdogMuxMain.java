@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import org.quorate.base.log.Level;
 import org.quorate.ha.daemons.history.HaHistory;
 import org.quorate.ha.daemons.linux.GuardFrames;
-import org.quorate.ha.daemons.linux.SystemHaClock;
 import org.quorate.ha.daemons.log.JournalWriter;
 import org.quorate.ha.lease.Guard;
 import org.quorate.ha.lease.GuardHandover;
@@ -94,12 +93,14 @@ public final class WatchdogMuxMain {
         if (Files.exists(ACTIVE_MARKER) || (inherited.isEmpty() && files.isLeased())) {
             throw new IOException("watchdog active - unable to restart watchdog-mux");
         }
+        RawClock raw = new RawClock();
+        GuardClock clock = new GuardClock(raw::millis, raw::suspendedMillis, files);
         // The handlers come first, so that no signal ends the process between arming and serving.
         try (SignalReceiver signals = new SignalReceiver(
                         EnumSet.of(ProcessSignal.TERMINATE, ProcessSignal.INTERRUPT, ProcessSignal.HANGUP));
                 Epoll epoll = new Epoll(WatchdogMultiplexer.MAX_CLIENTS + 3);
-                WatchdogMuxServer clients = new WatchdogMuxServer(
-                        SOCKET, ACTIVE_MARKER, epoll, new SystemHaClock()::monotonicMillis, this::report)) {
+                WatchdogMuxServer clients =
+                        new WatchdogMuxServer(SOCKET, ACTIVE_MARKER, epoll, clock::millis, this::report)) {
             Optional<GuardHandover> handover =
                     inherited.isPresent() ? Optional.of(files.takeHandover()) : Optional.empty();
             WatchdogDevice device = handover.isEmpty()
@@ -111,7 +112,7 @@ public final class WatchdogMuxMain {
             // Threads of this process signal it until the process ends, so it is never closed.
             EventFd wake = new EventFd();
             GuardLoop guard = new GuardLoop(new GuardLoop.Surroundings(
-                    device, files, new RawClock()::millis, wake::signal, clients::mayFeed, journal::log, this::record));
+                    device, files, clock::millis, wake::signal, clients::mayFeed, journal::log, this::record));
             try {
                 if (device.descriptor() >= 0) {
                     clients.listen();

@@ -36,7 +36,7 @@ final class WatchdogMuxServer implements AutoCloseable {
      * Creates a server that does not listen yet.
      *
      * @param epoll becomes ready whenever there is something to {@link #serve}
-     * @param clock the milliseconds of CLOCK_MONOTONIC
+     * @param clock the milliseconds of the {@link GuardClock}
      */
     WatchdogMuxServer(Path socket, Path marker, Epoll epoll, LongSupplier clock, WatchdogMultiplexer.Listener log) {
         this.socket = socket;
