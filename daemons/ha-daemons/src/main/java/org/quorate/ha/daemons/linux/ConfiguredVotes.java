@@ -13,8 +13,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.client.VoteInfo;
+import org.quorate.config.cmap.Cmap;
+import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.file.ConfDocument;
 import org.quorate.config.file.ConfSyntaxException;
+import org.quorate.config.key.ConfigKey;
+import org.quorate.config.key.ConfigKeyValues;
+import org.quorate.config.key.TotemKeys;
 import org.quorate.ha.HaException;
 import org.quorate.ha.lease.Roster;
 import org.quorate.ha.spi.VoteStatus;
@@ -45,6 +50,7 @@ final class ConfiguredVotes {
             throw new HaException(e.text(), e);
         }
         Map<String, String> keys = new HashMap<>();
+        root.sections("totem").forEach(section -> flatten(section, "totem.", keys));
         root.sections("quorum").forEach(section -> flatten(section, "quorum.", keys));
         List<ConfDocument.Section> nodes = root.sections("nodelist").stream()
                 .flatMap(list -> list.sections("node").stream())
@@ -129,9 +135,22 @@ final class ConfiguredVotes {
                     addresses));
         }
         long device = deviceVotes(0);
-        // qnetd gives up a silent node after 1.2 times the device's timeout.
-        return Optional.of(
-                new Roster(members, device, device == 0 ? 0 : number("quorum.device.timeout", 10_000) * 6 / 5));
+        return Optional.of(new Roster(members, device, device == 0 ? 0 : stallMillis(nodes.size())));
+    }
+
+    /** Returns how long /etc/pve stalls after a failure: until both the ring and qnetd have evicted the unresponsive node. */
+    private long stallMillis(int nodes) {
+        Cmap map = new Cmap();
+        for (ConfigKey key : List.of(TotemKeys.TOKEN_MS, TotemKeys.TOKEN_COEFFICIENT_MS, TotemKeys.CONSENSUS_MS)) {
+            if (keys.containsKey(key.path())) {
+                map.set(key.path(), CmapValue.ofInteger(key.type(), number(key.path(), 0)));
+            }
+        }
+        ConfigKeyValues totem = ConfigKeyValues.of(map, nodes);
+        // qnetd waits for 1.2 times the device's timeout.
+        return Math.max(
+                number("quorum.device.timeout", 10_000) * 6 / 5,
+                totem.number(TotemKeys.TOKEN_MS) + totem.number(TotemKeys.CONSENSUS_MS));
     }
 
     /** Returns whether the node list has all of these ids. */

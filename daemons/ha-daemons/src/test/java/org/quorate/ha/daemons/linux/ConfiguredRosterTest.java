@@ -50,6 +50,22 @@ class ConfiguredRosterTest {
     }
 
     @Test
+    void aSlowRingLengthensTheWaitForTheQdevice() {
+        String device = "quorum {\n device {\n model: net\n }\n}\n";
+        String slow = "totem {\n token: 10000\n}\n";
+        assertThat(deviceMillis(device)).isEqualTo(12_000);
+        assertThat(deviceMillis(slow)).isZero();
+        assertThat(deviceMillis(device + slow)).isEqualTo(22_000);
+        assertThat(deviceMillis(device + "totem {\n consensus: 15000\n}\n")).isEqualTo(18_000);
+        assertThat(deviceMillis(device + slow + "nodelist {\n node {\n nodeid: 3\n }\n}\n"))
+                .isEqualTo(23_430);
+    }
+
+    private long deviceMillis(String sections) {
+        return rosters.of(NODES + sections).orElseThrow().deviceMillis();
+    }
+
+    @Test
     void aMistakeInTheFileKeepsTheLastRoster() {
         Roster roster = rosters.of(NODES).orElseThrow();
         assertThat(rosters.of(NODES + "quorum {\n")).contains(roster);
