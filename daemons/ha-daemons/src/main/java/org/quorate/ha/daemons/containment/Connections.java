@@ -3,17 +3,21 @@ package org.quorate.ha.daemons.containment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.host.Subprocess;
 
 /** Aborts TCP connections. The kernel would go on sending what a killed process has written, as soon as the network is back. */
 final class Connections {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Path TABLES = Path.of("/proc/net");
 
     /** The kernel limits the size of a filter. */
-    private static final int GROUPS_PER_CALL = 100;
+    private static final int TERMS_PER_CALL = 100;
 
     private Connections() {}
 
@@ -23,14 +27,43 @@ final class Connections {
      * @throws IOException if one with unsent data remains
      */
     static void abort(List<ControlGroup> groups) throws IOException {
-        for (int from = 0; from < groups.size(); from += GROUPS_PER_CALL) {
+        for (int from = 0; from < groups.size(); from += TERMS_PER_CALL) {
             List<String> filter = new ArrayList<>(List.of("state", "connected"));
-            for (ControlGroup group : groups.subList(from, Math.min(groups.size(), from + GROUPS_PER_CALL))) {
-                filter.addAll(List.of("cgroup", group.directory().toString(), "or"));
-            }
-            filter.removeLast();
+            filter.addAll(inAnyOf(groups.subList(from, Math.min(groups.size(), from + TERMS_PER_CALL))));
             abortMatching(filter);
         }
+    }
+
+    /**
+     * Aborts those connections of a frozen service that it must not keep while it is paused, or all of them if there are many.
+     *
+     * @param sockets the inodes of its TCP sockets
+     * @throws IOException if one remains
+     */
+    static void abortUnsafe(List<ControlGroup> groups, Set<String> sockets) throws IOException {
+        List<TcpSocket> unsafe = TcpSocket.unsafeAmong(sockets, TABLES);
+        if (unsafe.isEmpty()) {
+            return;
+        }
+        List<String> filter = new ArrayList<>(List.of("state", "connected"));
+        filter.addAll(inAnyOf(groups));
+        if (groups.size() + 2 * unsafe.size() <= TERMS_PER_CALL) {
+            filter.add(unsafe.stream()
+                    .map(each -> "( sport = :" + each.port() + " and dport = :" + each.peerPort() + " )")
+                    .collect(Collectors.joining(" or ", "and ( ", " )")));
+        }
+        List<String> _ = list(List.of("--kill"), filter);
+        if (!TcpSocket.unsafeAmong(sockets, TABLES).isEmpty()) {
+            throw new IOException("the kernel does not abort one of its connections");
+        }
+    }
+
+    private static List<String> inAnyOf(List<ControlGroup> groups) {
+        List<String> filter = new ArrayList<>(List.of("("));
+        groups.forEach(
+                group -> filter.addAll(List.of("cgroup", group.directory().toString(), "or")));
+        filter.set(filter.size() - 1, ")");
+        return filter;
     }
 
     /**

@@ -1,5 +1,8 @@
 package org.quorate.ha.daemons.containment;
 
+import static org.quorate.ha.daemons.containment.ControlGroup.awaitFrozen;
+import static org.quorate.ha.daemons.containment.ServiceProcesses.groupsOf;
+
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -8,9 +11,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ServiceIds;
@@ -24,7 +29,6 @@ import org.quorate.host.Subprocess;
 /** One order to contain services. It is attempted again and again, until it is verified or the watchdog resets the node. */
 final class Containment {
     private static final Path PERMITS = Path.of("/run/quorate-ha/permits");
-    private static final Duration FREEZE_TIME = Duration.ofMillis(300);
     private static final Duration STOP_TIME = Duration.ofSeconds(20);
 
     private final List<GuardedService> services;
@@ -32,7 +36,12 @@ final class Containment {
     private final Systemctl systemctl = Systemctl.LOCAL;
     private final SharedStorage storage = new SharedStorage(Path.of("/"));
     private final Consumer<String> progress;
+    private final Consumer<String> log;
     private final boolean isIsolation;
+
+    /** Whether each service with {@code on-isolation auto} stays frozen. A later attempt must not spare one that is half killed. */
+    private final Map<String, Boolean> staysFrozen = new HashMap<>();
+
     private boolean mustKillManager;
     private String needsReset = "";
 
@@ -42,11 +51,18 @@ final class Containment {
      * @param isIsolation whether the lease is running out; otherwise frozen services are killed after the node has returned
      * @param canReset whether the node has a watchdog, without which {@code reset} counts as {@code kill}
      * @param progress receives what is about to be awaited
+     * @param log receives what happens to a frozen service, and why
      */
-    Containment(List<GuardedService> services, boolean isIsolation, boolean canReset, Consumer<String> progress) {
+    Containment(
+            List<GuardedService> services,
+            boolean isIsolation,
+            boolean canReset,
+            Consumer<String> progress,
+            Consumer<String> log) {
         this.services = services;
         this.canReset = canReset;
         this.progress = progress;
+        this.log = log;
         this.isIsolation = isIsolation;
         mustKillManager = isIsolation;
     }
@@ -72,32 +88,74 @@ final class Containment {
                 FloatingAddresses.remove(ServiceIds.name(service.sid()));
             }
         }
-        List<ServiceProcesses> frozen = new ArrayList<>();
-        List<ServiceProcesses> doomed = new ArrayList<>();
-        for (ServiceProcesses each : ServiceProcesses.of(services, systemctl)) {
-            if (each.mayRun()) {
-                // systemd would give up a unit that is frozen halfway through its start.
-                (each.service().onIsolation() == OnIsolation.FREEZE && each.isSettled() ? frozen : doomed).add(each);
-                for (ControlGroup group : each.groups()) {
-                    group.freeze();
-                }
-            }
+        List<ServiceProcesses> running = ServiceProcesses.of(services, systemctl).stream()
+                .filter(ServiceProcesses::mayRun)
+                .toList();
+        for (ControlGroup group : groupsOf(running)) {
+            group.freeze();
         }
+        decide(running);
+        List<ServiceProcesses> frozen = running.stream().filter(this::isSpared).toList();
+        List<ServiceProcesses> doomed =
+                running.stream().filter(each -> !isSpared(each)).toList();
         doomed.forEach(each -> noteKilled(each.service()));
         disconnect(doomed);
         park(frozen);
         stop(doomed);
         verify(doomed);
-        // A service that has just died by itself may have left mounts and writes behind as well.
+        // A service that has just died by itself may have left mounts and writes behind as well, and so may a paused
+        // one.
         long others = services.stream()
                         .filter(each -> !ServiceIds.isAddress(each.sid()))
                         .count()
-                - frozen.size();
+                - frozen.stream()
+                        .filter(each -> each.service().onIsolation() == OnIsolation.FREEZE)
+                        .count();
         if (isIsolation && others > 0) {
             Connections.abortClosing();
             progress.accept("writes to shared storage have not ended");
             storage.settle();
         }
+    }
+
+    private void decide(List<ServiceProcesses> running) {
+        List<ServiceProcesses> undecided = running.stream()
+                .filter(each -> !isIsolation || each.service().onIsolation() == OnIsolation.AUTO)
+                .filter(each -> !staysFrozen.containsKey(each.service().sid()))
+                .toList();
+        if (!isIsolation) {
+            undecided.forEach(each -> doom(each.service(), "it may have run elsewhere"));
+            return;
+        }
+        Map<String, String> obstacles = new PauseCheck(systemctl, storage).obstacles(undecided);
+        List<GuardedService> candidates =
+                undecided.stream().map(ServiceProcesses::service).toList();
+        Optional<GuardedService> firstKilled = candidates.stream()
+                .filter(each -> obstacles.containsKey(each.sid()))
+                .min(Comparator.comparingInt(GuardedService::depth));
+        for (GuardedService service : candidates) {
+            String obstacle = obstacles.get(service.sid());
+            if (obstacle != null) {
+                doom(service, obstacle);
+            } else if (firstKilled.isPresent()
+                    && service.depth() > firstKilled.get().depth()) {
+                doom(service, "it may depend on " + firstKilled.get().sid());
+            } else {
+                staysFrozen.put(service.sid(), true);
+                log.accept("pausing " + service.sid());
+            }
+        }
+    }
+
+    private void doom(GuardedService service, String reason) {
+        staysFrozen.put(service.sid(), false);
+        log.accept("killing the frozen " + service.sid() + ", because " + reason);
+    }
+
+    /** systemd would give up a unit that is frozen halfway through its start. */
+    private boolean isSpared(ServiceProcesses each) {
+        return each.isSettled()
+                && staysFrozen.getOrDefault(each.service().sid(), each.service().onIsolation() == OnIsolation.FREEZE);
     }
 
     private void noteKilled(GuardedService service) {
@@ -122,10 +180,6 @@ final class Containment {
         }
     }
 
-    private static List<ControlGroup> groupsOf(List<ServiceProcesses> some) {
-        return some.stream().flatMap(each -> each.groups().stream()).toList();
-    }
-
     private void disconnect(List<ServiceProcesses> doomed) throws IOException {
         List<ControlGroup> groups = groupsOf(doomed);
         // A process that hangs in the kernel is killed all the same. It keeps its cgroup from becoming empty.
@@ -146,19 +200,6 @@ final class Containment {
         for (ControlGroup group : groupsOf(frozen)) {
             group.park();
         }
-    }
-
-    private static boolean awaitFrozen(List<ControlGroup> groups) throws IOException {
-        long began = System.nanoTime();
-        for (ControlGroup group : groups) {
-            while (!group.isFrozen()) {
-                if (System.nanoTime() - began > FREEZE_TIME.toNanos()) {
-                    return false;
-                }
-                LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
-            }
-        }
-        return true;
     }
 
     /** Kills the services in the reverse of the start order, because systemd then runs their stop commands, which unmount file systems. */

@@ -23,7 +23,7 @@ public final class ContainmentWorker {
     private final Executor thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("containment").factory());
     private final boolean canReset;
-    private final Consumer<String> warnings;
+    private final Consumer<String> log;
     private final AtomicInteger orders = new AtomicInteger();
     private volatile String obstacle = "";
 
@@ -31,11 +31,11 @@ public final class ContainmentWorker {
      * Creates the worker.
      *
      * @param canReset whether the node has a watchdog
-     * @param warnings receives each new reason why an attempt has failed
+     * @param log receives the decisions, and each new reason why an attempt has failed
      */
-    public ContainmentWorker(boolean canReset, Consumer<String> warnings) {
+    public ContainmentWorker(boolean canReset, Consumer<String> log) {
         this.canReset = canReset;
-        this.warnings = warnings;
+        this.log = log;
     }
 
     /** Returns what the present containment waits for. */
@@ -55,7 +55,7 @@ public final class ContainmentWorker {
      * @param verified runs on the worker's thread, and never if the containment cannot be verified
      */
     public void contain(List<GuardedService> services, boolean isIsolation, Runnable verified) {
-        Containment containment = new Containment(services, isIsolation, canReset, text -> obstacle = text);
+        Containment containment = new Containment(services, isIsolation, canReset, text -> obstacle = text, log);
         submit(containment::attempt, verified);
     }
 
@@ -77,7 +77,7 @@ public final class ContainmentWorker {
             for (Duration pause = FIRST_PAUSE; !succeeds(work); pause = longer(pause)) {
                 if (!obstacle.equals(reported)) {
                     reported = obstacle;
-                    warnings.accept(reported);
+                    log.accept("the containment is not verified yet: " + reported);
                 }
                 LockSupport.parkNanos(pause.toNanos());
             }

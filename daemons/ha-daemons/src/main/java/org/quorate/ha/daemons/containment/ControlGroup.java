@@ -6,14 +6,18 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** A cgroup of version 2, with those below it. One that does not exist counts as empty. */
 record ControlGroup(Path directory) {
     /** systemd thaws the cgroup of a unit before it stops the unit, so frozen processes are kept one level below. */
     private static final String PARKED = "quorate-frozen";
+
+    private static final Duration FREEZE_TIME = Duration.ofMillis(300);
 
     /**
      * Returns the cgroup with this path.
@@ -40,6 +44,20 @@ record ControlGroup(Path directory) {
     /** Once this has returned, no process executes another instruction of its own, although a system call may still be under way. */
     void freeze() throws IOException {
         write("cgroup.freeze", "1");
+    }
+
+    /** Returns false if a process of these cgroups stays in the kernel for longer than a moment. */
+    static boolean awaitFrozen(List<ControlGroup> groups) throws IOException {
+        long began = System.nanoTime();
+        for (ControlGroup group : groups) {
+            while (!group.isFrozen()) {
+                if (System.nanoTime() - began > FREEZE_TIME.toNanos()) {
+                    return false;
+                }
+                LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+            }
+        }
+        return true;
     }
 
     /** Moves the processes of a frozen cgroup to where only {@link #thaw} thaws them. */

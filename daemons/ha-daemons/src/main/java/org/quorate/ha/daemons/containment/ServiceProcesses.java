@@ -21,9 +21,15 @@ import org.quorate.host.ManageableUnit;
  *
  * @param unit the unit that runs it, or empty for a guest or an address
  * @param isSettled whether systemd has nothing to do for the unit
+ * @param runs whether the service is up, as opposed to starting, stopping or having left processes behind
  */
 record ServiceProcesses(
-        GuardedService service, String unit, List<ControlGroup> groups, boolean isSettled, boolean mayRun) {
+        GuardedService service,
+        String unit,
+        List<ControlGroup> groups,
+        boolean isSettled,
+        boolean mayRun,
+        boolean runs) {
     private static final Path OCF_DEFINITIONS = Path.of("/run/quorate/ha/ocf");
 
     /** Looks all services up, with one call of systemctl. */
@@ -44,6 +50,10 @@ record ServiceProcesses(
         return all;
     }
 
+    static List<ControlGroup> groupsOf(List<ServiceProcesses> some) {
+        return some.stream().flatMap(each -> each.groups().stream()).toList();
+    }
+
     private static Optional<String> unitOf(String sid) {
         String name = ServiceIds.name(sid);
         if (ServiceIds.isOcf(sid)) {
@@ -57,7 +67,7 @@ record ServiceProcesses(
     private static ServiceProcesses ofUnit(GuardedService service, String unit, UnitStatus status) throws IOException {
         // The manager has refused such an alias, behind which there may be a unit that must not be touched.
         if (!status.id().equals(unit) && !Files.exists(BlockedUnits.dropIn(BlockedUnits.UNIT_DIRECTORY, unit))) {
-            return new ServiceProcesses(service, "", List.of(), true, false);
+            return new ServiceProcesses(service, "", List.of(), true, false, false);
         }
         List<ControlGroup> groups =
                 status.controlGroup().isEmpty() ? List.of() : List.of(ControlGroup.of(status.controlGroup()));
@@ -66,7 +76,8 @@ record ServiceProcesses(
                 unit,
                 groups,
                 status.isInactive() || status.activeState().equals("active"),
-                !status.isInactive() || isPopulated(groups) || needsAgent(service.sid()));
+                !status.isInactive() || isPopulated(groups) || needsAgent(service.sid()),
+                List.of("active", "reloading").contains(status.activeState()));
     }
 
     private static ServiceProcesses ofGuest(GuardedService service) throws IOException {
@@ -79,7 +90,8 @@ record ServiceProcesses(
                 ? GuestProcesses.LOCAL.hasQemu(id)
                 : GuestProcesses.LOCAL.containers().contains(id);
         // A guest that runs outside of its cgroup cannot be frozen, and its kill is never verified.
-        return new ServiceProcesses(service, "", groups, !runs || isPopulated(groups), runs || isPopulated(groups));
+        return new ServiceProcesses(
+                service, "", groups, !runs || isPopulated(groups), runs || isPopulated(groups), runs);
     }
 
     private static boolean isPopulated(List<ControlGroup> groups) throws IOException {

@@ -7,8 +7,11 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -16,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.host.Subprocess;
 
-/** Verifies that the kernel has nothing left to write to shared storage on behalf of killed services. A reset would drop such writes. */
+/** Verifies that the kernel has nothing left to write to shared storage on behalf of contained services. A reset would drop that. */
 final class SharedStorage {
     private static final Pattern SHARED_TYPE = Pattern.compile(
             "nfs4?|cifs|smb3|ceph|9p|virtiofs|lustre|beegfs|gpfs|gfs2|ocfs2|fuse\\.(glusterfs|ceph.*|sshfs|s3fs|rclone|juicefs|mfs)");
@@ -24,6 +27,18 @@ final class SharedStorage {
     /** The places in sysfs of disks that no other machine can be attached to. */
     private static final Pattern LOCAL_DISK =
             Pattern.compile(".*/(ata\\d+|usb\\d+|mmc_host|zram\\d+|zd\\d+|pci[^/]*/.*/nvme)/.*");
+
+    /** File systems in memory, images, and overlays, whose layers are mounts of their own. */
+    private static final Pattern DISKLESS_TYPE = Pattern.compile(
+            "(tmp|devtmp|ram|root|hugetlb|sys|security|selinux|debug|trace|config|efivar|auto|ns|rpc_pipe|squash|ero)fs"
+                    + "|proc|devpts|cgroup2?|pstore|bpf|mqueue|fusectl|binfmt_misc|nfsd|resctrl|overlay");
+
+    /** File systems that only one machine can have mounted. */
+    private static final Pattern DISK_TYPE = Pattern.compile("ext[234]|xfs|btrfs|f2fs|vfat|exfat");
+
+    /** The places of FUSE file systems that cache no writes: pmxcfs, and those that imitate files of the kernel. */
+    private static final Pattern UNCACHED_FUSE =
+            Pattern.compile("/etc/pve|/var/lib/lxcfs|/(proc|sys)/.*|/dev/watchdog");
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-3][0-7]{2})");
     private static final Duration SYNC_TIME = Duration.ofSeconds(60);
@@ -49,6 +64,14 @@ final class SharedStorage {
         }
     }
 
+    /** What a mount means for a service that is to stay frozen. */
+    enum Locality {
+        LOCAL,
+        /** Nothing is left to write there after {@link #settle}, unless the service has a file open. */
+        SAFE_IF_UNUSED,
+        UNKNOWN
+    }
+
     private final Path root;
     private final Set<String> usedDevices = new HashSet<>();
 
@@ -66,6 +89,41 @@ final class SharedStorage {
         return Files.readAllLines(root.resolve("proc/" + process + "/mountinfo"), ISO_8859_1).stream()
                 .map(Mount::parse)
                 .toList();
+    }
+
+    /** Judges each mount that a process sees. It touches none of the file systems. */
+    Map<Mount, Locality> classify(String pid) throws IOException {
+        List<Mount> own = mounts("self");
+        Set<String> known = own.stream().map(Mount::device).collect(Collectors.toCollection(HashSet::new));
+        mountsThatMayBeShared(own).forEach(mount -> known.remove(mount.device()));
+        Set<String> rootPools = own.stream()
+                .filter(mount -> mount.point().equals("/") && mount.type().equals("zfs"))
+                .map(SharedStorage::poolOf)
+                .collect(Collectors.toSet());
+        Map<Mount, Locality> all = new LinkedHashMap<>();
+        for (Mount mount : mounts(pid)) {
+            boolean isKnown = known.contains(mount.device());
+            if (DISKLESS_TYPE.matcher(mount.type()).matches()
+                    || (isKnown
+                            && mount.isWritable()
+                            && DISK_TYPE.matcher(mount.type()).matches())
+                    || (mount.type().equals("zfs") && rootPools.contains(poolOf(mount)))) {
+                all.put(mount, Locality.LOCAL);
+            } else {
+                // sync does not wait for the daemon of a FUSE file system.
+                boolean isSettled = mount.type().startsWith("fuse")
+                        ? UNCACHED_FUSE.matcher(mount.point()).matches()
+                        : mount.isShared();
+                all.put(
+                        mount,
+                        isKnown && (isSettled || !mount.isWritable()) ? Locality.SAFE_IF_UNUSED : Locality.UNKNOWN);
+            }
+        }
+        return all;
+    }
+
+    private static String poolOf(Mount dataset) {
+        return dataset.source().split("/", 2)[0];
     }
 
     /** Notes the shared file systems in which these frozen processes have files open. It touches none of the file systems. */
@@ -128,8 +186,12 @@ final class SharedStorage {
 
     /** A file system that every boot mounts is not one that moves with a service. Neither is one of which only a part is mounted. */
     Optional<Mount> mountThatMayBeShared() throws IOException {
+        return mountsThatMayBeShared(mounts("self")).stream().findFirst();
+    }
+
+    private List<Mount> mountsThatMayBeShared(List<Mount> mounts) throws IOException {
         Set<String> atBoot = mountPointsAtBoot();
-        List<Mount> mounts = mounts("self");
+        List<Mount> found = new ArrayList<>();
         Set<String> permanent = mounts.stream()
                 .filter(mount -> atBoot.contains(mount.point()))
                 .map(Mount::device)
@@ -143,10 +205,10 @@ final class SharedStorage {
                     && !mount.isShared()
                     && !permanent.contains(mount.device())
                     && !isLocal(root.resolve("sys/dev/block/" + mount.device()))) {
-                return Optional.of(mount);
+                found.add(mount);
             }
         }
-        return Optional.empty();
+        return found;
     }
 
     private Set<String> mountPointsAtBoot() throws IOException {

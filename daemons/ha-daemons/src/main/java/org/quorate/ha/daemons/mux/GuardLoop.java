@@ -32,7 +32,7 @@ final class GuardLoop implements Guard.Host {
     /**
      * What the loop needs from its process.
      *
-     * @param clock the milliseconds of CLOCK_MONOTONIC_RAW
+     * @param clock the milliseconds of the {@link GuardClock}
      * @param wake ends the owner's wait, from any thread
      * @param mayFeed tells whether all clients of the multiplexer are alive
      */
@@ -61,7 +61,7 @@ final class GuardLoop implements Guard.Host {
         this.around = around;
         hasDevice = around.device().timeouts().most() > 0;
         guard = new Guard(this, around.device().timeouts(), new SecureRandom().nextLong() | 1, now());
-        worker = new ContainmentWorker(hasDevice, reason -> notice("the containment is not verified yet: " + reason));
+        worker = new ContainmentWorker(hasDevice, this::notice);
         isMarked = around.files().isLeased();
     }
 
@@ -249,7 +249,6 @@ final class GuardLoop implements Guard.Host {
 
     @Override
     public void kill(List<GuardedService> services) {
-        services.forEach(service -> notice("killing the frozen " + service.sid() + ", which may have run elsewhere"));
         worker.contain(services, false, () -> post(guard::workDone));
     }
 

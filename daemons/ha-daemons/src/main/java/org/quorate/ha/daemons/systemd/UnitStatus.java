@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,20 +25,36 @@ public record UnitStatus(String id, String activeState, String controlGroup) {
     /** Asks for all units in one call, and returns their states by the names asked for. */
     public static Map<String, UnitStatus> query(Systemctl systemctl, Collection<String> units) throws IOException {
         Map<String, UnitStatus> states = new LinkedHashMap<>();
-        if (units.isEmpty()) {
-            return states;
+        for (Map.Entry<String, String> answer : show(
+                        systemctl, Systemctl.ANSWER_TIME, "Id,ActiveState,ControlGroup", units)
+                .entrySet()) {
+            states.put(answer.getKey(), parse(answer.getKey(), answer.getValue()));
         }
-        List<String> words = new ArrayList<>(List.of("show", "--property=Id,ActiveState,ControlGroup", "--"));
+        return states;
+    }
+
+    /**
+     * Returns the lines that {@code systemctl show} prints for each unit.
+     *
+     * @param properties their names, separated by commas
+     */
+    public static Map<String, String> show(
+            Systemctl systemctl, Duration limit, String properties, Collection<String> units) throws IOException {
+        Map<String, String> lines = new LinkedHashMap<>();
+        if (units.isEmpty()) {
+            return lines;
+        }
+        List<String> words = new ArrayList<>(List.of("show", "--property=" + properties, "--"));
         words.addAll(units);
-        String[] answers = systemctl.run(Systemctl.ANSWER_TIME, words).strip().split("\n\n", -1);
+        String[] answers = systemctl.run(limit, words).strip().split("\n\n", -1);
         if (answers.length != units.size()) {
             throw new IOException("systemctl show described " + answers.length + " of " + units.size() + " units");
         }
         int next = 0;
         for (String unit : units) {
-            states.put(unit, parse(unit, answers[next++]));
+            lines.put(unit, answers[next++]);
         }
-        return states;
+        return lines;
     }
 
     private static UnitStatus parse(String unit, String answer) throws IOException {

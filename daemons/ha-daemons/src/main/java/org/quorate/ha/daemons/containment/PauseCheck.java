@@ -1,0 +1,110 @@
+package org.quorate.ha.daemons.containment;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.ha.daemons.systemd.UnitStatus;
+
+/** Decides which frozen services with {@code on-isolation auto} may stay frozen. Whatever is not known to be safe rules that out. */
+final class PauseCheck {
+    /** The shortest failover time leaves 3 s until the reset, and the kill needs the rest of them. */
+    private static final Duration TIME_LIMIT = Duration.ofSeconds(1);
+
+    /** What systemd runs or stops when a unit dies. A paused unit dies while its successor runs on another node. */
+    private static final String STOP_PROPERTIES =
+            "Id,ExecStop,ExecStopPost,OnFailure,OnSuccess,BoundBy,PropagatesStopTo";
+
+    /** A property that is not set, or a stop command that only sends a signal to a local process. */
+    private static final Pattern HARMLESS = Pattern.compile("Id=.*|\\w+=|ExecStop=\\{ path=((/usr)?/s?bin/)?"
+            + "(kill|start-stop-daemon|nginx|apache2?ctl|pg_ctlcluster) ; .*");
+
+    private final long began = System.nanoTime();
+    private final Systemctl systemctl;
+    private final SharedStorage storage;
+
+    /** Starts the time limit. */
+    PauseCheck(Systemctl systemctl, SharedStorage storage) {
+        this.systemctl = systemctl;
+        this.storage = storage;
+    }
+
+    /** Returns the reason for each service that must be killed, by its id. The others have lost their unsafe connections. */
+    Map<String, String> obstacles(List<ServiceProcesses> services) {
+        Map<String, String> obstacles = new HashMap<>();
+        List<ServiceProcesses> units = new ArrayList<>();
+        for (ServiceProcesses each : services) {
+            if (ServiceIds.isUnit(each.service().sid())) {
+                units.add(each);
+            } else {
+                obstacles.put(
+                        each.service().sid(), "the guard cannot see all that a guest or a resource agent writes to");
+            }
+        }
+        try {
+            Map<String, String> properties = UnitStatus.show(
+                    systemctl,
+                    TIME_LIMIT,
+                    STOP_PROPERTIES,
+                    units.stream().map(ServiceProcesses::unit).toList());
+            boolean _ = ControlGroup.awaitFrozen(ServiceProcesses.groupsOf(units));
+            for (ServiceProcesses each : units) {
+                try {
+                    requireHarmlessStop(Objects.requireNonNull(properties.get(each.unit())));
+                    examine(each);
+                } catch (IOException e) {
+                    obstacles.put(each.service().sid(), reason(e));
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            // Even a bug in this check must lead to a kill, because the alternative is a reset.
+            units.forEach(each -> obstacles.putIfAbsent(each.service().sid(), reason(e)));
+        }
+        return obstacles;
+    }
+
+    private static String reason(Exception e) {
+        return e.getClass().equals(IOException.class)
+                ? String.valueOf(e.getMessage())
+                : "the check has failed with " + e;
+    }
+
+    static void requireHarmlessStop(String properties) throws IOException {
+        for (String line : properties.lines().toList()) {
+            if (!HARMLESS.matcher(line).matches()) {
+                throw new IOException("its " + line.split("=", 2)[0] + "= would act while a new instance runs");
+            }
+        }
+    }
+
+    private void examine(ServiceProcesses service) throws IOException {
+        if (!service.isSettled()) {
+            throw new IOException("systemd is starting, reloading or stopping it");
+        }
+        List<String> pids = new ArrayList<>();
+        List<ControlGroup> groups = new ArrayList<>();
+        for (ControlGroup group : service.groups()) {
+            if (!group.isFrozen()) {
+                throw new IOException("one of its processes waits in the kernel, possibly for a write");
+            }
+            pids.addAll(group.pids());
+            groups.addAll(group.tree());
+        }
+        if (pids.isEmpty()) {
+            throw new IOException("it has no process that could be frozen");
+        }
+        OpenFiles files =
+                new OpenFiles(Path.of("/proc"), storage, () -> System.nanoTime() - began > TIME_LIMIT.toNanos());
+        for (String pid : pids) {
+            files.requireLocal(pid);
+        }
+        Connections.abortUnsafe(groups, files.tcpSockets());
+    }
+}
