@@ -8,16 +8,18 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
-/** The base class of the tests of HA with leases and the default failover time. They print times, and assert none. */
+/** The base class of the tests of HA with leases and, unless they choose otherwise, a failover time of 20 s. They assert no times. */
 @Tag("leases")
 abstract class HaLeaseTestBase extends HaMachinesTestBase {
     /** A lease and a watchdog that nobody has renewed have both ended after this time. */
     static final Duration FAILOVER_TIME = Duration.ofSeconds(20);
 
     /** The host may be a virtual machine, and nobody pauses it. */
+    static final String DEFAULT_TIMES = "--lease-in-vms 1";
+
     @Override
     String clusterOptions() {
-        return "--lease-in-vms 1";
+        return DEFAULT_TIMES + " --failover-time " + FAILOVER_TIME.toSeconds();
     }
 
     @Override
@@ -75,6 +77,30 @@ abstract class HaLeaseTestBase extends HaMachinesTestBase {
         assertNoReset();
         rejoin(victim);
         assertNoReset();
+    }
+
+    /** Cuts machines off for a while, and waits until all services run. */
+    void cutOff(List<BootedMachine> machines, Duration outage) {
+        machines.forEach(room::unplug);
+        Deadline.in(outage).elapse();
+        Instant repaired = Instant.now();
+        machines.forEach(room::plug);
+        awaitHa(
+                "all services to write",
+                () -> UNITS.stream()
+                        .allMatch(unit -> log.latest(unit).orElseThrow().last().isAfter(repaired)));
+        note("  " + machines + " cut off for " + outage.toSeconds() + " s: all services run "
+                + secondsBetween(repaired, Instant.now()) + " s after the links are back");
+        awaitAllServices();
+    }
+
+    static String guardLog(BootedMachine machine) {
+        return machine.output("journalctl -q -b -u watchdog-mux");
+    }
+
+    /** A pause leaves the instances as they are, so only the guards' logs show it. */
+    void assertNothingWasContained() {
+        running().forEach(node -> assertThat(guardLog(node)).doesNotContain("pausing ", "are contained"));
     }
 
     void assertNoReset() {

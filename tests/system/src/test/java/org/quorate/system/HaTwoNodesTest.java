@@ -67,9 +67,20 @@ class HaTwoNodesTest extends HaLeaseTestBase {
     @Test
     @MachineTestStep(from = "servicesWithAQdevice")
     @Order(2)
-    void withAQdeviceANodeLosesItsPower() {
+    void withAQdeviceANodeLosesItsPowerAndThenTheQdeviceIsRemoved() {
         BootedMachine victim = withAService(master());
         assertRecovered("power loss with a QDevice", victim, () -> cutPower(victim));
+
+        BootedMachine survivor = running().getFirst();
+        List<String> before = instances();
+        survivor.output("journalctl -q -n 1 --cursor-file /root/cursor && pvecm qdevice remove --others-are-off");
+        // A lock that is not renewed would reset the node within this time.
+        Deadline.in(RESET_BOUND).elapse();
+        assertThat(survivor.isOn()).isTrue();
+        awaitAllServices();
+        assertThat(instances()).isEqualTo(before);
+        assertThat(survivor.output("journalctl --cursor-file /root/cursor -u watchdog-mux"))
+                .doesNotContain("are contained");
     }
 
     @Test
@@ -89,8 +100,13 @@ class HaTwoNodesTest extends HaLeaseTestBase {
     @Test
     @MachineTestStep(from = "servicesWithFenceDevices", to = "servicesWithFenceDevices")
     @Order(4)
-    void withTwoNodeACutSwitchesOneNodeOff() throws IOException {
+    void withTwoNodeACutSwitchesTheLessBusyNodeOff() throws IOException {
+        // The first node would win a tie.
+        unitsOn(one).stream().skip(1).forEach(unit -> one.output("ha-manager relocate systemd:" + unit + ' ' + two));
+        awaitHa("the second node to be the busy one", () -> unitsOn(one).size() == 1);
+        awaitAllServices();
         BootedMachine loser = cutAndAwaitOneWinner("cut with two_node");
+        assertThat(loser).isEqualTo(one);
         assertThat(nodes()).filteredOn(node -> !node.isOn()).containsExactly(loser);
         assertThat(loser.wasReset()).isFalse();
         heal();

@@ -23,7 +23,6 @@ import org.quorate.ha.lease.GuardRequest;
 import org.quorate.ha.lease.GuardedService;
 import org.quorate.ha.lease.Heartbeat;
 import org.quorate.ha.lease.LeaseCodec;
-import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.lease.Roster;
 import org.quorate.ha.lease.WatchdogTimeouts;
 import org.quorate.posix.process.RawClock;
@@ -34,6 +33,7 @@ final class PeerGuards implements Guard.Host {
     private static final String GUARD_ADDRESS = "192.0.2.1";
     private static final String OWN_ADDRESS = "192.0.2.2";
     private static final int MAC_BYTES = 32;
+    private static final int FAILOVER_SECONDS = 20;
 
     private final RawClock clock = new RawClock();
     private final DatagramSocket socket = new DatagramSocket(ClusterOptions.DEFAULT_PORT);
@@ -50,7 +50,7 @@ final class PeerGuards implements Guard.Host {
         return peers;
     }
 
-    /** Returns the configuration of a node, with the default times. */
+    /** Returns the configuration of a node. */
     static GuardConfig configOf(int node) {
         Roster roster = new Roster(
                 List.of(
@@ -59,8 +59,7 @@ final class PeerGuards implements Guard.Host {
                         new Roster.Member(3, "three", 1, List.of(OWN_ADDRESS))),
                 0,
                 0);
-        return new GuardConfig(
-                node, roster, LeaseTimes.DEFAULT_FAILOVER_SECONDS, ClusterOptions.DEFAULT_PORT, KEY, true);
+        return new GuardConfig(node, roster, FAILOVER_SECONDS, ClusterOptions.DEFAULT_PORT, KEY, true);
     }
 
     /** Drops all heartbeats from now on. */
