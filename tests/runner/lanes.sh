@@ -114,7 +114,7 @@ run_lanes() {
         # These mostly wait for HA's real timeouts, so several run at once. Beside the other lanes, they would starve those of the CPU.
         start failover lane failover -10 5 '&failover&!leases' '^tests/system$'
         finish_steps
-        # A lease ends after 6 s without an answer, so fewer of these share the CPUs.
+        # With a short failover time, services are contained after 6 s without an answer, so fewer of these share the CPUs.
         start leases lane leases -10 3 '&leases' '^tests/system$'
         finish_steps
     fi

@@ -55,10 +55,10 @@ class HaOtherCommandsTest extends HaLeaseTestBase {
     @MachineTestStep(from = "fiveServices")
     @Order(3)
     void aNodeWithAServiceIsNeitherRenamedNorRemoved() {
-        String unit = unitsOn(three).getFirst();
+        assertThat(unitsOn(three)).isNotEmpty();
         List<String> before = instances();
-        assertThat(refused(three, "pvecm rename third")).contains(unit);
-        assertThat(refused(one, "pvecm delnode " + three)).contains(unit);
+        assertThat(refused(three, "pvecm rename third")).contains("has HA services");
+        assertThat(refused(one, "pvecm delnode " + three)).contains("has HA services");
         note("  " + refused(one, "ha-manager confirm-off " + three).strip());
         assertOneCluster(one, two, three);
         assertUndisturbed(before);

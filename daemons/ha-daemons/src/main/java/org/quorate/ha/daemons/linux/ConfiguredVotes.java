@@ -135,11 +135,11 @@ final class ConfiguredVotes {
                     addresses));
         }
         long device = deviceVotes(0);
-        return Optional.of(new Roster(members, device, device == 0 ? 0 : stallMillis(nodes.size())));
+        return Optional.of(new Roster(members, device, stallMillis(nodes.size(), device > 0)));
     }
 
     /** Returns how long /etc/pve stalls after a failure: until both the ring and qnetd have evicted the unresponsive node. */
-    private long stallMillis(int nodes) {
+    private long stallMillis(int nodes, boolean hasDevice) {
         Cmap map = new Cmap();
         for (ConfigKey key : List.of(TotemKeys.TOKEN_MS, TotemKeys.TOKEN_COEFFICIENT_MS, TotemKeys.CONSENSUS_MS)) {
             if (keys.containsKey(key.path())) {
@@ -149,7 +149,7 @@ final class ConfiguredVotes {
         ConfigKeyValues totem = ConfigKeyValues.of(map, nodes);
         // qnetd waits for 1.2 times the device's timeout.
         return Math.max(
-                number("quorum.device.timeout", 10_000) * 6 / 5,
+                hasDevice ? number("quorum.device.timeout", 10_000) * 6 / 5 : 0,
                 totem.number(TotemKeys.TOKEN_MS) + totem.number(TotemKeys.CONSENSUS_MS));
     }
 

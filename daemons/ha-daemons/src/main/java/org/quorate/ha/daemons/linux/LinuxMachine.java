@@ -46,6 +46,11 @@ public final class LinuxMachine implements Machine {
 
     private static final int SECRET_BYTES = 32;
 
+    @FunctionalInterface
+    private interface PowerAction {
+        PowerOutcome run(FenceAgent agent) throws IOException;
+    }
+
     private final Consumer<String> warnings;
     private final String bootId;
     private final boolean isVirtual;
@@ -89,11 +94,23 @@ public final class LinuxMachine implements Machine {
 
     @Override
     public Supplier<Optional<PowerOutcome>> switchOff(FenceDevice device) {
+        return begin(device, agent -> {
+            agent.switchOff();
+            return PowerOutcome.OFF;
+        });
+    }
+
+    @Override
+    public Supplier<Optional<PowerOutcome>> queryPower(FenceDevice device) {
+        return begin(device, agent -> agent.isOn() ? PowerOutcome.ON : PowerOutcome.OFF);
+    }
+
+    private Supplier<Optional<PowerOutcome>> begin(FenceDevice device, PowerAction action) {
         CompletableFuture<PowerOutcome> result = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("fence " + device.node()).start(() -> {
             try {
-                new FenceAgent(FenceAgent.DIRECTORY.resolve(device.agent()), device.parameters()).switchOff();
-                result.complete(PowerOutcome.OFF);
+                result.complete(
+                        action.run(new FenceAgent(FenceAgent.DIRECTORY.resolve(device.agent()), device.parameters())));
             } catch (IOException e) {
                 result.complete(new PowerOutcome(Objects.requireNonNullElse(e.getMessage(), e.toString())));
             } finally {

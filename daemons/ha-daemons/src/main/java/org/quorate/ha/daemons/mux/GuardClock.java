@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.function.LongSupplier;
 
 /**
- * The guard's clock, which is never slewed, never goes back, and counts the time in which the machine is suspended. All guards of one boot
- * have the same clock. A suspend before the first of them does not count, because that guard may have inherited a lease from a release
- * that uses the raw clock alone. One thread uses an instance.
+ * The guard's clock, which is never slewed, never goes back, and counts the time in which the machine is suspended. It continues across
+ * an upgrade. A suspend while no guard ran does not count, so that the clock agrees with that of an older release, which uses the raw
+ * clock alone, and with which a lease may be exchanged in a handover. One thread uses an instance.
  */
 final class GuardClock {
     private final LongSupplier rawMillis;

@@ -71,7 +71,7 @@ record GuardFiles(Path directory) {
         }
     }
 
-    /** Returns the value that the first caller of this boot has passed. */
+    /** Returns the value that the first caller since the boot or {@link #forgetClock} has passed. */
     long suspendedAtFirstStart(long suspendedMillis) throws IOException {
         Path file = directory.resolve("suspended");
         if (!Files.exists(file)) {
@@ -80,6 +80,11 @@ record GuardFiles(Path directory) {
                     ByteBuffer.allocate(Long.BYTES).putLong(suspendedMillis).array());
         }
         return ByteBuffer.wrap(Files.readAllBytes(file)).getLong();
+    }
+
+    /** No time outlives a clean stop, and the machine may sleep before the next start. */
+    void forgetClock() throws IOException {
+        Files.deleteIfExists(directory.resolve("suspended"));
     }
 
     private void replace(String name, byte[] content) throws IOException {

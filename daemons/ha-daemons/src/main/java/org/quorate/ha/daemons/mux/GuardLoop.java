@@ -15,6 +15,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.ha.daemons.containment.ContainmentWorker;
+import org.quorate.ha.daemons.containment.ServiceInspector;
+import org.quorate.ha.daemons.systemd.Systemctl;
 import org.quorate.ha.lease.Guard;
 import org.quorate.ha.lease.GuardConfig;
 import org.quorate.ha.lease.GuardHandover;
@@ -48,6 +50,7 @@ final class GuardLoop implements Guard.Host {
     private final Surroundings around;
     private final Guard guard;
     private final ContainmentWorker worker;
+    private final ServiceInspector inspector;
     private final boolean hasDevice;
     private final Queue<Heartbeat> heartbeats = new ArrayBlockingQueue<>(MAX_WAITING_HEARTBEATS);
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -62,6 +65,8 @@ final class GuardLoop implements Guard.Host {
         hasDevice = around.device().timeouts().most() > 0;
         guard = new Guard(this, around.device().timeouts(), new SecureRandom().nextLong() | 1, now());
         worker = new ContainmentWorker(hasDevice, this::notice);
+        inspector =
+                new ServiceInspector(Systemctl.LOCAL, reason -> notice("the manager makes no progress, and " + reason));
         isMarked = around.files().isLeased();
     }
 
@@ -255,6 +260,11 @@ final class GuardLoop implements Guard.Host {
     @Override
     public void thaw(List<GuardedService> services) {
         worker.thaw(services);
+    }
+
+    @Override
+    public void inspect(List<GuardedService> services) {
+        inspector.inspect(services, () -> post(() -> guard.servicesRun(now())));
     }
 
     @Override

@@ -131,7 +131,11 @@ public final class WatchdogMuxMain {
                 throw new IOException("cannot start: " + e, e);
             }
             SystemdNotify.fromEnvironment().ready();
-            return serve(signals, epoll, wake, clients, guard, device);
+            boolean isClean = serve(signals, epoll, wake, clients, guard, device);
+            if (isClean) {
+                files.forgetClock();
+            }
+            return isClean;
         }
     }
 

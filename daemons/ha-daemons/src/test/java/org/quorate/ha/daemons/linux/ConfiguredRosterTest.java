@@ -50,19 +50,19 @@ class ConfiguredRosterTest {
     }
 
     @Test
-    void aSlowRingLengthensTheWaitForTheQdevice() {
+    void aStallLastsUntilTheRingAndQnetdHaveEvictedANode() {
         String device = "quorum {\n device {\n model: net\n }\n}\n";
         String slow = "totem {\n token: 10000\n}\n";
-        assertThat(deviceMillis(device)).isEqualTo(12_000);
-        assertThat(deviceMillis(slow)).isZero();
-        assertThat(deviceMillis(device + slow)).isEqualTo(22_000);
-        assertThat(deviceMillis(device + "totem {\n consensus: 15000\n}\n")).isEqualTo(18_000);
-        assertThat(deviceMillis(device + slow + "nodelist {\n node {\n nodeid: 3\n }\n}\n"))
+        assertThat(stallMillis(device)).isEqualTo(12_000);
+        assertThat(stallMillis("")).isEqualTo(6_600);
+        assertThat(stallMillis(device + slow)).isEqualTo(22_000);
+        assertThat(stallMillis(device + "totem {\n consensus: 15000\n}\n")).isEqualTo(18_000);
+        assertThat(stallMillis(device + slow + "nodelist {\n node {\n nodeid: 3\n }\n}\n"))
                 .isEqualTo(23_430);
     }
 
-    private long deviceMillis(String sections) {
-        return rosters.of(NODES + sections).orElseThrow().deviceMillis();
+    private long stallMillis(String sections) {
+        return rosters.of(NODES + sections).orElseThrow().stallMillis();
     }
 
     @Test

@@ -34,6 +34,14 @@ class GuardClockTest {
     }
 
     @Test
+    void aSuspendAfterACleanStopDoesNotCount() throws IOException {
+        assertThat(startGuard().millis()).isEqualTo(raw);
+        new GuardFiles(directory).forgetClock();
+        suspended += 60_000;
+        assertThat(startGuard().millis()).isEqualTo(raw);
+    }
+
+    @Test
     void aDelayedReadingDoesNotTurnTheClockBack() throws IOException {
         GuardClock clock = startGuard();
         suspended += 60_000;
