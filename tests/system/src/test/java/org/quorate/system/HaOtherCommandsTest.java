@@ -54,14 +54,26 @@ class HaOtherCommandsTest extends HaLeaseTestBase {
     @Test
     @MachineTestStep(from = "fiveServices")
     @Order(3)
-    void aNodeWithAServiceIsNeitherRenamedNorRemoved() {
+    void aNodeIsRenamedOrRemovedOnlyWithoutServices() {
+        three.output("echo " + three.address(0) + " third >>/etc/hosts");
         assertThat(unitsOn(three)).isNotEmpty();
         List<String> before = instances();
         assertThat(refused(three, "pvecm rename third")).contains("has HA services");
         assertThat(refused(one, "pvecm delnode " + three)).contains("has HA services");
-        note("  " + refused(one, "ha-manager confirm-off " + three).strip());
         assertOneCluster(one, two, three);
         assertUndisturbed(before);
+
+        List<String> units = unitsOn(three);
+        units.forEach(unit -> relocate(unit, one));
+        three.output("pvecm rename third");
+        awaitHa(
+                "the renamed node to be online",
+                () -> managerStatus().at("/node_status/third").asText().equals("online"));
+        one.output("ha-manager relocate systemd:" + units.getFirst() + " third");
+        three.await("systemctl is-active " + units.getFirst());
+        note("  " + refused(one, "ha-manager confirm-off " + three).strip());
+        assertNoReset();
+        assertNothingWasContained();
         assertThat(one.output("ha-manager status")).doesNotContain("unable to read");
     }
 
