@@ -62,7 +62,13 @@ final class ServiceSteps {
             round.setCustody(entry, Custody.LRM);
         }
         if (hasLeftUnreported()) {
-            followGuest();
+            if (Objects.equals(round.resource(sid).home(), entry.target)) {
+                followGuest();
+            } else if (round.mayAssign()) {
+                // No move explains this, so an old file may have come back while the guest runs on.
+                round.status.isRebuilding = true;
+                round.hasChanged = true;
+            }
             return;
         }
         switch (entry.state) {

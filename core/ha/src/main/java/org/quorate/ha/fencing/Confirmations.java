@@ -14,7 +14,7 @@ final class Confirmations {
     private final HaEnvironment env;
     private final LeaseMode leases;
 
-    /** The first timestamp that was seen of each witness's lrm_status. Only a later file tells the witness's present boot. */
+    /** The first timestamp that was seen of each observer's lrm_status. Only a later file tells the observer's present boot. */
     private final Map<String, Long> firstSeen = new HashMap<>();
 
     Confirmations(HaEnvironment env, LeaseMode leases) {
@@ -29,9 +29,15 @@ final class Confirmations {
      */
     Optional<OffConfirmation> of(String node) {
         return Optional.ofNullable(env.store().readConfirmations().get(node))
-                .filter(confirmation -> !isAlive(node)
-                        && confirmation.lrmTimestamp() == env.store().readLrmTimestamp(node)
-                        && hasWitness(confirmation));
+                .filter(confirmation ->
+                        !isAlive(node) && isSilentSince(node, confirmation) && hasObserver(confirmation));
+    }
+
+    /** An old confirmation can come back together with the lrm_status that it names. */
+    private boolean isSilentSince(String node, OffConfirmation confirmation) {
+        long newest = env.store().readLrmStatus(node).timestamp();
+        return confirmation.lrmTimestamp() == env.store().readLrmTimestamp(node)
+                && (newest == confirmation.lrmTimestamp() || newest < confirmation.timestamp());
     }
 
     /** A machine that was renamed keeps its node id and its boot id. */
@@ -55,23 +61,23 @@ final class Confirmations {
                 });
     }
 
-    private boolean hasWitness(OffConfirmation confirmation) {
-        if (confirmation.witnesses().isEmpty()) {
+    private boolean hasObserver(OffConfirmation confirmation) {
+        if (confirmation.observers().isEmpty()) {
             return confirmation.timestamp()
                     >= env.clock().epochSeconds() - env.clock().monotonicMillis() / 1000;
         }
-        return env.machine().bootId().equals(confirmation.witnesses().get(env.node()))
-                || confirmation.witnesses().entrySet().stream()
-                        .anyMatch(witness -> isStillUp(witness.getKey(), witness.getValue()));
+        return env.machine().bootId().equals(confirmation.observers().get(env.node()))
+                || confirmation.observers().entrySet().stream()
+                        .anyMatch(observer -> isStillUp(observer.getKey(), observer.getValue()));
     }
 
-    private boolean isStillUp(String witness, String boot) {
-        if (witness.equals(env.node()) || !env.view().isPresent(witness)) {
-            firstSeen.remove(witness);
+    private boolean isStillUp(String observer, String boot) {
+        if (observer.equals(env.node()) || !env.view().isPresent(observer)) {
+            firstSeen.remove(observer);
             return false;
         }
-        LrmStatus status = env.store().readLrmStatus(witness);
-        return firstSeen.computeIfAbsent(witness, _ -> status.timestamp()) != status.timestamp()
+        LrmStatus status = env.store().readLrmStatus(observer);
+        return firstSeen.computeIfAbsent(observer, _ -> status.timestamp()) != status.timestamp()
                 && status.guard() != null
                 && status.guard().boot().equals(boot);
     }

@@ -96,6 +96,15 @@ public final class LeaseMode {
         return Optional.ofNullable(reports.get(node)).map(LrmStatus::guard).map(GuardReport::lease);
     }
 
+    private Optional<LeaseReport> rereadLease(String node) {
+        try {
+            return Optional.ofNullable(env.store().readLrmStatus(node).guard()).map(GuardReport::lease);
+        } catch (HaException unreadable) {
+            // The next round reports this.
+            return Optional.empty();
+        }
+    }
+
     private void noteExtension(String node, long now) {
         long extendedAt = leaseOf(node).map(LeaseReport::extendedAt).orElse(0L);
         long millis = leaseOf(node).map(LeaseReport::extensionMillis).orElse(0L);
@@ -223,7 +232,8 @@ public final class LeaseMode {
         }
         long after = Math.max(since, extension.end());
         if (guard.votes().equals(votes) && guard.expiredAt().getOrDefault(id.getAsInt(), -1L) > after) {
-            return true;
+            // The guard's answer may be newer than the report, and an old status may have hidden the fence request.
+            return leaseOf(node).equals(rereadLease(node));
         }
         Map<Integer, Testimony> byVoter = new HashMap<>();
         reports.forEach((voter, status) -> status.testimony()

@@ -165,7 +165,11 @@ public final class PartitionAuthority {
             return true;
         }
         long now = env.clock().monotonicMillis();
-        boolean hasWaited = now >= upToDateFromMillis && !couldKeepLeases(node -> !leases.isInforming(node));
+        boolean hasWaited = now >= upToDateFromMillis
+                && !couldKeepLeases(node -> !leases.isInforming(node))
+                && absent().stream()
+                        .noneMatch(
+                                node -> leases.testifies(node) && leases.isHolder(node) && !leases.isInforming(node));
         return quorateAtMillis >= now - MAX_GAP_MILLIS
                 && (hasWaited
                         || absent().stream()

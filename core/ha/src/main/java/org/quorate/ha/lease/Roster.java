@@ -87,7 +87,11 @@ public record Roster(List<Member> members, long deviceVotes, long stallMillis) {
     }
 
     private long total() {
-        return deviceVotes + members.stream().mapToLong(Member::votes).sum();
+        long sum = deviceVotes;
+        for (Member member : members) {
+            sum += member.votes();
+        }
+        return sum;
     }
 
     /** Returns whether these nodes have a majority if the QDevice is with them. */

@@ -111,7 +111,9 @@ final class RejoinGate {
         SortedSet<String> watched = new TreeSet<>(awaited.keySet());
         watched.addAll(strays.values());
         watched.forEach(this::watch);
-        if (!status.version.isNone()) {
+        // With a QDevice, two sides can write versions without knowing of each other, so their order proves less.
+        if (!status.version.isNone()
+                && leases.roster().filter(roster -> roster.deviceVotes() == 0).isPresent()) {
             // Such a guard would have told of any newer status, even if its manager is down.
             awaited.keySet().removeIf(leases::isInforming);
         }

@@ -73,7 +73,7 @@ public interface HaStore {
      * Records that the node is powered off.
      *
      * @param lrmTimestamp the timestamp that its lrm_status had when it was still known to be off
-     * @param present the nodes that become witnesses together with this one
+     * @param present the nodes that become observers together with this one
      */
     default void confirmOff(
             String node, String user, long lrmTimestamp, String ownNode, String ownBoot, Collection<String> present) {

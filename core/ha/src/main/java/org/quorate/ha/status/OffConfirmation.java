@@ -9,6 +9,6 @@ import java.util.SortedMap;
  * @param timestamp the time of the confirmation, in seconds since 1970
  * @param lrmTimestamp the timestamp that the node's lrm_status had then; another one shows that the node has been back
  * @param user who confirmed it
- * @param witnesses the boot ids of the nodes that were present, by node; empty if an earlier release wrote the confirmation
+ * @param observers the boot ids of the nodes that were present, by node; empty if an earlier release wrote the confirmation
  */
-public record OffConfirmation(long timestamp, long lrmTimestamp, String user, SortedMap<String, String> witnesses) {}
+public record OffConfirmation(long timestamp, long lrmTimestamp, String user, SortedMap<String, String> observers) {}

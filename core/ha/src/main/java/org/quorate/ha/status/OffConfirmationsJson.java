@@ -23,13 +23,13 @@ public final class OffConfirmationsJson {
                                 json.path("timestamp").asLong(),
                                 json.path("lrm_timestamp").asLong(-1),
                                 json.path("user").asText(),
-                                witnesses(json))));
+                                observers(json))));
         return confirmations;
     }
 
-    private static SortedMap<String, String> witnesses(JsonNode json) {
+    private static SortedMap<String, String> observers(JsonNode json) {
         SortedMap<String, String> boots = new TreeMap<>();
-        json.path("witnesses").forEachEntry((node, boot) -> boots.put(node, boot.asText()));
+        json.path("observers").forEachEntry((node, boot) -> boots.put(node, boot.asText()));
         return boots;
     }
 
@@ -41,9 +41,9 @@ public final class OffConfirmationsJson {
                     .put("lrm_timestamp", confirmation.lrmTimestamp())
                     .put("user", confirmation.user());
             confirmation
-                    .witnesses()
-                    .forEach((witness, boot) ->
-                            json.withObjectProperty("witnesses").put(witness, boot));
+                    .observers()
+                    .forEach((observer, boot) ->
+                            json.withObjectProperty("observers").put(observer, boot));
         });
         return root.toString();
     }

@@ -185,18 +185,18 @@ public final class PveStore implements HaStore {
     @Override
     public void confirmOff(
             String node, String user, long lrmTimestamp, String ownNode, String ownBoot, Collection<String> present) {
-        SortedMap<String, String> witnesses = new TreeMap<>();
-        for (String witness : present) {
-            GuardReport guard = readLrmStatus(witness).guard();
+        SortedMap<String, String> observers = new TreeMap<>();
+        for (String observer : present) {
+            GuardReport guard = readLrmStatus(observer).guard();
             if (guard != null) {
-                witnesses.put(witness, guard.boot());
+                observers.put(observer, guard.boot());
             }
         }
         // This node's LRM may not have had quorum since the boot.
-        witnesses.put(ownNode, ownBoot);
+        observers.put(ownNode, ownBoot);
         locked(() -> {
             SortedMap<String, OffConfirmation> confirmations = readConfirmations();
-            confirmations.put(node, new OffConfirmation(clock.epochSeconds(), lrmTimestamp, user, witnesses));
+            confirmations.put(node, new OffConfirmation(clock.epochSeconds(), lrmTimestamp, user, observers));
             put(CONFIRMATIONS, OffConfirmationsJson.format(confirmations));
         });
     }

@@ -86,7 +86,7 @@ final class HaFiles {
         return confirmation != null
                 && !members.presence().getOrDefault(node, false)
                 && confirmation.lrmTimestamp() == lrm.timestamp()
-                && confirmation.witnesses().entrySet().stream()
+                && confirmation.observers().entrySet().stream()
                         .anyMatch(boot -> isStillUp(boot.getKey(), boot.getValue()));
     }
 
