@@ -20,6 +20,7 @@ import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.spi.Machine;
 import org.quorate.ha.store.PveStore;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.Listing;
@@ -88,11 +89,18 @@ final class LocalHaCluster {
      * @return false if no other partition has quorum
      */
     boolean confirmOff(LocalClusterDaemon killed) throws CommandFailure, InterruptedException {
-        Optional<LocalClusterDaemon> survivor = quorate().stream().findFirst();
+        List<LocalClusterDaemon> present = quorate();
+        Optional<LocalClusterDaemon> survivor = present.stream().findFirst();
         if (survivor.isPresent()) {
             retry("confirm that " + killed.name() + " is off", () -> {
                 freeLocks(survivor.get(), lock -> lock.writer() == killed.id());
-                store(survivor.get()).confirmOff(killed.name(), "quorate kill");
+                store(survivor.get())
+                        .confirmOff(
+                                killed.name(),
+                                "quorate kill",
+                                survivor.get().name(),
+                                Machine.PLAIN.bootId(),
+                                present.stream().map(LocalClusterDaemon::name).toList());
             });
         }
         return survivor.isPresent();
