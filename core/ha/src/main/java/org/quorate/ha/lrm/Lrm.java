@@ -25,7 +25,7 @@ import org.quorate.ha.status.ServiceState;
  * The local resource manager, which starts, stops and moves the services of one node while a lease or a lock protects them (spec 75 §7).
  * All methods must be called on one thread.
  */
-public final class Lrm implements LocalManager {
+public final class Lrm implements LrmDaemon {
     static final int MAX_IDLE_ROUNDS = 60;
     static final long RESTART_PATIENCE_MILLIS = 90_000;
     private static final long HURRIED_ROUND_MILLIS = 2000;

@@ -16,7 +16,7 @@ import org.quorate.ha.status.ManagerStatus;
  * Behaves as the LRM of Proxmox VE does, with its weak points (spec 75 §7 and §16). No real node runs it: it replays recorded logs, and
  * is the control in simulations. A round can throw {@link HaException}, which ends the daemon with its watchdog open.
  */
-public final class ProxmoxLrm implements LocalManager {
+public final class ProxmoxLrm implements LrmDaemon {
     private final HaEnvironment env;
     private final HaLog log;
     private final String node;

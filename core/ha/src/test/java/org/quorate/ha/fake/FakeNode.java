@@ -25,7 +25,7 @@ import org.quorate.ha.HaTimes;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.crm.Crm;
 import org.quorate.ha.lrm.ExitReason;
-import org.quorate.ha.lrm.LocalManager;
+import org.quorate.ha.lrm.LrmDaemon;
 import org.quorate.ha.replay.InlineWorkers;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.spi.ClusterView;
@@ -75,7 +75,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     private final HaPolicy policy;
     private WatchdogMultiplexer multiplexer = new WatchdogMultiplexer((_, _) -> {});
     private @Nullable Crm crm;
-    private @Nullable LocalManager lrm;
+    private @Nullable LrmDaemon lrm;
     private @Nullable ExitReason exit;
     private boolean powered;
     private long crmDue;
@@ -104,7 +104,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     public void startDaemons() {
         exit = null;
         crm = new Crm(environment(1));
-        lrm = LocalManager.of(environment(2), this, new InlineWorkers());
+        lrm = LrmDaemon.of(environment(2), this, new InlineWorkers());
     }
 
     /** Kills the daemons of a node that is not the master, while its LRM has the watchdog open. */

@@ -19,7 +19,7 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.crm.Crm;
 import org.quorate.ha.lrm.ExitReason;
-import org.quorate.ha.lrm.LocalManager;
+import org.quorate.ha.lrm.LrmDaemon;
 import org.quorate.ha.lrm.ProxmoxLrm;
 
 /** Runs Quorate's CRM and LRM in the loop of Proxmox's simulator, so that their logs can be compared (spec 75 §8.3). */
@@ -37,7 +37,7 @@ final class Simulator {
         Crm crm;
 
         @Nullable
-        LocalManager lrm;
+        LrmDaemon lrm;
 
         boolean restartsLrm;
 
@@ -54,7 +54,7 @@ final class Simulator {
         void startLrm() {
             lrm = lrm != null
                     ? lrm
-                    : LocalManager.of(
+                    : LrmDaemon.of(
                             lrmSide.environment(random),
                             new ReplayGuests(hardware, machine, lrmSide),
                             new InlineWorkers());
@@ -154,7 +154,7 @@ final class Simulator {
     }
 
     private void runLrm(Node node) {
-        LocalManager lrm = node.lrm;
+        LrmDaemon lrm = node.lrm;
         if (lrm == null || skips(node, "lrm")) {
             return;
         }

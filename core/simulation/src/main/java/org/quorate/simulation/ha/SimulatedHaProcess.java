@@ -13,7 +13,7 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.HaPolicy;
 import org.quorate.ha.crm.Crm;
 import org.quorate.ha.lrm.ExitReason;
-import org.quorate.ha.lrm.LocalManager;
+import org.quorate.ha.lrm.LrmDaemon;
 import org.quorate.ha.spi.GuardLink;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
@@ -55,7 +55,7 @@ final class SimulatedHaProcess {
 
     private void runLrm() {
         SimulatedMount mount = mount("lrm");
-        LocalManager lrm = LocalManager.of(
+        LrmDaemon lrm = LrmDaemon.of(
                 environment("lrm", mount, machine::setGuarded), new ModelDriver(all, machine, mount, workers), workers);
         loop(
                 lrm::round,

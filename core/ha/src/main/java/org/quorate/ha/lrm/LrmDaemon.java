@@ -5,9 +5,9 @@ import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.ha.spi.Workers;
 
 /** The local resource manager (LRM) of one node, as the loop that runs it sees it. All methods must be called on one thread. */
-public sealed interface LocalManager permits Lrm, ProxmoxLrm {
+public sealed interface LrmDaemon permits Lrm, ProxmoxLrm {
     /** Creates the LRM of the environment's policy. */
-    static LocalManager of(HaEnvironment env, ResourceDriver driver, Workers workers) {
+    static LrmDaemon of(HaEnvironment env, ResourceDriver driver, Workers workers) {
         return switch (env.policy()) {
             case SAFE -> new Lrm(env, driver, workers);
             case PROXMOX -> new ProxmoxLrm(env, driver, workers);
