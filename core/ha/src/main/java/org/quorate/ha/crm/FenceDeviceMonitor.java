@@ -63,9 +63,10 @@ final class FenceDeviceMonitor {
     /** Returns the timestamp of the node's lrm_status, if its tested device has reported it as off and it has not been back since. */
     OptionalLong offSince(String node) {
         Query query = ended.get(node);
-        boolean isOff = query != null
-                && !query.isTest()
-                && query.fingerprint().equals(status.testedDevices.get(node))
+        if (query == null || query.isTest()) {
+            return OptionalLong.empty();
+        }
+        boolean isOff = query.fingerprint().equals(status.testedDevices.get(node))
                 && query.outcome().get().equals(Optional.of(Machine.PowerOutcome.OFF))
                 && !env.view().isPresent(node)
                 && !leases.isHeard(node)

@@ -57,7 +57,7 @@ final class LeaseHolder {
     void accept(Heartbeat.Reply reply, int self, long now) {
         long granted = grantedUntil.getOrDefault(reply.from(), 0L);
         if (granted > now && reply.expired().containsKey(self) && isAfterGrant(reply)) {
-            // A lease ends first for its holder, so this node's clock has stood still.
+            // A lease ends first for its holder, so this node's clock has stalled.
             end(0, now);
         } else if (reply.granted() > granted && reply.request().millis() > shortenedAt) {
             grantedUntil.put(reply.from(), reply.granted());
