@@ -32,6 +32,8 @@ class KeysInSourcesTest {
             // These exist only in the map of a running node.
             "nodelist.local_node_pos",
             "quorum.cancel_wait_for_all",
+            // This is an extended attribute of a socket.
+            "system.sockprotoname",
             // This key of corosync 2 is named only to warn of it.
             "totem.interface.ringnumber");
 
