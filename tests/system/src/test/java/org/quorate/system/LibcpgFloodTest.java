@@ -85,10 +85,11 @@ class LibcpgFloodTest extends InteropTest {
                             () -> sender.members().size() == 1,
                             () -> cluster.node(2).log().toString());
             cluster.node(2).log().awaitLine("Disconnecting client of cpg");
+            // The speed of the machine decides whether the memory limit or the time limit is reached first.
             assertThat(cluster.node(2).log().linesWith("Disconnecting client of cpg"))
                     .singleElement()
                     .asString()
-                    .contains("events it has not read");
+                    .containsAnyOf("events it has not read", "it has read none of its events");
             stopped.resume();
             Deadline.seconds(20).await("it to notice", () -> !stopped.isAlive());
             assertThat(IntStream.of(1, 2).allMatch(id -> cluster.node(id).isRunning()))
