@@ -175,6 +175,8 @@ final class Master {
     private void advanceVersion() {
         boolean needsRebuild = status.version.isOlderThan(leases.newest()) || (status.isRebuilding && rebuild == null);
         if (!mayAdvanceVersion()) {
+            // Another partition may begin a term meanwhile, and this one's next version must be the newer.
+            hasOwnTerm = false;
             HaException.require(
                     !needsRebuild, "manager_status is out of date, and this partition may not rebuild it yet");
             return;

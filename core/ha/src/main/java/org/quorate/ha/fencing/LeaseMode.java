@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
@@ -33,6 +34,9 @@ public final class LeaseMode {
     private final Map<String, LrmStatus> reports = new HashMap<>();
     private final Map<String, Extension> extensions = new HashMap<>();
     private final ExpiryTestimonies testimonies = new ExpiryTestimonies();
+    /** The nodes whose leases a master awaits. They may have been removed from the cluster. */
+    private final Set<String> watched = new HashSet<>();
+
     private ClusterOptions options = ClusterOptions.DEFAULTS;
     private @Nullable Roster roster;
     private @Nullable GuardStatus guard;
@@ -56,17 +60,25 @@ public final class LeaseMode {
         if (!env.policy().demandsProof()) {
             return;
         }
-        Set<String> nodes = env.view().members().keySet();
+        Set<String> members = env.view().members().keySet();
+        Set<String> nodes = new TreeSet<>(members);
+        nodes.addAll(watched);
         Set<String> read = new HashSet<>();
         reports.keySet().retainAll(nodes);
         if (readSettings()) {
             nodes.stream().filter(this::readReport).forEach(read::add);
         }
-        isMixed = !isPossible() || nodes.isEmpty() || !nodes.stream().allMatch(this::hasGuard);
+        isMixed = !isPossible() || members.isEmpty() || !members.stream().allMatch(this::hasGuard);
         Optional<GuardStatus> after = query();
         current = after.isPresent() ? read : Set.of();
         extensions.keySet().retainAll(nodes);
         after.ifPresent(status -> read.forEach(node -> noteExtension(node, status.now())));
+    }
+
+    /** Has the next updates read these nodes' reports, also if they are no members. */
+    void watch(Set<String> nodes) {
+        watched.clear();
+        watched.addAll(nodes);
     }
 
     private boolean readSettings() {
@@ -90,6 +102,11 @@ public final class LeaseMode {
             // The master reports this.
             return false;
         }
+    }
+
+    /** Returns the node's lrm_status as of the last update that could read it. */
+    public LrmStatus reportOf(String node) {
+        return reports.getOrDefault(node, LrmStatus.MISSING);
     }
 
     private Optional<LeaseReport> leaseOf(String node) {
@@ -162,7 +179,7 @@ public final class LeaseMode {
 
     /** Returns whether the node has a manager that knows of versions. */
     boolean testifies(String node) {
-        return reports.getOrDefault(node, LrmStatus.MISSING).testimony().isPresent();
+        return reportOf(node).testimony().isPresent();
     }
 
     /** Returns why no node of the cluster may use a lease. */
@@ -198,6 +215,13 @@ public final class LeaseMode {
         return isAmong(node, own -> own.peers().informing());
     }
 
+    /** Returns whether {@link #newest} includes what a member of every earlier majority has seen. */
+    boolean remembersVersions() {
+        return guard != null
+                && roster != null
+                && roster.isBlocking(guard.peers().remembering());
+    }
+
     /** Returns whether this node's guard has granted the node a lease that still lasts, whatever the files say. */
     public boolean isHolder(String node) {
         return isAmong(node, own -> own.peers().holders());
@@ -213,6 +237,14 @@ public final class LeaseMode {
                 : OptionalLong.of(Math.max(granted, extension.end()) - guard.now());
     }
 
+    /** A machine that was renamed has ended its lease under the new name, which says nothing about the services of the old one. */
+    private OptionalInt formerIdOf(String node) {
+        return leaseOf(node).stream()
+                .mapToInt(LeaseReport::nodeId)
+                .filter(id -> id != 0 && roster != null && !roster.has(id))
+                .findFirst();
+    }
+
     private boolean isAmong(String node, Function<GuardStatus, Set<Integer>> nodes) {
         OptionalInt id = idOf(node);
         return guard != null && id.isPresent() && nodes.apply(guard).contains(id.getAsInt());
@@ -225,7 +257,7 @@ public final class LeaseMode {
      * @param votes the votes by which the node counts its lease
      */
     public boolean hasExpired(String node, String votes, long since) {
-        OptionalInt id = idOf(node);
+        OptionalInt id = env.view().members().containsKey(node) ? idOf(node) : formerIdOf(node);
         Extension extension = extensions.get(node);
         if (guard == null || id.isEmpty() || extension == null || !current.contains(node)) {
             return false;

@@ -23,8 +23,11 @@ import org.quorate.ha.status.OffConfirmation;
  * {@code two_node} and lowered expected votes can give quorum to both sides. Each daemon has its own instance.
  */
 public final class PartitionAuthority {
-    /** A QDevice's vote cannot go to the other side and come back in less than 24 s. */
-    private static final long MAX_GAP_MILLIS = 20_000;
+    /**
+     * A node that was denied the QDevice's vote is without quorum for the 24.2 s of the handover. A shorter time between two looks cannot
+     * hide that, even if the clocks differ by 2 %.
+     */
+    private static final long MAX_GAP_MILLIS = 23_500;
 
     private final HaEnvironment env;
     private final LeaseMode leases;
@@ -33,6 +36,9 @@ public final class PartitionAuthority {
 
     /** From this time on, nothing runs that another partition has started without this one's files knowing it. */
     private long upToDateFromMillis = Long.MAX_VALUE;
+
+    /** From this time on, no absent node runs a service by a status of which the present ones have lost the memory. */
+    private long rememberedFromMillis = Long.MAX_VALUE;
 
     /** A node's report of a clean shutdown counts only if this process saw the node before. Else both sides could trust old reports. */
     private final Set<String> seen = new HashSet<>();
@@ -70,8 +76,7 @@ public final class PartitionAuthority {
             }
             quorateAtMillis = before;
             firstQuorateMillis = Math.min(firstQuorateMillis, now);
-        } else if (!isRefreshed) {
-            // The ring may have kept its quorum while this node's pmxcfs missed the changes.
+        } else {
             quorateAtMillis = Long.MIN_VALUE;
         }
         long missingFrom =
@@ -87,6 +92,9 @@ public final class PartitionAuthority {
             }
         });
         wasQuorate = isQuorate;
+        if (isQuorate && !mayHaveForgotten()) {
+            rememberedFromMillis = Math.min(rememberedFromMillis, before);
+        }
         if (isRefreshed && (absent().isEmpty() || (leases.roster().isPresent() && !borrowsVotes()))) {
             upToDateFromMillis = Math.min(upToDateFromMillis, before);
             mayHaveMissedChanges = false;
@@ -95,6 +103,7 @@ public final class PartitionAuthority {
 
     private void noteGap(long now) {
         upToDateFromMillis = now + HaTimes.RESET_BOUND;
+        rememberedFromMillis = upToDateFromMillis;
         mayHaveMissedChanges = true;
         try {
             confirmedBeforeGap = new HashSet<>(env.store().readConfirmations().values());
@@ -149,6 +158,13 @@ public final class PartitionAuthority {
         return leases.roster().filter(roster -> roster.isBlocking(ids)).isPresent();
     }
 
+    /** Guards forget the versions when they start, and could then take a restored backup for the newest status. */
+    private boolean mayHaveForgotten() {
+        return leases.isOn()
+                && !leases.remembersVersions()
+                && !absent().stream().allMatch(leases::isInforming);
+    }
+
     /** Returns whether the files may lack what another partition has done, even if none of that still runs. */
     public boolean mayHaveOldFiles(VoteStatus votes) {
         return mayHaveMissedChanges && dependsOnBorrowedVotes(votes);
@@ -156,27 +172,30 @@ public final class PartitionAuthority {
 
     /**
      * Returns whether services may be started by what the files say. Borrowed votes can give quorum to nodes that have missed all changes
-     * of the other side. They must wait until that side has lost its locks, and hear each guard that may still have a lease.
+     * of the other side. They must wait until that side has lost its locks, and hear each guard that may still have a lease. So must nodes
+     * that have just booted, while another one is missing.
      *
      * @throws HaException if a file cannot be read
      */
     public boolean isUpToDate(VoteStatus votes) {
-        if (!dependsOnBorrowedVotes(votes)) {
-            return true;
-        }
         long now = env.clock().monotonicMillis();
+        if (!dependsOnBorrowedVotes(votes)) {
+            return now >= rememberedFromMillis || !votes.isExclusive() || !mayHaveForgotten() || areOthersOffSinceGap();
+        }
         boolean hasWaited = now >= upToDateFromMillis
                 && !couldKeepLeases(node -> !leases.isInforming(node))
                 && absent().stream()
                         .noneMatch(
                                 node -> leases.testifies(node) && leases.isHolder(node) && !leases.isInforming(node));
-        return quorateAtMillis >= now - MAX_GAP_MILLIS
-                && (hasWaited
-                        || absent().stream()
-                                .allMatch(node -> confirmations
-                                        .of(node)
-                                        .filter(each -> !confirmedBeforeGap.contains(each))
-                                        .isPresent()));
+        return quorateAtMillis >= now - MAX_GAP_MILLIS && (hasWaited || areOthersOffSinceGap());
+    }
+
+    private boolean areOthersOffSinceGap() {
+        return absent().stream()
+                .allMatch(node -> confirmations
+                        .of(node)
+                        .filter(each -> !confirmedBeforeGap.contains(each))
+                        .isPresent());
     }
 
     /**

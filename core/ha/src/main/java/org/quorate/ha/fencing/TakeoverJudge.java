@@ -59,6 +59,7 @@ public final class TakeoverJudge {
                 }
             }
         });
+        leases.watch(leaseAtRequest.keySet());
     }
 
     private void noteLease(String node) {

@@ -408,7 +408,8 @@ public final class Guard {
                     Collections.emptySortedSet(),
                     Collections.emptySortedSet(),
                     Collections.emptySortedMap(),
-                    new GuardStatus.Peers(managers.newest(), Set.of(), Set.of(), Collections.emptySortedMap()));
+                    new GuardStatus.Peers(
+                            managers.newest(), Set.of(), Set.of(), Set.of(), Collections.emptySortedMap()));
         }
         GuardConfig config = exchange.config();
         return new GuardStatus(

@@ -39,13 +39,18 @@ public record GuardStatus(
      *
      * @param newest the newest version of manager_status that the guard has heard of
      * @param informing the peers whose knowledge is part of that
+     * @param remembering the nodes, this one included, that answer and have lost no version that matters by a start
      * @param holders the peers that have asked this guard for a lease that still lasts
      * @param grantEnds for each peer, the time from which it has had no lease from this guard
      */
     public record Peers(
-            StatusVersion newest, Set<Integer> informing, Set<Integer> holders, SortedMap<Integer, Long> grantEnds) {
+            StatusVersion newest,
+            Set<Integer> informing,
+            Set<Integer> remembering,
+            Set<Integer> holders,
+            SortedMap<Integer, Long> grantEnds) {
         public static final Peers UNKNOWN =
-                new Peers(StatusVersion.NONE, Set.of(), Set.of(), Collections.emptySortedMap());
+                new Peers(StatusVersion.NONE, Set.of(), Set.of(), Set.of(), Collections.emptySortedMap());
     }
 
     /** What the guard does with the services. */

@@ -49,6 +49,7 @@ public sealed interface Heartbeat {
      * @param newest the newest version of manager_status that the sender has heard of
      * @param isManagerWorking whether the sender's own manager makes progress
      * @param isAwaited whether the master waits for the receiver's manager
+     * @param remembers false while the sender may have lost, by its start, a version by which a service still runs
      */
-    record News(StatusVersion newest, boolean isManagerWorking, boolean isAwaited) {}
+    record News(StatusVersion newest, boolean isManagerWorking, boolean isAwaited, boolean remembers) {}
 }

@@ -133,6 +133,7 @@ public final class LeaseCodec {
                     writeVersion(out, news.newest());
                     out.writeBoolean(news.isManagerWorking());
                     out.writeBoolean(news.isAwaited());
+                    out.writeBoolean(news.remembers());
                 }
             }
         }
@@ -150,7 +151,8 @@ public final class LeaseCodec {
                         readTime(in),
                         readTimes(in),
                         follows(in, ADDENDUM)
-                                ? new Heartbeat.News(readVersion(in), in.readBoolean(), in.readBoolean())
+                                ? new Heartbeat.News(
+                                        readVersion(in), in.readBoolean(), in.readBoolean(), in.readBoolean())
                                 : null);
             default -> throw unknownType();
         };
@@ -276,6 +278,7 @@ public final class LeaseCodec {
             out.write(ADDENDUM);
             writeVersion(out, peers.newest());
             writeList(out, peers.informing(), DataOutputStream::writeInt);
+            writeList(out, peers.remembering(), DataOutputStream::writeInt);
             writeList(out, peers.holders(), DataOutputStream::writeInt);
             writeTimes(out, peers.grantEnds());
         }
@@ -299,7 +302,8 @@ public final class LeaseCodec {
                 readNodes(in),
                 readTimes(in),
                 follows(in, ADDENDUM)
-                        ? new GuardStatus.Peers(readVersion(in), readNodes(in), readNodes(in), readTimes(in))
+                        ? new GuardStatus.Peers(
+                                readVersion(in), readNodes(in), readNodes(in), readNodes(in), readTimes(in))
                         : GuardStatus.Peers.UNKNOWN);
     }
 

@@ -163,9 +163,17 @@ final class LeaseExchange {
     }
 
     GuardStatus.Peers peers(long now) {
+        SortedMap<Integer, Heartbeat.News> news = news(now);
+        SortedSet<Integer> remembering = heard(now);
+        // The guard of an earlier release knows no versions, so there is nothing to wait for.
+        remembering.removeIf(peer -> news.containsKey(peer) && !news.get(peer).remembers());
+        if (managers.remembers(now)) {
+            remembering.add(config.self());
+        }
         return new GuardStatus.Peers(
                 managers.newest(),
-                news(now).keySet(),
+                news.keySet(),
+                remembering,
                 grantor.holders(now),
                 grantor.ends(config.roster(), config.self()));
     }

@@ -81,16 +81,17 @@ final class LeaseGrantor {
     SortedMap<Integer, Long> expired(Roster roster, int self, long now) {
         SortedMap<Integer, Long> expired = new TreeMap<>();
         ends(roster, self).forEach((node, end) -> {
-            if (now > end) {
+            if (now > end && roster.has(node)) {
                 expired.put(node, now - end);
             }
         });
         return expired;
     }
 
-    /** Returns from when on each of the other nodes counts as being without a lease from this guard. */
+    /** Returns from when on each of the other nodes, also a former member, counts as being without a lease from this guard. */
     SortedMap<Integer, Long> ends(Roster roster, int self) {
         SortedMap<Integer, Long> ends = new TreeMap<>();
+        grants.forEach((node, grant) -> ends.put(node, Math.max(quietUntil, grant.until)));
         for (Roster.Member member : roster.members()) {
             if (member.id() != self) {
                 ends.put(member.id(), Math.max(quietUntil, of(member.id()).until));

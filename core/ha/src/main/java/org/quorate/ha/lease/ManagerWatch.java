@@ -32,8 +32,15 @@ final class ManagerWatch {
     /** The last time at which no working manager waited for this node's. */
     private long unawaitedAt;
 
+    /** From this time on, no service runs by a version that only an earlier process of this guard has known. */
+    private long remembersFrom = Long.MAX_VALUE;
+
     StatusVersion newest() {
         return newest;
+    }
+
+    boolean remembers(long now) {
+        return now >= remembersFrom;
     }
 
     void note(StatusVersion seen) {
@@ -59,11 +66,13 @@ final class ManagerWatch {
 
     Heartbeat.News newsFor(int peer, long now) {
         return new Heartbeat.News(
-                newest, isWorking(now), progress != null && progress.awaited().contains(peer));
+                newest, isWorking(now), progress != null && progress.awaited().contains(peer), remembers(now));
     }
 
     /** Takes note of what the peers that answer have said. */
     void observe(Map<Integer, Heartbeat.News> news, Roster roster, long now) {
+        boolean hearsAll = news.size() == roster.members().size() - 1;
+        remembersFrom = Math.min(remembersFrom, hearsAll ? now : now + HaTimes.RESET_BOUND);
         List<Integer> working = new ArrayList<>();
         boolean isAwaited = false;
         for (Map.Entry<Integer, Heartbeat.News> peer : news.entrySet()) {

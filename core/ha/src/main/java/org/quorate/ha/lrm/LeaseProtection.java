@@ -98,7 +98,10 @@ final class LeaseProtection {
      */
     void yieldToLock() {
         if (lease.protectsServices()) {
-            lease.release(publisher.barrier());
+            StatusReader.Reading reading = publisher.writeAndRead();
+            require(reading.isBinding() || lease.isRunning(), "manager_status is out of date");
+            // An outdated status must not thaw what the guard may have frozen just now.
+            lease.release(reading.isBinding() ? reading.status() : new ManagerStatus());
             report("The services of " + env.node() + " are protected by a lock and the watchdog.");
         }
     }

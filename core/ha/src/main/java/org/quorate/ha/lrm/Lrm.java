@@ -290,7 +290,7 @@ public final class Lrm implements LrmDaemon {
         try {
             publisher.write();
             if (state != LrmState.LOST_AGENT_LOCK && !reading.isOutdated()) {
-                lease.reportProgress(status, reading.status().awaitedNodes());
+                lease.reportProgress(status, reading.status().awaitedNodes(leases::reportOf));
             }
             return true;
         } catch (HaException failure) {

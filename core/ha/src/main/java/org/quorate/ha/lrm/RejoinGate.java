@@ -7,6 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.ha.HaTimes;
+import org.quorate.ha.StatusVersion;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.lease.GuardStatus;
@@ -56,6 +57,9 @@ final class RejoinGate {
     private boolean suspicious = true;
     private boolean known;
     private long oldFilesSince = Long.MAX_VALUE;
+
+    /** A version that the other side may have continued. A start by it would look like the older one when the sides meet. */
+    private StatusVersion doubtedVersion = StatusVersion.NONE;
 
     private final LeaseMode leases;
 
@@ -118,7 +122,10 @@ final class RejoinGate {
             awaited.keySet().removeIf(leases::isInforming);
         }
         suspicious = !votes.isExclusive() || !isUpToDate || !awaited.isEmpty();
-        known = isUpToDate;
+        if (!isUpToDate && mayHaveOldFiles()) {
+            doubtedVersion = status.version;
+        }
+        known = isUpToDate && (doubtedVersion.isNone() || !doubtedVersion.equals(status.version) || !mayHaveOldFiles());
     }
 
     private Optional<StrayReport> report(String node) {

@@ -2,7 +2,9 @@ package org.quorate.ha.status;
 
 import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.StatusVersion;
 
@@ -34,5 +36,14 @@ public record LrmStatus(
     /** Returns the newest version of manager_status that the writer had heard of. */
     public StatusVersion newestSeen() {
         return testimony().map(Testimony::newest).orElse(StatusVersion.NONE);
+    }
+
+    /** Returns the services that ran at the LRM's last look. */
+    Set<String> startedServices() {
+        return results.values().stream()
+                .filter(result ->
+                        result.exitCode() == JobResult.SUCCESS && result.state().equals(ServiceState.STARTED.word()))
+                .map(JobResult::sid)
+                .collect(Collectors.toSet());
     }
 }

@@ -1,9 +1,13 @@
 package org.quorate.ha.status;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.StatusVersion;
 
@@ -95,18 +99,23 @@ public final class ManagerStatus {
     }
 
     /** Returns the nodes whose LRMs have something to do before the master can go on. */
-    public SortedSet<String> awaitedNodes() {
+    public SortedSet<String> awaitedNodes(Function<String, LrmStatus> reports) {
         if (isRebuilding) {
             return fencing == null ? new TreeSet<>() : fencing.unprobed();
         }
         SortedSet<String> awaited = new TreeSet<>();
-        for (ServiceEntry entry : services.values()) {
-            if (entry.state.isMove()
-                    || entry.state == ServiceState.REQUEST_STOP
-                    || (entry.state == ServiceState.STARTED && !entry.running)) {
+        Map<String, Set<String>> started = new HashMap<>();
+        services.forEach((sid, entry) -> {
+            // A fence request clears the flag, also if it is withdrawn.
+            boolean awaitsStart = entry.state == ServiceState.STARTED
+                    && !entry.running
+                    && !started.computeIfAbsent(
+                                    entry.node, node -> reports.apply(node).startedServices())
+                            .contains(sid);
+            if (awaitsStart || entry.state.isMove() || entry.state == ServiceState.REQUEST_STOP) {
                 awaited.add(entry.node);
             }
-        }
+        });
         return awaited;
     }
 }

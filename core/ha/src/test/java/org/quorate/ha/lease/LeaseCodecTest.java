@@ -81,9 +81,14 @@ class LeaseCodecTest {
         return Stream.of(
                 new Golden(
                         new Heartbeat.Reply(
-                                2, SECOND, FIRST, 0x21, new TreeMap<>(), new Heartbeat.News(VERSION, true, false)),
+                                2,
+                                SECOND,
+                                FIRST,
+                                0x21,
+                                new TreeMap<>(),
+                                new Heartbeat.News(VERSION, true, false, true)),
                         "01 02 00000002" + STAMP_2 + STAMP_1 + "0000000000000021 00000000 02" + VERSION_BYTES
-                                + "01 00"),
+                                + "01 00 01"),
                 new Golden(new GuardRequest.Query(VERSION), "01 0a 02" + VERSION_BYTES),
                 new Golden(
                         new GuardRequest.Progress(true, List.of("vm:1"), List.of(2)),
@@ -153,7 +158,8 @@ class LeaseCodecTest {
             expired.put(node, 1L);
         }
         // This is the payload that every IPv6 link carries without fragments.
-        assertThat(encode(new Heartbeat.Reply(0, FIRST, SECOND, 1, expired, new Heartbeat.News(VERSION, true, true))))
+        assertThat(encode(new Heartbeat.Reply(
+                        0, FIRST, SECOND, 1, expired, new Heartbeat.News(VERSION, true, true, true))))
                 .hasSizeLessThanOrEqualTo(1232);
     }
 

@@ -31,7 +31,8 @@ final class RandomMessages {
                         times(),
                         random.nextBoolean()
                                 ? null
-                                : new Heartbeat.News(version(), random.nextBoolean(), random.nextBoolean()));
+                                : new Heartbeat.News(
+                                        version(), random.nextBoolean(), random.nextBoolean(), random.nextBoolean()));
             case 2 -> new GuardRequest.Query(version());
             case 3 -> new GuardRequest.Configure(config(), random.nextBoolean());
             case 4 -> new GuardRequest.Acquire();
@@ -83,6 +84,7 @@ final class RandomMessages {
                 times(),
                 new GuardStatus.Peers(
                         version(),
+                        new TreeSet<>(some(random::nextInt)),
                         new TreeSet<>(some(random::nextInt)),
                         new TreeSet<>(some(random::nextInt)),
                         times()));
