@@ -42,6 +42,9 @@ public final class BoundedRecovery {
     /** A master can choose a node until it sees it gone, and the LRM at the source acts a round later. */
     private static final long CHOICE_NANOS = 35 * HaSimulation.SECOND;
 
+    /** Nodes that may have old files wait for 100 s before they ask what runs, and a silent node then gets as long again. */
+    private static final int OLD_FILES_SECONDS = 110;
+
     private final HaSimulation all;
 
     /** For each service, the machines that may have been given it without a guard when they last had quorum. */
@@ -57,6 +60,7 @@ public final class BoundedRecovery {
     private long checkedNanos;
     private long worstNanos;
     private boolean mayWaitForLock;
+    private boolean mayWaitForRebuild;
 
     BoundedRecovery(HaSimulation all) {
         this.all = all;
@@ -102,6 +106,7 @@ public final class BoundedRecovery {
             }
         }
         mayWaitForLock &= isWaiting();
+        mayWaitForRebuild &= isWaiting();
         owed.clear();
         for (ModelService service : all.services()) {
             updateSuspects(service, now);
@@ -123,7 +128,9 @@ public final class BoundedRecovery {
                 return violation(service, failoverNanos() / HaSimulation.SECOND);
             }
             mayWaitForLock |= all.times().mayUseLocks();
-            int bound = mayWaitForLock ? BOUND_SECONDS : LEASED_BOUND_SECONDS;
+            mayWaitForRebuild |= all.hazards().hasOldFiles();
+            int bound = (mayWaitForLock ? BOUND_SECONDS : LEASED_BOUND_SECONDS)
+                    + (mayWaitForRebuild ? OLD_FILES_SECONDS : 0);
             if (waited > bound * HaSimulation.SECOND) {
                 return violation(service, bound);
             }
@@ -256,7 +263,7 @@ public final class BoundedRecovery {
                 continue;
             }
             boolean isOwner = owns(machine, service);
-            if (all.hazards().isUnheard(machine) || (isOwner && (machine.isDetached() || !trustsWatchdogs))) {
+            if ((isOwner || all.hazards().isUnheard(machine)) && (machine.isDetached() || !trustsWatchdogs)) {
                 return true;
             }
             if (((isOwner || !service.isGuest()) && suspectsOf(service).contains(machine))

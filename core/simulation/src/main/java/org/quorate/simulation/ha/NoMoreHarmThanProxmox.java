@@ -2,7 +2,6 @@ package org.quorate.simulation.ha;
 
 import static org.quorate.simulation.ha.HaSimulation.SECOND;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,6 +19,11 @@ public final class NoMoreHarmThanProxmox {
     private final HaSimulation theirs;
     private final List<ModelService> guests;
     private Optional<UnsafeSchedule> lateExcuse = Optional.empty();
+
+    private long harms;
+
+    /** What had made the schedule unsafe when Quorate last did harm. */
+    private Optional<UnsafeSchedule> harmExcuse = Optional.empty();
 
     public NoMoreHarmThanProxmox(HaSimulation ours, HaSimulation theirs) {
         this.ours = ours;
@@ -44,6 +48,13 @@ public final class NoMoreHarmThanProxmox {
 
     /** Looks for a service that is late, and throws unless that is excused. It must be called about once a second. */
     public void sample() {
+        long before = harms;
+        harms = ours.machines().stream().mapToLong(HaMachine::fencings).sum()
+                + guests.stream().mapToLong(ModelService::interruptions).sum();
+        if (harms > before) {
+            harmExcuse = hazards().filter(UnsafeSchedule::excusesHarm).findFirst();
+        }
+
         for (ModelService own : guests) {
             ModelService other = theirs.service(own.id());
             long sinceNanos = Math.max(own.changedNanos(), other.changedNanos());
@@ -54,8 +65,9 @@ public final class NoMoreHarmThanProxmox {
                     && ours.nowNanos() - sinceNanos > ROUND_NANOS) {
 
                 // What happens later is no excuse.
-                lateExcuse =
-                        Optional.of(excuseFor("%s is down at %d s, but has been back since %d s under Proxmox's policy"
+                lateExcuse = Optional.of(require(
+                        hazards().findFirst(),
+                        "%s is down at %d s, but has been back since %d s under Proxmox's policy"
                                 .formatted(own.id(), ours.nowNanos() / SECOND, other.changedNanos() / SECOND)));
             }
         }
@@ -63,12 +75,10 @@ public final class NoMoreHarmThanProxmox {
 
     /** Returns whether more time could change the verdict. */
     public boolean isOpen() {
-        return lateExcuse.isEmpty()
-                && !theirs.hasRunTwice()
-                && (extraHarm().isPresent()
-                        || guests.stream()
-                                .anyMatch(each ->
-                                        each.host() == null && ours.operator().wantsManaged(each)));
+        boolean mayBeLate = lateExcuse.isEmpty()
+                && guests.stream()
+                        .anyMatch(each -> each.host() == null && ours.operator().wantsManaged(each));
+        return !theirs.hasRunTwice() && (mayBeLate || extraHarm().isPresent());
     }
 
     private Optional<String> extraHarm() {
@@ -89,12 +99,15 @@ public final class NoMoreHarmThanProxmox {
      * @throws InvariantViolation if it did worse without an excuse
      */
     public Optional<UnsafeSchedule> verdict() {
-        return lateExcuse.or(() -> extraHarm().map(this::excuseFor));
+        return extraHarm().map(harm -> require(harmExcuse, harm)).or(() -> lateExcuse);
     }
 
-    private UnsafeSchedule excuseFor(String difference) {
+    private Stream<UnsafeSchedule> hazards() {
         return Stream.concat(ours.hazards().seen().stream(), theirs.hazards().seen().stream())
-                .min(Comparator.naturalOrder())
-                .orElseThrow(() -> new InvariantViolation("NoMoreHarmThanProxmox", difference));
+                .sorted();
+    }
+
+    private static UnsafeSchedule require(Optional<UnsafeSchedule> excuse, String difference) {
+        return excuse.orElseThrow(() -> new InvariantViolation("NoMoreHarmThanProxmox", difference));
     }
 }

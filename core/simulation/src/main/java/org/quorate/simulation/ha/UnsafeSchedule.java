@@ -21,5 +21,10 @@ public enum UnsafeSchedule {
     /** A node is lost while it may run a service for which it has no watchdog open. */
     UNGUARDED_NODE,
     /** A wall clock steps forward, and ends the wait for a lost node early. */
-    CLOCK_STEP
+    CLOCK_STEP;
+
+    /** Returns whether safety may also cost an interruption or a reset, and not only time. */
+    boolean excusesHarm() {
+        return this != CLOCK_STEP && this != RESTORED_BACKUP;
+    }
 }
