@@ -52,6 +52,7 @@ public final class PartitionAuthority {
     /** Since when each absent node has been missing from a partition with quorum. */
     private final Map<String, Long> absentSince = new HashMap<>();
 
+    private int gaps;
     private boolean wasQuorate;
     private long firstQuorateMillis = Long.MAX_VALUE;
 
@@ -101,7 +102,13 @@ public final class PartitionAuthority {
         }
     }
 
+    /** Returns how often this daemon has found quorum after a time in which it may have missed changes. */
+    public int gaps() {
+        return gaps;
+    }
+
     private void noteGap(long now) {
+        gaps++;
         upToDateFromMillis = now + HaTimes.RESET_BOUND;
         rememberedFromMillis = upToDateFromMillis;
         mayHaveMissedChanges = true;
@@ -172,7 +179,7 @@ public final class PartitionAuthority {
 
     /**
      * Returns whether services may be started by what the files say. Borrowed votes can give quorum to nodes that have missed all changes
-     * of the other side. They must wait until that side has lost its locks, and hear each guard that may still have a lease. So must nodes
+     * of the other side. They must wait until that side has lost its locks and its leases. So must nodes
      * that have just booted, while another one is missing.
      *
      * @throws HaException if a file cannot be read
@@ -182,11 +189,10 @@ public final class PartitionAuthority {
         if (!dependsOnBorrowedVotes(votes)) {
             return now >= rememberedFromMillis || !votes.isExclusive() || !mayHaveForgotten() || areOthersOffSinceGap();
         }
+        // Two sides order their terms only by their clocks, so a holder may run anything, whichever version it tells.
         boolean hasWaited = now >= upToDateFromMillis
                 && !couldKeepLeases(node -> !leases.isInforming(node))
-                && absent().stream()
-                        .noneMatch(
-                                node -> leases.testifies(node) && leases.isHolder(node) && !leases.isInforming(node));
+                && !(mayHaveMissedChanges && absent().stream().anyMatch(leases::isHolder));
         return quorateAtMillis >= now - MAX_GAP_MILLIS && (hasWaited || areOthersOffSinceGap());
     }
 

@@ -24,8 +24,10 @@ public sealed interface Heartbeat {
      * @param until the sender relies on no lease beyond this time, whatever it has asked for before; it may be in the past
      * @param isRenewal whether the sender runs services under its lease
      * @param heard the stamp of the receiver's last reply
+     * @param newest the newest version of manager_status that the sender has heard of, so that no guard grants a lease without knowing it
      */
-    record Request(int from, Stamp sent, long until, boolean isRenewal, Stamp heard) implements Heartbeat {}
+    record Request(int from, Stamp sent, long until, boolean isRenewal, Stamp heard, StatusVersion newest)
+            implements Heartbeat {}
 
     /**
      * Answers a request.

@@ -121,6 +121,7 @@ public final class LeaseCodec {
                 out.writeLong(request.until());
                 out.writeBoolean(request.isRenewal());
                 writeStamp(out, request.heard());
+                appendVersion(out, request.newest());
             }
             case Heartbeat.Reply reply -> {
                 writeStamp(out, reply.sent());
@@ -142,7 +143,13 @@ public final class LeaseCodec {
     private static Heartbeat readHeartbeat(DataInputStream in) throws IOException {
         return switch (in.readUnsignedByte()) {
             case REQUEST ->
-                new Heartbeat.Request(in.readInt(), readStamp(in), readTime(in), in.readBoolean(), readStamp(in));
+                new Heartbeat.Request(
+                        in.readInt(),
+                        readStamp(in),
+                        readTime(in),
+                        in.readBoolean(),
+                        readStamp(in),
+                        readAppendedVersion(in));
             case REPLY ->
                 new Heartbeat.Reply(
                         in.readInt(),
@@ -162,10 +169,7 @@ public final class LeaseCodec {
         switch (request) {
             case GuardRequest.Query query -> {
                 out.write(QUERY);
-                if (!query.seen().isNone()) {
-                    out.write(ADDENDUM);
-                    writeVersion(out, query.seen());
-                }
+                appendVersion(out, query.seen());
             }
             case GuardRequest.Progress progress -> {
                 out.write(QUERY);
@@ -207,10 +211,7 @@ public final class LeaseCodec {
 
     private static GuardRequest readRequest(DataInputStream in) throws IOException {
         return switch (in.readUnsignedByte()) {
-            case QUERY ->
-                follows(in, PROGRESS)
-                        ? readProgress(in)
-                        : new GuardRequest.Query(follows(in, ADDENDUM) ? readVersion(in) : StatusVersion.NONE);
+            case QUERY -> follows(in, PROGRESS) ? readProgress(in) : new GuardRequest.Query(readAppendedVersion(in));
             case ACQUIRE -> new GuardRequest.Acquire();
             case CONFIGURE -> new GuardRequest.Configure(readConfig(in), in.readBoolean());
             case EXTEND -> new GuardRequest.Extend(readTime(in));
@@ -376,6 +377,17 @@ public final class LeaseCodec {
     private static GuardRequest.Progress readProgress(DataInputStream in) throws IOException {
         return new GuardRequest.Progress(
                 in.readBoolean(), readList(in, _ -> in.readUTF()), readList(in, DataInputStream::readInt));
+    }
+
+    private static void appendVersion(DataOutputStream out, StatusVersion version) throws IOException {
+        if (!version.isNone()) {
+            out.write(ADDENDUM);
+            writeVersion(out, version);
+        }
+    }
+
+    private static StatusVersion readAppendedVersion(DataInputStream in) throws IOException {
+        return follows(in, ADDENDUM) ? readVersion(in) : StatusVersion.NONE;
     }
 
     private static void writeVersion(DataOutputStream out, StatusVersion version) throws IOException {

@@ -73,7 +73,9 @@ final class LeaseExchange {
                 Contact contact = contacts.get(peer.id());
                 Heartbeat.Stamp heard = contact == null ? Heartbeat.Stamp.NONE : contact.stamp();
                 network.accept(
-                        peer.id(), new Heartbeat.Request(config.self(), sent, holder.askedUntil(), hasServices, heard));
+                        peer.id(),
+                        new Heartbeat.Request(
+                                config.self(), sent, holder.askedUntil(), hasServices, heard, managers.newest()));
             }
         }
     }
@@ -97,6 +99,7 @@ final class LeaseExchange {
         if (request.sent().equals(answered.put(request.from(), request.sent()))) {
             return;
         }
+        managers.note(request.newest());
         boolean isGranted =
                 config.grantsLeases() && !config.refused().contains(request.from()) && grantor.grant(request, now);
         network.accept(

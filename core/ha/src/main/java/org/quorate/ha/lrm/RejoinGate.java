@@ -56,6 +56,7 @@ final class RejoinGate {
     private Set<String> present = Set.of();
     private boolean suspicious = true;
     private boolean known;
+    private int gaps;
     private long oldFilesSince = Long.MAX_VALUE;
 
     /** A version that the other side may have continued. A start by it would look like the older one when the sides meet. */
@@ -104,6 +105,13 @@ final class RejoinGate {
         oldFilesSince = authority.mayHaveOldFiles(votes)
                 ? Math.min(oldFilesSince, env.clock().monotonicMillis())
                 : Long.MAX_VALUE;
+        boolean hasDevice =
+                leases.roster().filter(roster -> roster.deviceVotes() > 0).isPresent();
+        if (hasDevice && gaps != authority.gaps()) {
+            gaps = authority.gaps();
+            suspicious = true;
+            present = Set.of();
+        }
         if (suspicious && !present.containsAll(now)) {
             for (String node : now) {
                 report(node)
@@ -116,8 +124,7 @@ final class RejoinGate {
         watched.addAll(strays.values());
         watched.forEach(this::watch);
         // With a QDevice, two sides can write versions without knowing of each other, so their order proves less.
-        if (!status.version.isNone()
-                && leases.roster().filter(roster -> roster.deviceVotes() == 0).isPresent()) {
+        if (!status.version.isNone() && !hasDevice) {
             // Such a guard would have told of any newer status, even if its manager is down.
             awaited.keySet().removeIf(leases::isInforming);
         }

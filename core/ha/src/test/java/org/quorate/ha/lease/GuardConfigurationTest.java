@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.quorate.ha.StatusVersion;
 
 /** What a guard that has services does with a new configuration. The simulations never change the nodes of a cluster. */
 class GuardConfigurationTest implements Guard.Host {
@@ -35,7 +36,9 @@ class GuardConfigurationTest implements Guard.Host {
     private boolean isGranted(int node) {
         Heartbeat.Stamp stamp = new Heartbeat.Stamp(node, ++peerMillis);
         guard.receive(
-                new Heartbeat.Request(node, stamp, peerMillis + 17_000, true, new Heartbeat.Stamp(PROCESS, NOW)), NOW);
+                new Heartbeat.Request(
+                        node, stamp, peerMillis + 17_000, true, new Heartbeat.Stamp(PROCESS, NOW), StatusVersion.NONE),
+                NOW);
         return ((Heartbeat.Reply) sent.getLast()).granted() > 0;
     }
 

@@ -38,7 +38,7 @@ class LeaseCodecTest {
         Roster roster = new Roster(List.of(new Roster.Member(1, "a", 2, List.of("::1"))), 3, 0x20);
         return Stream.of(
                 new Golden(
-                        new Heartbeat.Request(1, FIRST, 0x21, true, SECOND),
+                        new Heartbeat.Request(1, FIRST, 0x21, true, SECOND, StatusVersion.NONE),
                         "01 01 00000001" + STAMP_1 + "0000000000000021 01" + STAMP_2),
                 new Golden(
                         new Heartbeat.Reply(2, SECOND, FIRST, 0x21, new TreeMap<>(Map.of(3, 5L)), null),
@@ -89,6 +89,9 @@ class LeaseCodecTest {
                                 new Heartbeat.News(VERSION, true, false, true)),
                         "01 02 00000002" + STAMP_2 + STAMP_1 + "0000000000000021 00000000 02" + VERSION_BYTES
                                 + "01 00 01"),
+                new Golden(
+                        new Heartbeat.Request(1, FIRST, 0x21, true, SECOND, VERSION),
+                        "01 01 00000001" + STAMP_1 + "0000000000000021 01" + STAMP_2 + "02" + VERSION_BYTES),
                 new Golden(new GuardRequest.Query(VERSION), "01 0a 02" + VERSION_BYTES),
                 new Golden(
                         new GuardRequest.Progress(true, List.of("vm:1"), List.of(2)),

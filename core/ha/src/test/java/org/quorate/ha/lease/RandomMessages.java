@@ -21,7 +21,8 @@ final class RandomMessages {
 
     Object next() {
         return switch (random.nextInt(13)) {
-            case 0 -> new Heartbeat.Request(random.nextInt(), stamp(), time(), random.nextBoolean(), stamp());
+            case 0 ->
+                new Heartbeat.Request(random.nextInt(), stamp(), time(), random.nextBoolean(), stamp(), version());
             case 1 ->
                 new Heartbeat.Reply(
                         random.nextInt(),

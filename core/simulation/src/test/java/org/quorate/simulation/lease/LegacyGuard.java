@@ -1,5 +1,6 @@
 package org.quorate.simulation.lease;
 
+import org.quorate.ha.StatusVersion;
 import org.quorate.ha.lease.GuardHandover;
 import org.quorate.ha.lease.Heartbeat;
 
@@ -14,7 +15,12 @@ final class LegacyGuard {
         return heartbeat instanceof Heartbeat.Request request
                         && request.until() - request.sent().millis() > MAX_LEASE_MILLIS
                 ? new Heartbeat.Request(
-                        request.from(), request.sent(), request.until(), request.isRenewal(), new Heartbeat.Stamp(0, 0))
+                        request.from(),
+                        request.sent(),
+                        request.until(),
+                        request.isRenewal(),
+                        new Heartbeat.Stamp(0, 0),
+                        StatusVersion.NONE)
                 : heartbeat;
     }
 

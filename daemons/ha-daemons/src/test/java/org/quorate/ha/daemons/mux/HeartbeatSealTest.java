@@ -3,11 +3,12 @@ package org.quorate.ha.daemons.mux;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.quorate.ha.StatusVersion;
 import org.quorate.ha.lease.Heartbeat;
 
 class HeartbeatSealTest {
-    static final Heartbeat REQUEST =
-            new Heartbeat.Request(1, new Heartbeat.Stamp(7, 1000), 18_000, true, new Heartbeat.Stamp(9, 500));
+    static final Heartbeat REQUEST = new Heartbeat.Request(
+            1, new Heartbeat.Stamp(7, 1000), 18_000, true, new Heartbeat.Stamp(9, 500), StatusVersion.NONE);
 
     private final HeartbeatSocket.Seal seal = new HeartbeatSocket.Seal("the key of the cluster");
     private final byte[] datagram = seal.close(2, REQUEST);
