@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
+import org.quorate.ha.HaPolicy;
 
 /** Replays cases that were recorded with Proxmox's simulator. This is the program behind {@code ./check --cases ha FOLDER}. */
 public final class HaCases {
@@ -56,7 +57,7 @@ public final class HaCases {
         List<String> differences = new ArrayList<>();
         try {
             Hardware hardware = new Hardware(folder);
-            new Simulator(hardware).run(Hardware.json(folder, "cmdlist"));
+            new Simulator(hardware, HaPolicy.PROXMOX).run(Hardware.json(folder, "cmdlist"));
             compareLogs(Hardware.text(folder, "log.expect"), hardware.log.toString(), differences);
             compareEnd(folder, "manager_status", hardware.managerStatus, differences);
             hardware.machines
@@ -96,7 +97,7 @@ public final class HaCases {
     }
 
     /** Leaves out what varies between runs: uids, the order of members, and whether a number is a string (spec 75 §9). */
-    private static String canonical(JsonNode json) {
+    static String canonical(JsonNode json) {
         if (!json.isObject()) {
             return json.isArray()
                     ? json.valueStream().map(HaCases::canonical).toList().toString()

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 class HaCasesTest {
-    private static final Path VECTORS = Path.of("src/test/resources/vectors");
+    static final Path VECTORS = Path.of("src/test/resources/vectors");
 
     @TestFactory
     Stream<DynamicTest> eachRecordedCaseGivesItsLogAndItsEndState() throws IOException {

@@ -35,6 +35,7 @@ final class Hardware {
         final Set<String> failing = new HashSet<>();
         boolean powered;
         boolean connected;
+        int resets;
         String version;
 
         @Nullable
@@ -72,6 +73,7 @@ final class Hardware {
     final List<String> commands = new ArrayList<>();
     final Map<String, Integer> faultyStarts = new HashMap<>();
     final Map<String, Integer> faultyMoves = new HashMap<>();
+    final Set<String> doubleRuns = new HashSet<>();
     final HaSettings settings;
     final StringBuilder log = new StringBuilder();
     String managerStatus;
@@ -161,11 +163,21 @@ final class Hardware {
                 .orElseThrow(() -> new HaException("no such service '" + sid + "'"));
     }
 
-    boolean hasQuorum() {
+    long connectedNodes() {
         return machines.values().stream()
-                        .filter(machine -> machine.powered && machine.connected)
-                        .count()
-                > machines.size() / 2;
+                .filter(machine -> machine.powered && machine.connected)
+                .count();
+    }
+
+    boolean hasQuorum() {
+        return connectedNodes() > machines.size() / 2;
+    }
+
+    List<String> runningOn(String sid) {
+        return machines.values().stream()
+                .filter(machine -> machine.running.contains(sid))
+                .map(machine -> machine.name)
+                .toList();
     }
 
     void log(String level, long time, String id, String message) {

@@ -34,9 +34,9 @@ final class ReplayDaemon implements HaClock, HaLog, Locks, Watchdog {
         id = machine.name + "/" + kind;
     }
 
-    HaEnvironment environment(RandomSource random) {
+    HaEnvironment environment(HaPolicy policy, RandomSource random) {
         return new HaEnvironment(
-                HaPolicy.PROXMOX, view, new ReplayStore(hardware, view.machine()), this, this, this, this, random);
+                policy, view, new ReplayStore(hardware, view.machine()), this, this, this, this, random);
     }
 
     @Override
@@ -99,7 +99,8 @@ final class ReplayDaemon implements HaClock, HaLog, Locks, Watchdog {
 
     @Override
     public OptionalLong stamp(String name) {
-        throw new UnsupportedOperationException("Proxmox's policy does not time locks");
+        Hardware.Lock lock = hardware.locks.get(name);
+        return lock == null ? OptionalLong.empty() : OptionalLong.of(lock.time());
     }
 
     @Override

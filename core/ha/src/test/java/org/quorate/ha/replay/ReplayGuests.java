@@ -57,6 +57,9 @@ record ReplayGuests(Hardware hardware, Hardware.Machine machine, HaLog log) impl
         }
         if (!isLocked(sid, "start")) {
             machine.running.add(sid);
+            if (hardware.runningOn(sid).size() > 1) {
+                hardware.doubleRuns.add(sid);
+            }
         }
     }
 

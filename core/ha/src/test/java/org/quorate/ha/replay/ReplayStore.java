@@ -141,11 +141,13 @@ record ReplayStore(Hardware hardware, Hardware.Machine machine) implements HaSto
 
     @Override
     public SortedMap<String, OffConfirmation> readConfirmations() {
-        throw new UnsupportedOperationException("Proxmox's policy has no confirmations");
+        // Proxmox's simulator has no command that confirms a node to be off.
+        requireMounted();
+        return new TreeMap<>();
     }
 
     @Override
     public void removeConfirmations(Set<String> nodes) {
-        throw new UnsupportedOperationException("Proxmox's policy has no confirmations");
+        throw new IllegalStateException("there is no confirmation to remove");
     }
 }

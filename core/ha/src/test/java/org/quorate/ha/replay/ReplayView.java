@@ -12,6 +12,7 @@ import org.quorate.ha.spi.ClusterView;
 import org.quorate.ha.spi.Load;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.spi.VoteStatus;
+import org.quorate.ha.status.QuorumRelaxation;
 
 /** The cluster of Proxmox's simulator, as the daemons of one node see it. */
 record ReplayView(Hardware hardware, Hardware.Machine machine) implements ClusterView {
@@ -49,7 +50,8 @@ record ReplayView(Hardware hardware, Hardware.Machine machine) implements Cluste
 
     @Override
     public VoteStatus votes() {
-        throw new UnsupportedOperationException("Proxmox's policy does not look at votes");
+        return new VoteStatus(
+                hardware.machines.size(), machine.connected ? hardware.connectedNodes() : 1, QuorumRelaxation.NONE);
     }
 
     @Override

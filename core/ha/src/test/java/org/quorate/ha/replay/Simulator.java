@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.ha.HaException;
+import org.quorate.ha.HaPolicy;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.crm.Crm;
 import org.quorate.ha.lrm.ExitReason;
@@ -48,27 +49,29 @@ final class Simulator {
         }
 
         void startCrm() {
-            crm = crm != null ? crm : new Crm(crmSide.environment(random));
+            crm = crm != null ? crm : new Crm(crmSide.environment(policy, random));
         }
 
         void startLrm() {
             lrm = lrm != null
                     ? lrm
                     : LrmDaemon.of(
-                            lrmSide.environment(random),
+                            lrmSide.environment(policy, random),
                             new ReplayGuests(hardware, machine, lrmSide),
                             new InlineWorkers());
         }
     }
 
     private final Hardware hardware;
+    private final HaPolicy policy;
     private final RandomSource random = RandomSource.seeded(1);
     private final SortedMap<String, Node> nodes = new TreeMap<>();
     private final Map<String, Integer> skippedRounds = new HashMap<>();
     private boolean lrmHasWritten;
     private long nextListAt;
 
-    Simulator(Hardware hardware) {
+    Simulator(Hardware hardware, HaPolicy policy) {
+        this.policy = policy;
         this.hardware = hardware;
         hardware.machines.forEach((name, machine) -> nodes.put(name, new Node(machine)));
     }
@@ -182,6 +185,7 @@ final class Simulator {
         if (Stream.concat(node.crmSide.timers.stream(), node.lrmSide.timers.stream())
                 .anyMatch(timer -> (hardware.now - timer.updatedAt) * 1000 > HaTimes.CLIENT_TIMEOUT)) {
             execute("power " + node.machine.name + " off", "watchdog");
+            node.machine.resets++;
             hardware.log(
                     "info",
                     hardware.now,
