@@ -39,8 +39,11 @@ class HaRollingUpgradeTest extends HaLeaseTestBase {
         // The old guards and the old master must wait for the longer lease of the new guard.
         assertIsolationIsSurvived("isolation of the only upgraded node", first);
         withAService(first);
+        nodes().stream().filter(node -> !node.equals(first)).forEach(node -> install(node, "quorate.deb"));
+
+        // Only now does a guard grant longer leases than its older successor assumes.
         install(first, "old.deb");
-        nodes().forEach(node -> install(node, "quorate.deb"));
+        install(first, "quorate.deb");
     }
 
     private void install(BootedMachine node, String file) {
@@ -48,6 +51,8 @@ class HaRollingUpgradeTest extends HaLeaseTestBase {
         List<Long> containments = containments();
         assertThat(node.output("apt-get -y --allow-downgrades install /media/" + file + " 2>&1"))
                 .doesNotContain("quorate: ");
+        assertThat(node.run("test -e /run/quorate/guard/downgrading").succeeded())
+                .isEqualTo(file.equals("old.deb"));
         node.await("readlink /proc/$(" + mainPid("watchdog-mux") + ")/exe | grep -v deleted");
         awaitLeases();
         assertNoReset();

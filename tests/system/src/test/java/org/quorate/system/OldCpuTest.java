@@ -176,6 +176,8 @@ class OldCpuTest extends InteropTest {
         programsRun.add("qnetd-first-start");
         machine.output("/usr/lib/quorate/bin/ocf-agent absent stop");
         programsRun.add("ocf-agent");
+        machine.output("/usr/lib/quorate/bin/shorten-leases deconfigure");
+        programsRun.add("shorten-leases");
         TOOLS.entrySet().parallelStream().forEach(tool -> run(machine, tool.getKey(), tool.getValue()));
     }
 

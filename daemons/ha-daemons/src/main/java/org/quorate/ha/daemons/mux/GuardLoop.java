@@ -31,6 +31,8 @@ final class GuardLoop implements Guard.Host {
     /** Heartbeats beyond this number are dropped, as the network might have dropped them. */
     private static final int MAX_WAITING_HEARTBEATS = 1024;
 
+    private static final long MAX_LEGACY_LEASE = 70_000;
+
     /**
      * What the loop needs from its process.
      *
@@ -243,8 +245,20 @@ final class GuardLoop implements Guard.Host {
     @Override
     public void send(int node, Heartbeat heartbeat) {
         if (socket != null) {
-            socket.send(node, heartbeat);
+            socket.send(node, limitedForDowngrade(heartbeat, around.files()));
         }
+    }
+
+    /** An older guard assumes shorter grants of its predecessor. It is safe that this guard remembers more than the peer is told. */
+    static Heartbeat limitedForDowngrade(Heartbeat heartbeat, GuardFiles files) {
+        if (heartbeat instanceof Heartbeat.Reply reply) {
+            long limit = reply.request().millis() + MAX_LEGACY_LEASE;
+            if (reply.granted() > limit && files.isDowngrading()) {
+                return new Heartbeat.Reply(
+                        reply.from(), reply.sent(), reply.request(), limit, reply.expired(), reply.news());
+            }
+        }
+        return heartbeat;
     }
 
     @Override
