@@ -52,7 +52,7 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
     SHUTDOWN("shutdown", " [OPTIONS]", HaRequest.SHUTDOWN);
 
     /** The flags that Quorate has added. They take a value only after an equals sign, so they may precede a number. */
-    private static final Set<String> OWN_FLAGS = Set.of("dry-run", "json", "yes");
+    private static final Set<String> OWN_FLAGS = Set.of("dry-run", "json", "storage-is-fenced", "yes");
 
     /** The options that must not make an abbreviation of Proxmox's ambiguous. */
     private static final Set<String> OWN_OPTIONS = Stream.concat(OWN_FLAGS.stream(), HaRequest.SERVICE_OPTIONS.stream())

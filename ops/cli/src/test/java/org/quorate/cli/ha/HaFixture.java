@@ -50,6 +50,7 @@ public final class HaFixture {
     Optional<String> watchdogProblem = Optional.empty();
     List<Integer> ring = List.of(1, 2);
     Runnable duringPause = () -> {};
+    Optional<String> openSharedStorage = Optional.empty();
     boolean isTerminal;
     boolean answersYes;
     String typedPassword = "";
@@ -212,6 +213,11 @@ public final class HaFixture {
 
     private HaAgents agents() {
         return new HaAgents() {
+            @Override
+            public Optional<String> sharedStorageOf(String sid) {
+                return openSharedStorage;
+            }
+
             @Override
             public boolean isExecutable(Path program) {
                 return Set.of("/usr/lib/ocf/resource.d/heartbeat/Filesystem", "/usr/sbin/fence_ipmilan")

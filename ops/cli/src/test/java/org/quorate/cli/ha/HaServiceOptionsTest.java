@@ -95,6 +95,34 @@ class HaServiceOptionsTest {
     }
 
     @Test
+    void aUnitWithOpenSharedStorageIsFrozenOnlyIfTheStorageIsFenced() throws IOException {
+        cluster.openSharedStorage = Optional.of("/srv (nfs4)");
+        for (String command : new String[] {"add systemd:new.service", "set " + WEB}) {
+            assertThat(cluster.refusal(command + " --on-isolation freeze")).contains("shared storage /srv (nfs4)");
+        }
+        assertThat(cluster.read(UNITS)).doesNotContain("freeze");
+
+        cluster.output("set " + WEB + " --on-isolation freeze --storage-is-fenced");
+        cluster.output("set " + WEB + " --st stopped");
+        assertThat(cluster.read(UNITS))
+                .contains("on-isolation freeze", "state stopped")
+                .doesNotContain("fenced");
+    }
+
+    @Test
+    void aGuestWithASharedDiskIsNotFrozenWhereverItRuns() throws IOException {
+        cluster.write("storage.cfg", "rbd: ceph\n\nlvm: san\n\tshared 1\n\nlvm: own\n\nnfs: images\n");
+        cluster.write("nodes/node2/qemu-server/103.conf", "scsi0: own:vm-103-disk-0\nscsi1: ceph:vm-103-disk-1\n");
+        cluster.write("nodes/node1/lxc/200.conf", "rootfs: san:vm-200-disk-0,size=8G\n");
+        cluster.write(
+                "nodes/node1/qemu-server/100.conf", "ide2: images:iso/a.iso,media=cdrom\nscsi0: own:vm-100-disk-0\n");
+
+        assertThat(cluster.refusal("add 103 --on-isolation freeze")).contains("shared storage ceph (rbd)");
+        assertThat(cluster.refusal("add 200 --on-isolation freeze")).contains("shared storage san (lvm)");
+        cluster.output("add 100 --on-isolation freeze");
+    }
+
+    @Test
     void theStartOrderCountsAsAPositiveRule() {
         String apart = "rules add resource-affinity apart --affinity negative --resources " + WEB + ',' + DB;
         String after = "set " + WEB + " --after " + DB;

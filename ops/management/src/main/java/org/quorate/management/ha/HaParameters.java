@@ -79,6 +79,7 @@ final class HaParameters {
             .optional("max_relocate", ParameterFormat.atLeast(0))
             .optional("max_restart", ParameterFormat.atLeast(0))
             .optional("state", ParameterFormat.oneOf(List.of("started", "stopped", "enabled", "disabled", "ignored")))
+            .flag(FreezeCheck.OVERRIDE)
             .optional("type", RESOURCE_TYPE);
 
     static final ParameterSchema RULE = OF_RULE.required("type", RULE_TYPE)

@@ -64,6 +64,7 @@ record ServiceChecks(HaFiles files, HaHost host) {
         if (!given.isEmpty()) {
             requireCurrentManagers("the property '" + given.getFirst() + "'");
         }
+        new FreezeCheck(files, host).check(sid, parameters);
     }
 
     private static void requireApplicable(String sid, String key) {

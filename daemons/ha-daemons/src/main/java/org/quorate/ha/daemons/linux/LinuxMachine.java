@@ -20,6 +20,7 @@ import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.daemons.systemd.Systemctl;
 import org.quorate.ha.spi.Machine;
 import org.quorate.host.FenceAgent;
+import org.quorate.host.SharedStorageScan;
 import org.quorate.host.Subprocess;
 
 /** The machine that the manager runs on. */
@@ -61,8 +62,7 @@ public final class LinuxMachine implements Machine {
         this.warnings = warnings;
         bootId = readBootId(warnings);
         isVirtual = detectHypervisor(warnings);
-        storage = new SharedStorageWatch(
-                new SharedStorageScan(Path.of("/proc"), new SharedBlockDevices(Path.of("/sys"))), warnings);
+        storage = new SharedStorageWatch(new SharedStorageScan(), warnings);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.quorate.host.SharedStorageScan;
 
 /** Answers from the last scan for shared storage, and repeats that in the background. One thread at a time may call it. */
 final class SharedStorageWatch {

@@ -1,4 +1,4 @@
-package org.quorate.ha.daemons.linux;
+package org.quorate.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,10 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.quorate.ha.ServiceIds;
 
 /** Finds the shared storage that the processes of units and VMs have open. It never touches a mount, because that could hang. */
-final class SharedStorageScan {
+public final class SharedStorageScan {
     private static final Set<String> SHARED_FILE_SYSTEMS = Set.of(
             "nfs",
             "nfs4",
@@ -46,13 +45,18 @@ final class SharedStorageScan {
     private final Path proc;
     private final SharedBlockDevices devices;
 
+    /** Creates a scan of this machine. */
+    public SharedStorageScan() {
+        this(Path.of("/proc"), new SharedBlockDevices(Path.of("/sys")));
+    }
+
     SharedStorageScan(Path proc, SharedBlockDevices devices) {
         this.proc = proc;
         this.devices = devices;
     }
 
     /** Returns one description for each of these services that uses shared storage. */
-    Map<String, String> find(Set<String> sids) throws IOException {
+    public Map<String, String> find(Set<String> sids) throws IOException {
         Map<String, String> found = new HashMap<>();
         for (Path process : SharedBlockDevices.list(proc)) {
             if (!String.valueOf(process.getFileName()).matches("[0-9]+")) {
@@ -84,8 +88,8 @@ final class SharedStorageScan {
     }
 
     private static boolean isMember(String groups, String sid) {
-        String name = ServiceIds.name(sid);
-        String group = ServiceIds.isUnit(sid) ? ".slice/" + name : "/qemu.slice/" + name + ".scope";
+        String name = sid.substring(sid.indexOf(':') + 1);
+        String group = sid.startsWith("systemd:") ? ".slice/" + name : "/qemu.slice/" + name + ".scope";
         return groups.lines().anyMatch(line -> !line.contains("/user.slice/") && (line + "/").contains(group + "/"));
     }
 

@@ -1,4 +1,4 @@
-package org.quorate.ha.daemons.linux;
+package org.quorate.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;

@@ -1,4 +1,4 @@
-package org.quorate.ha.daemons.linux;
+package org.quorate.host;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
