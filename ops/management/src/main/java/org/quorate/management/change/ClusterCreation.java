@@ -15,6 +15,8 @@ import org.quorate.management.ParameterSchema;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.ha.HaManagerUnits;
+import org.quorate.management.ha.HaPreconditions;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
@@ -69,6 +71,8 @@ public final class ClusterCreation {
             }
             EditableCorosyncConf conf =
                     conf(parameters, managedHost.name(), managedHost.address().toString());
+            HaPreconditions ha = new HaPreconditions(managedHost);
+            ha.requireFixedAddresses(conf.nodes().getFirst().addresses().values());
             operator.advise("A two-node cluster becomes read-only when either node is down. Plan for three votes:"
                     + " a small machine can provide the third as a QDevice.");
             // The node's certificate depends on these settings, so an error in them must come before the first change.
@@ -85,6 +89,10 @@ public final class ClusterCreation {
                 makeKey(StandardPaths.AUTHKEY, operator);
             }
             ClusterConfiguration _ = managedHost.configuration(conf);
+            if (ha.isInUse()) {
+                // The services run on. With an open watchdog, a corosync that fails to start would reset the node.
+                new HaManagerUnits(managedHost).stop(operator);
+            }
             operator.print("Writing corosync config to " + EtcPve.COROSYNC_CONF);
             etcPve.write(EtcPve.COROSYNC_CONF, conf.toBytes());
             start(conf, operator);
@@ -111,6 +119,7 @@ public final class ClusterCreation {
         operator.print("Restart corosync and cluster filesystem");
         managedHost.programs().must("systemctl", "restart", "pve-cluster", "corosync");
         etcPve.awaitWritable(START_SECONDS);
+        new HaManagerUnits(managedHost).resume();
     }
 
     /**

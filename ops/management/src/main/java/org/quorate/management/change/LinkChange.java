@@ -20,6 +20,7 @@ import org.quorate.management.ParameterSchema;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodeAdditionPlanner;
 import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.ha.HaPreconditions;
 import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
@@ -57,6 +58,7 @@ public final class LinkChange implements AutoCloseable {
             throw new OperationException("links can be changed at run time only with the knet transport");
         }
         new ConfigRolloutVerifier(managedHost).requireOnline(conf);
+        new HaPreconditions(managedHost).requireManagedGuards();
         return conf;
     }
 
@@ -100,6 +102,7 @@ public final class LinkChange implements AutoCloseable {
     }
 
     private void add(int link, Map<String, String> addresses, Map<String, String> options) throws IOException {
+        new HaPreconditions(managedHost).requireFixedAddresses(addresses.values());
         operator.print("adding link " + link + ": " + addresses);
         EditableCorosyncConf next = change.publish(conf -> conf.addLink(link, addresses, options));
         verifyOrRemove(next, link, options);

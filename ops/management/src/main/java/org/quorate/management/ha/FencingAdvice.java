@@ -63,7 +63,7 @@ public final class FencingAdvice {
                         + ". The services keep running while /etc/pve works. Open the port between all nodes.");
     }
 
-    private static boolean isReporting(HaSnapshot snapshot, String node) {
+    static boolean isReporting(HaSnapshot snapshot, String node) {
         return snapshot.members().presence().getOrDefault(node, false)
                 && snapshot.now().toEpochSecond() - snapshot.lrm(node).timestamp() <= HaStatusEntries.MAX_AGE_SECONDS;
     }

@@ -1,10 +1,13 @@
 package org.quorate.management.ha;
 
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import org.quorate.base.IpAddress;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.spi.Locks;
 import org.quorate.ha.status.GuardReport;
@@ -142,6 +145,38 @@ public final class HaPreconditions {
                                 + String.join(", ", sids)
                                 + "\nReconnect the node and move them away, or reboot it. Then run this command again.");
             }
+        });
+    }
+
+    /** Requires that none of these is a floating address, which HA would take away from under the link. */
+    public void requireFixedAddresses(Collection<String> addresses) throws IOException {
+        check(files -> {
+            for (String sid : files.store.readResources().bySid().keySet()) {
+                if (ServiceIds.isAddress(sid)
+                        && addresses.stream()
+                                .anyMatch(text ->
+                                        IpAddress.of(ServiceIds.name(sid)).equals(IpAddress.parseLikeLibc(text)))) {
+                    throw new HaException("a link cannot use the floating address of the HA resource " + sid);
+                }
+            }
+        });
+    }
+
+    /** Requires that each guard with a lease has a manager, from which alone it learns the addresses of the links. */
+    public void requireManagedGuards() throws IOException {
+        check(files -> {
+            HaSnapshot snapshot = files.snapshot();
+            snapshot.lrms().forEach((node, lrm) -> {
+                GuardReport guard = lrm.guard();
+                if (guard != null
+                        && guard.state().isLeased()
+                        && (!FencingAdvice.isReporting(snapshot, node)
+                                || FencingAdvice.detached(snapshot, node).isPresent())) {
+                    throw new HaException(
+                            "the HA manager of node '" + node
+                                    + "' does not report, so its guard would keep the old links and could lose its lease; run 'systemctl restart quorate-ha' there");
+                }
+            });
         });
     }
 

@@ -2,6 +2,7 @@ package org.quorate.management.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.management.simulation.OperationScenarios.add;
+import static org.quorate.management.simulation.OperationScenarios.address;
 import static org.quorate.management.simulation.OperationScenarios.after;
 import static org.quorate.management.simulation.OperationScenarios.delnode;
 import static org.quorate.management.simulation.OperationScenarios.expectOneVote;
@@ -16,6 +17,7 @@ import static org.quorate.management.simulation.OperationScenarios.write;
 
 import java.nio.file.DirectoryNotEmptyException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -25,7 +27,10 @@ import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.PveStore;
 import org.quorate.management.OperationException;
 import org.quorate.management.change.ClusterLeave;
@@ -152,5 +157,50 @@ class HaPreconditionsTest {
                 after(withHaGuest(THREE, "a"), write("a", PveStore.MANAGER_STATUS, ManagerStatusJson.format(status))),
                 delnode("b"),
                 "rebuilding");
+    }
+
+    @Test
+    void aMachineWithServicesOfItsOwnJoinsNoClusterEvenByForce() {
+        ManagerStatus status = new ManagerStatus();
+        status.services.put("vm:500", new ServiceEntry(ServiceState.STARTED, "c", "uid"));
+        FakeCluster cluster = after(
+                withMachine(TWO, "c", "c", 3),
+                write("c", PveStore.MANAGER_STATUS, ManagerStatusJson.format(status)),
+                write("c", SectionFormat.RESOURCES.path(), "vm: 500\n"));
+        assertRefused(cluster, add("c", "force", "1"), "vm:500", "ha-manager remove SID");
+    }
+
+    @Test
+    void theManagerIsStoppedWhileAClusterIsCreated() {
+        FakeCluster cluster =
+                after(OperationScenarios.firstMachine(), write("a", SectionFormat.RESOURCES.path(), "vm: 500\n"));
+        assertThat(OperationScenarios.create().run(cluster)).isTrue();
+
+        assertThat(String.join("\n", cluster.transcript))
+                .containsSubsequence("stopping quorate-ha", "Writing corosync config");
+        assertThat(cluster.node("a").ha.name()).isEqualTo("a");
+    }
+
+    @Test
+    void noLinkGetsAFloatingAddress() {
+        FakeCluster cluster = after(TWO, write("a", SectionFormat.UNITS.path(), "ip: 10.0.2.2\n"));
+        assertRefused(
+                cluster, address(change -> change.add(2, Map.of("a", "10.0.2.1", "b", "10.0.2.2"))), "ip:10.0.2.2");
+        assertRefused(cluster, address(change -> change.move(1, Map.of("b", "10.0.2.2"))), "ip:10.0.2.2");
+        assertRefused(
+                after(OperationScenarios.firstMachine(), write("a", SectionFormat.UNITS.path(), "ip: 10.0.1.1\n")),
+                OperationScenarios.create(),
+                "ip:10.0.1.1");
+    }
+
+    @Test
+    void noLinkChangesWhileAGuardLacksItsManager() {
+        // The simulated managers never renew their timestamps.
+        ManagerStatus status = new ManagerStatus();
+        status.nodes.put("b", NodeState.ONLINE);
+        assertRefused(
+                after(withHaGuest(TWO, "b"), write("a", PveStore.MANAGER_STATUS, ManagerStatusJson.format(status))),
+                address(change -> change.remove(1)),
+                "node 'b' does not report");
     }
 }

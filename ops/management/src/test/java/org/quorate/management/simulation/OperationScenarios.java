@@ -338,11 +338,11 @@ final class OperationScenarios {
     }
 
     @FunctionalInterface
-    private interface LinkCommand {
+    interface LinkCommand {
         void run(LinkChange change) throws IOException;
     }
 
-    private static Operation address(LinkCommand command) {
+    static Operation address(LinkCommand command) {
         return on("a", (managedHost, operator) -> {
             try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator);
                     LinkChange change = new LinkChange(managedHost, operator)) {
