@@ -360,6 +360,26 @@ final class FsConflictsTest {
     }
 
     @Test
+    void theLosersHaStatusAndItsMoveOfAnHaGuestAreNotRestored() throws Exception {
+        merge(
+                tree -> tree.write("ha/resources.cfg", "vm: 100\n")
+                        .write("ha/manager_status", "common")
+                        .write(ON_A, "common")
+                        .mkdir("nodes/b/qemu-server"),
+                tree -> tree.write("ha/manager_status", "loser")
+                        .move(ON_A, ON_B)
+                        .write("user.cfg", "loser"),
+                tree -> tree.mkdir("other"));
+
+        restore();
+        assertThat(console.err()).contains("skipped ha/manager_status", "has this guest at " + ON_A);
+        assertThat(conflicts("--restore", "ha/manager_status")).isEqualTo(ExitCode.ERROR);
+        assertThat(files())
+                .containsAllEntriesOf(Map.of("ha/manager_status", "common", ON_A, "common", "user.cfg", "loser"))
+                .doesNotContainKey(ON_B);
+    }
+
+    @Test
     void aPathWithoutADifferenceIsRefusedBeforeAnyChange() throws Exception {
         mergeOneFileEach();
 

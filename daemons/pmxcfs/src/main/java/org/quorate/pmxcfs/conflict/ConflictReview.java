@@ -77,8 +77,17 @@ public final class ConflictReview {
         for (String path : paths) {
             chosen.addAll(namedBy(path));
         }
-        chosen.removeIf(each -> !filter.admits(each.path(), keptContent(each)));
-        return new ConflictRestorer(kept, current, client, progress).run(chosen);
+        List<MergeConflict> admitted = new ArrayList<>();
+        List<String> skipped = new ArrayList<>();
+        for (MergeConflict each : chosen) {
+            if (filter.admits(each.path(), keptContent(each))) {
+                admitted.add(each);
+            } else if (paths.contains(each.path())) {
+                skipped.add("'" + each.path() + "' was not restored");
+            }
+        }
+        skipped.addAll(new ConflictRestorer(kept, current, client, progress).run(admitted));
+        return skipped;
     }
 
     private static byte @Nullable [] keptContent(MergeConflict conflict) {
