@@ -68,7 +68,8 @@ public final class ClusterLeave {
             String name = managedHost.name();
             EditableCorosyncConf conf = etcPve.conf();
             new HaPreconditions(managedHost).requireNoLocalServices();
-            new HaManagerUnits(managedHost).stop(operator);
+            HaManagerUnits manager = new HaManagerUnits(managedHost);
+            manager.stop(operator);
             // The files are read before the cluster archives this node's directory.
             Map<Path, byte[]> kept = keptFiles(name);
             boolean isRemoved = new StartupConfigFetcher(managedHost).removal().isPresent()
@@ -88,7 +89,7 @@ public final class ClusterLeave {
             restartStandalone(kept, conf, operator);
             new StartupConfigFetcher(managedHost).forgetRemoval();
             // The manager unblocks the units that it has managed, and then exits.
-            new HaManagerUnits(managedHost).resume();
+            manager.resume();
             operator.print("node '" + name + "' is now standalone"
                     + (isRemoved
                             ? ""

@@ -88,14 +88,14 @@ public final class NodeRemoval {
                     .isPresent()) {
                 files.delete(PendingJoin.FILE);
             }
+            ExpectedVotesOverride votes = new ExpectedVotesOverride(managedHost);
             if (keepsLoweredVotes) {
-                new ExpectedVotesOverride(managedHost).prepareForReload();
+                votes.prepareForReload();
             }
             NodeAdditionPlanner.singleFailureWarning(change.publish(conf -> conf.remove(node.name())))
                     .ifPresent(frailty -> operator.advise("note: " + frailty));
             if (keepsLoweredVotes) {
-                new ExpectedVotesOverride(managedHost)
-                        .lowerAfterReload(corosyncControl.votes().totalVotes(), operator);
+                votes.lowerAfterReload(corosyncControl.votes().totalVotes(), operator);
             }
         }
     }

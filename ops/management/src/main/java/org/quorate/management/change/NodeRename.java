@@ -52,21 +52,21 @@ public final class NodeRename {
             boolean isBegun = isUnfinished() && name.equals(managedHost.name());
             String old = isBegun ? files.text(FORMER) : managedHost.name();
             HaManagerUnits manager = new HaManagerUnits(managedHost);
+            if (isBegun) {
+                manager.stop(operator);
+            }
             if (!isBegun || etcPve.requireCluster().node(old).isPresent()) {
 
                 if (isBegun) {
-                    manager.stop(operator);
                     setHostName(old);
                 }
                 requirePossible(old, name, operator);
                 manager.stop(operator);
 
-                // The master may have placed a service here meanwhile. After a refusal, quorate-api starts the manager
-                // again.
+                // The master may have placed a service here meanwhile.
+                // After a refusal, quorate-api starts the manager again.
                 new HaPreconditions(managedHost).requireEvacuated(old);
                 renameInRing(old, name, operator);
-            } else {
-                manager.stop(operator);
             }
             moveFiles(old, name, operator);
             managedHost.programs().must("systemctl", "restart", "pve-cluster");

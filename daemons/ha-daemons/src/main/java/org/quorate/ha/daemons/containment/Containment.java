@@ -103,8 +103,7 @@ final class Containment {
         park(frozen);
         stop(doomed);
         verify(doomed);
-        // A service that has just died by itself may have left mounts and writes behind as well, and so may a paused
-        // one.
+        // A service that is paused, or has just died by itself, may have left mounts and writes behind as well.
         long others = services.stream()
                         .filter(each -> !ServiceIds.isAddress(each.sid()))
                         .count()

@@ -101,7 +101,7 @@ final class SharedStorage {
                 .map(SharedStorage::poolOf)
                 .collect(Collectors.toSet());
         Map<Mount, Locality> all = new LinkedHashMap<>();
-        for (Mount mount : mounts(pid)) {
+        for (Mount mount : pid.equals("self") ? own : mounts(pid)) {
             boolean isKnown = known.contains(mount.device());
             if (DISKLESS_TYPE.matcher(mount.type()).matches()
                     || (isKnown

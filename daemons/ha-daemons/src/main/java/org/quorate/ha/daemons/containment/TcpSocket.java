@@ -44,8 +44,7 @@ record TcpSocket(int port, int peerPort, boolean isListening, boolean isPeerLoca
     private static void read(Path table, Set<String> inodes, List<TcpSocket> found) throws IOException {
         try (BufferedReader lines = Files.newBufferedReader(table, ISO_8859_1)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                // The fields begin with a number, the own address and port, those of the peer, the state and the send
-                // queue.
+                // A line begins with a number, both addresses with their ports, the state and the send queue.
                 String[] fields = SEPARATOR.split(line.strip(), INODE_FIELD + 2);
                 if (fields.length > INODE_FIELD && inodes.contains(fields[INODE_FIELD])) {
                     found.add(new TcpSocket(
