@@ -1,0 +1,79 @@
+package org.quorate.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A cluster is created around running HA services, gets other links and keys, and is rolled back as backup.md describes. */
+@Tag("soak")
+class HaClusterChangesTest extends HaLeaseTestBase {
+    @Test
+    @MachineTestStep(from = "installed", to = "fiveServices")
+    @Order(1)
+    void theServicesOfAStandaloneNodeRunOnWhileItBecomesACluster() throws IOException {
+        installUnits();
+        UNITS.forEach(unit -> one.output("ha-manager add systemd:" + unit));
+        awaitHa("the services to start", () -> unitsOn(one).equals(UNITS));
+        List<String> before = instances();
+
+        one.output("pvecm create testcluster" + links(one));
+        two.output(add(two));
+        three.output(add(three));
+        assertOneCluster(one, two, three);
+        assertUndisturbed(before);
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveServices", to = "fiveServices")
+    @Order(2)
+    void firewallRulesThatWouldCutANodeOffAreRefused() {
+        one.output("sed 's/" + three.address(1) + "/10.77.1.33/' /etc/pve/corosync.conf >/root/old.conf");
+        assertThat(refused(one, "quorate firewall --apply --yes --config /root/old.conf"))
+                .contains("would block " + three.address(1), "disarm-ha");
+        assertThat(one.output("quorate firewall --apply --dry-run")).contains(three.address(1));
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveServices", to = "fiveServices")
+    @Order(3)
+    void aRollbackStartsEachServiceOnceAndResetsNoNode() {
+        one.output("quorate fs backup /root/tree.db");
+        assertThat(one.output("quorate fs restore --dry-run /root/tree.db 2>&1"))
+                .contains("would be refused");
+
+        UNITS.forEach(unit -> one.output("ha-manager set systemd:" + unit + " --state stopped"));
+        one.await("[ $(ha-manager status | grep -c '^service.*, stopped') = " + UNITS.size() + " ]");
+        one.output("ha-manager crm-command disarm-ha freeze");
+        one.await("ha-manager status | grep 'fencing disarmed'");
+        nodes().forEach(node -> node.output("systemctl stop quorate-ha"));
+        int earlierRuns = instances().size();
+
+        one.output("version=$(quorate fs verify | grep -oP -m 1 '^version +\\K[0-9]+') && systemctl stop pve-cluster"
+                + " && quorate fs restore --newer-than $version /root/tree.db && systemctl start pve-cluster");
+        nodes().forEach(node -> node.await("grep -L stopped /etc/pve/ha/quorate-resources.cfg | grep ."));
+        nodes().forEach(node -> node.output("systemctl start quorate-ha"));
+        awaitAllServices();
+        assertThat(instances()).hasSize(earlierRuns + UNITS.size());
+        assertNoReset();
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveServices")
+    @Order(4)
+    void theGuardsFollowOtherLinksAndOutliveOtherKeys() {
+        withAService(two);
+        List<String> before = instances();
+        one.output("pvecm rotate authkey && pvecm rotate ca && pvecm address remove 1");
+        two.output("ip address add 10.77.0.22/24 dev eth0");
+        one.output("pvecm address change 0 " + two + "=10.77.0.22");
+        two.network().filterInput(List.of("ip daddr != 10.77.0.22 udp dport 5413 drop"));
+
+        assertUndisturbed(before);
+        assertNothingWasContained();
+        one.await("! ha-manager status | grep 'port 5413'");
+    }
+}
