@@ -28,7 +28,11 @@ final class HaChecker {
         ManagerStatusJson.parse(node.files.content(EtcPve.ROOT.resolve(PveStore.MANAGER_STATUS)))
                 .services
                 .forEach((sid, entry) -> {
-                    assertThat(conf).as("the node list, for %s", sid).contains("name: " + entry.node + '\n');
+                    if (node.pmxcfs.isInClusterMode()) {
+                        assertThat(conf).as("the node list, for %s", sid).contains("name: " + entry.node + '\n');
+                    } else {
+                        assertThat(entry.node).as("the node of %s", sid).isEqualTo(node.hostName);
+                    }
                     if (entry.node.equals(node.label)) {
                         assertThat(node.ha.name())
                                 .as("the HA manager of %s", sid)

@@ -165,8 +165,8 @@ class HaPreconditionsTest {
         status.services.put("vm:500", new ServiceEntry(ServiceState.STARTED, "c", "uid"));
         FakeCluster cluster = after(
                 withMachine(TWO, "c", "c", 3),
-                write("c", PveStore.MANAGER_STATUS, ManagerStatusJson.format(status)),
-                write("c", SectionFormat.RESOURCES.path(), "vm: 500\n"));
+                write("c", SectionFormat.RESOURCES.path(), "vm: 500\n"),
+                write("c", PveStore.MANAGER_STATUS, ManagerStatusJson.format(status)));
         assertRefused(cluster, add("c", "force", "1"), "vm:500", "ha-manager remove SID");
     }
 
