@@ -22,7 +22,7 @@ public final class LeaseTimes {
     public static final long MAX_LEASE = 94_500;
 
     /** The guards of releases that send no {@link Heartbeat.News} refuse a longer lease. */
-    static final long MAX_LEGACY_LEASE = 70_000;
+    public static final long MAX_LEGACY_LEASE = 70_000;
 
     /** A request is granted only if its sender had an answer this recently. That refuses a replay, and a node that cannot receive. */
     static final long FRESHNESS = 2_000;

@@ -24,14 +24,13 @@ import org.quorate.ha.lease.GuardRequest;
 import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.lease.GuardedService;
 import org.quorate.ha.lease.Heartbeat;
+import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.watchdog.WatchdogMultiplexer;
 
 /** Connects a {@link Guard} to its machine. One thread owns the guard and the device; other threads only queue work for it. */
 final class GuardLoop implements Guard.Host {
     /** Heartbeats beyond this number are dropped, as the network might have dropped them. */
     private static final int MAX_WAITING_HEARTBEATS = 1024;
-
-    private static final long MAX_LEGACY_LEASE = 70_000;
 
     /**
      * What the loop needs from its process.
@@ -252,7 +251,7 @@ final class GuardLoop implements Guard.Host {
     /** An older guard assumes shorter grants of its predecessor. It is safe that this guard remembers more than the peer is told. */
     static Heartbeat limitedForDowngrade(Heartbeat heartbeat, GuardFiles files) {
         if (heartbeat instanceof Heartbeat.Reply reply) {
-            long limit = reply.request().millis() + MAX_LEGACY_LEASE;
+            long limit = reply.request().millis() + LeaseTimes.MAX_LEGACY_LEASE;
             if (reply.granted() > limit && files.isDowngrading()) {
                 return new Heartbeat.Reply(
                         reply.from(), reply.sent(), reply.request(), limit, reply.expired(), reply.news());
