@@ -69,6 +69,8 @@ final class Disarming {
             log.info("service '" + sid + "': updating node '" + entry.node + "' => '" + home
                     + "' (changed while disarmed)");
             entry.node = home;
+            // The file may have moved without its guest.
+            status.isRebuilding |= round.env.policy().followsGuestFile();
         }
         if (round.env.policy().tracksCustody()) {
             // Nothing that an LRM reported before says anything about what the operator did meanwhile.

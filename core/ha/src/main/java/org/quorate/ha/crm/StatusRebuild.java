@@ -147,9 +147,7 @@ final class StatusRebuild {
                 : Objects.requireNonNullElse(round.resource(sid).home(), entry.node);
         // A guest may have arrived by live migration after its node had answered.
         boolean mayRun = host != null
-                || (answered.contains(node)
-                        ? ServiceIds.migratesLive(sid)
-                        : cannotAnswer(round, node) || !env.view().members().containsKey(node));
+                || (answered.contains(node) ? ServiceIds.migratesLive(sid) : mayRunUnguarded(round, entry, node));
         entry.custody = mayRun ? Custody.UNKNOWN : Custody.STOPPED;
         entry.failedNodes = List.of();
         entry.maintenanceNode = null;
@@ -159,6 +157,14 @@ final class StatusRebuild {
                 entry,
                 host == null && entry.state == ServiceState.ERROR ? ServiceState.ERROR : round.onward(sid),
                 node);
+    }
+
+    /** The silence of a node proves the end only of what its watchdog or its lease has covered. */
+    private boolean mayRunUnguarded(Round round, ServiceEntry entry, String node) {
+        return entry.custody == Custody.UNKNOWN
+                || round.reports.of(node).guard() == null
+                || cannotAnswer(round, node)
+                || !env.view().members().containsKey(node);
     }
 
     /** The mode of an LRM tells what the last binding status had asked of it. */

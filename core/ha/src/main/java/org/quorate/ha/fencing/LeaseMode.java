@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
+import org.quorate.ha.HaTimes;
 import org.quorate.ha.StatusVersion;
 import org.quorate.ha.config.ClusterOptions;
 import org.quorate.ha.lease.GuardRequest;
@@ -32,6 +33,7 @@ public final class LeaseMode {
 
     private final HaEnvironment env;
     private final Map<String, LrmStatus> reports = new HashMap<>();
+    private final Map<String, Long> reportedAt = new HashMap<>();
     private final Map<String, Extension> extensions = new HashMap<>();
     private final ExpiryTestimonies testimonies = new ExpiryTestimonies();
     /** The nodes whose leases a master awaits. They may have been removed from the cluster. */
@@ -95,7 +97,10 @@ public final class LeaseMode {
     private boolean readReport(String node) {
         try {
             LrmStatus status = env.store().readLrmStatus(node);
-            reports.put(node, status);
+            LrmStatus former = reports.put(node, status);
+            if (former != null && former.timestamp() < status.timestamp()) {
+                reportedAt.put(node, env.clock().monotonicMillis());
+            }
             newest = newest.max(status.newestSeen());
             return true;
         } catch (HaException damaged) {
@@ -175,6 +180,11 @@ public final class LeaseMode {
     /** Returns whether the node has announced a guard. */
     public boolean hasGuard(String node) {
         return leaseOf(node).isPresent();
+    }
+
+    /** Returns whether the node's LRM was seen to write within the last three rounds. */
+    boolean isReporting(String node) {
+        return reportedAt.getOrDefault(node, Long.MIN_VALUE) > env.clock().monotonicMillis() - 3 * HaTimes.ROUND;
     }
 
     /** Returns whether the node has a manager that knows of versions. */

@@ -34,11 +34,11 @@ public final class PartitionAuthority {
     private final Confirmations confirmations;
     private long quorateAtMillis = Long.MIN_VALUE;
 
-    /** From this time on, nothing runs that another partition has started without this one's files knowing it. */
-    private long upToDateFromMillis = Long.MAX_VALUE;
+    /** By this time, the locks and leases have ended that another partition had during the last gap. */
+    private long gapOutlastedMillis = Long.MAX_VALUE;
 
-    /** From this time on, no absent node runs a service by a status of which the present ones have lost the memory. */
-    private long rememberedFromMillis = Long.MAX_VALUE;
+    /** Whether it has been certain since the last gap that no service runs by a version which the present nodes have forgotten. */
+    private boolean knowsNewestVersion;
 
     /** A node's report of a clean shutdown counts only if this process saw the node before. Else both sides could trust old reports. */
     private final Set<String> seen = new HashSet<>();
@@ -93,11 +93,9 @@ public final class PartitionAuthority {
             }
         });
         wasQuorate = isQuorate;
-        if (isQuorate && !mayHaveForgotten()) {
-            rememberedFromMillis = Math.min(rememberedFromMillis, before);
-        }
+        knowsNewestVersion = isQuorate && (knowsNewestVersion || !mayHaveForgotten());
         if (isRefreshed && (absent().isEmpty() || (leases.roster().isPresent() && !borrowsVotes()))) {
-            upToDateFromMillis = Math.min(upToDateFromMillis, before);
+
             mayHaveMissedChanges = false;
         }
     }
@@ -109,8 +107,8 @@ public final class PartitionAuthority {
 
     private void noteGap(long now) {
         gaps++;
-        upToDateFromMillis = now + HaTimes.RESET_BOUND;
-        rememberedFromMillis = upToDateFromMillis;
+        gapOutlastedMillis = now + HaTimes.RESET_BOUND;
+        knowsNewestVersion = false;
         mayHaveMissedChanges = true;
         try {
             confirmedBeforeGap = new HashSet<>(env.store().readConfirmations().values());
@@ -167,9 +165,14 @@ public final class PartitionAuthority {
 
     /** Guards forget the versions when they start, and could then take a restored backup for the newest status. */
     private boolean mayHaveForgotten() {
-        return leases.isOn()
-                && !leases.remembersVersions()
-                && !absent().stream().allMatch(leases::isInforming);
+        if (!leases.isOn() || leases.remembersVersions() || absent().stream().allMatch(leases::isInforming)) {
+            return false;
+        }
+        // Time proves nothing while the nodes that tell this one nothing can keep each other's leases alive.
+        List<Integer> silent = idsOf(env.view().members().keySet().stream()
+                .filter(node -> !node.equals(env.node()) && !leases.isHeard(node) && !leases.isReporting(node)));
+        return env.clock().monotonicMillis() < gapOutlastedMillis
+                || leases.roster().orElseThrow().isBlocking(silent);
     }
 
     /** Returns whether the files may lack what another partition has done, even if none of that still runs. */
@@ -185,15 +188,15 @@ public final class PartitionAuthority {
      * @throws HaException if a file cannot be read
      */
     public boolean isUpToDate(VoteStatus votes) {
-        long now = env.clock().monotonicMillis();
         if (!dependsOnBorrowedVotes(votes)) {
-            return now >= rememberedFromMillis || !votes.isExclusive() || !mayHaveForgotten() || areOthersOffSinceGap();
+            return knowsNewestVersion || !votes.isExclusive() || !mayHaveForgotten() || areOthersOffSinceGap();
         }
+        long now = env.clock().monotonicMillis();
         // Two sides order their terms only by their clocks, so a holder may run anything, whichever version it tells.
-        boolean hasWaited = now >= upToDateFromMillis
-                && !couldKeepLeases(node -> !leases.isInforming(node))
-                && !(mayHaveMissedChanges && absent().stream().anyMatch(leases::isHolder));
-        return quorateAtMillis >= now - MAX_GAP_MILLIS && (hasWaited || areOthersOffSinceGap());
+        boolean hasWaited = !mayHaveMissedChanges
+                || (now >= gapOutlastedMillis && absent().stream().noneMatch(leases::isHolder));
+        return quorateAtMillis >= now - MAX_GAP_MILLIS
+                && ((hasWaited && !couldKeepLeases(node -> !leases.isInforming(node))) || areOthersOffSinceGap());
     }
 
     private boolean areOthersOffSinceGap() {

@@ -86,7 +86,8 @@ public record Roster(List<Member> members, long deviceVotes, long stallMillis) {
         return sum;
     }
 
-    private long total() {
+    /** Returns the votes of the nodes and of the QDevice. */
+    public long total() {
         long sum = deviceVotes;
         for (Member member : members) {
             sum += member.votes();

@@ -193,7 +193,7 @@ public final class Lrm implements LrmDaemon {
         }
         boolean current = read();
         instructions.noteHandled(reading.status());
-        confine(refreshed && current);
+        confine(refreshed, current);
         if (!isDraining() && current && clusterShutdown.begins()) {
             drain(ExitPlan.OF_CLUSTER, false);
         }
@@ -299,10 +299,14 @@ public final class Lrm implements LrmDaemon {
         }
     }
 
-    private void confine(boolean filesAreCurrent) {
+    private void confine(boolean refreshed, boolean hasStatus) {
         needed = true;
         try {
-            if (filesAreCurrent && env.view().isQuorate()) {
+            if (!refreshed || !env.view().isQuorate()) {
+                return;
+            }
+            gate.notePresentNodes();
+            if (hasStatus) {
                 needed = services.confine(status);
                 gate.update(status);
                 // Old files have old fencing tokens too, and they stay old if they win the next merge.

@@ -98,16 +98,37 @@ final class RejoinGate {
      */
     void update(ManagerStatus status) {
         known = false;
-        SortedSet<String> now = new TreeSet<>(env.view().members().keySet());
-        now.removeIf(node -> node.equals(env.node()) || !env.view().isPresent(node));
+        notePresentNodes();
         VoteStatus votes = env.view().votes();
         boolean isUpToDate = authority.isUpToDate(votes);
         oldFilesSince = authority.mayHaveOldFiles(votes)
                 ? Math.min(oldFilesSince, env.clock().monotonicMillis())
                 : Long.MAX_VALUE;
-        boolean hasDevice =
-                leases.roster().filter(roster -> roster.deviceVotes() > 0).isPresent();
-        if (hasDevice && gaps != authority.gaps()) {
+
+        SortedSet<String> watched = new TreeSet<>(awaited.keySet());
+        watched.addAll(strays.values());
+        watched.forEach(this::watch);
+        // With a QDevice, two sides can write versions without knowing of each other, so their order proves less.
+        if (!status.version.isNone() && !hasDevice()) {
+            // Such a guard would have told of any newer status, even if its manager is down.
+            awaited.keySet().removeIf(leases::isInforming);
+        }
+        suspicious = !votes.isExclusive() || !isUpToDate || !awaited.isEmpty();
+        if (!isUpToDate && mayHaveOldFiles()) {
+            doubtedVersion = status.version;
+        }
+        known = isUpToDate && (doubtedVersion.isNone() || !doubtedVersion.equals(status.version) || !mayHaveOldFiles());
+    }
+
+    /**
+     * Begins to wait for the nodes that have just joined. The LRM also calls this without a binding status, because they may leave again.
+     *
+     * @throws HaException if a file cannot be read
+     */
+    void notePresentNodes() {
+        SortedSet<String> now = new TreeSet<>(env.view().members().keySet());
+        now.removeIf(node -> node.equals(env.node()) || !env.view().isPresent(node));
+        if (hasDevice() && gaps != authority.gaps()) {
             gaps = authority.gaps();
             suspicious = true;
             present = Set.of();
@@ -120,19 +141,10 @@ final class RejoinGate {
             }
         }
         present = now;
-        SortedSet<String> watched = new TreeSet<>(awaited.keySet());
-        watched.addAll(strays.values());
-        watched.forEach(this::watch);
-        // With a QDevice, two sides can write versions without knowing of each other, so their order proves less.
-        if (!status.version.isNone() && !hasDevice) {
-            // Such a guard would have told of any newer status, even if its manager is down.
-            awaited.keySet().removeIf(leases::isInforming);
-        }
-        suspicious = !votes.isExclusive() || !isUpToDate || !awaited.isEmpty();
-        if (!isUpToDate && mayHaveOldFiles()) {
-            doubtedVersion = status.version;
-        }
-        known = isUpToDate && (doubtedVersion.isNone() || !doubtedVersion.equals(status.version) || !mayHaveOldFiles());
+    }
+
+    private boolean hasDevice() {
+        return leases.roster().filter(roster -> roster.deviceVotes() > 0).isPresent();
     }
 
     private Optional<StrayReport> report(String node) {

@@ -100,12 +100,7 @@ record CorosyncConf(String text, long version, Roster roster, boolean allowsLeas
     }
 
     boolean lists(int nodeId) {
-        for (Roster.Member member : roster.members()) {
-            if (member.id() == nodeId) {
-                return true;
-            }
-        }
-        return false;
+        return roster.has(nodeId);
     }
 
     boolean hasDevice() {
@@ -114,11 +109,7 @@ record CorosyncConf(String text, long version, Roster roster, boolean allowsLeas
 
     /** Returns the votes of the nodes and of the QDevice. */
     long votes() {
-        long votes = roster.deviceVotes();
-        for (Roster.Member member : roster.members()) {
-            votes += member.votes();
-        }
-        return votes;
+        return roster.total();
     }
 
     // ---- the text of the next version

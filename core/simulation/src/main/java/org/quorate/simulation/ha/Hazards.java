@@ -17,6 +17,8 @@ final class Hazards {
     /** A master asks in one round, and reads the answer in the round after the next. */
     private static final long REPORT_NANOS = 30 * SECOND;
 
+    private static final long COLD_MILLIS = 100_000;
+
     private final HaSimulation all;
     private final Set<UnsafeSchedule> seen = EnumSet.noneOf(UnsafeSchedule.class);
     private final Set<HaMachine> editedByHand = new HashSet<>();
@@ -59,7 +61,9 @@ final class Hazards {
     private void judge(HaMachine machine, List<HaMachine> writers) {
         CorosyncConf conf = all.configurations().newest();
         if (2L * WorkingGroup.votes(writers) > conf.votes()) {
-            withoutQuorum.remove(machine);
+            if (withoutQuorum.remove(machine) && isColdStart(writers, conf)) {
+                seen.add(UnsafeSchedule.COLD_START);
+            }
             upToDate = writers;
             return;
         }
@@ -80,6 +84,13 @@ final class Hazards {
             seen.add(kind);
         }
         upToDate = writers;
+    }
+
+    private boolean isColdStart(List<HaMachine> writers, CorosyncConf conf) {
+        List<HaMachine> warm = writers.stream()
+                .filter(each -> each.boots() == 1 || each.monotonicMillis() > COLD_MILLIS)
+                .toList();
+        return writers.size() < all.members().size() && 2L * WorkingGroup.votes(warm) < conf.votes();
     }
 
     void on(UnsafeSchedule kind) {

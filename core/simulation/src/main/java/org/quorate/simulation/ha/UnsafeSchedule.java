@@ -9,6 +9,8 @@ public enum UnsafeSchedule {
     SUSPENDED_NODE,
     /** The files of the managers are replaced by older ones. */
     RESTORED_BACKUP,
+    /** Nodes that have just booted have quorum while another one is missing, so nobody remembers whether their files are the newest. */
+    COLD_START,
 
     /** With {@code two_node}, a node has quorum without its peer. */
     TWO_NODE,
@@ -25,6 +27,6 @@ public enum UnsafeSchedule {
 
     /** Returns whether safety may also cost an interruption or a reset, and not only time. */
     boolean excusesHarm() {
-        return this != CLOCK_STEP && this != RESTORED_BACKUP;
+        return this != CLOCK_STEP && this != RESTORED_BACKUP && this != COLD_START;
     }
 }
