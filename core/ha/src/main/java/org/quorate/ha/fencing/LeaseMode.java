@@ -177,14 +177,18 @@ public final class LeaseMode {
         return Optional.ofNullable(roster);
     }
 
+    public boolean hasDevice() {
+        return roster != null && roster.deviceVotes() > 0;
+    }
+
     /** Returns whether the node has announced a guard. */
     public boolean hasGuard(String node) {
         return leaseOf(node).isPresent();
     }
 
-    /** Returns whether the node's LRM was seen to write within the last three rounds. */
-    boolean isReporting(String node) {
-        return reportedAt.getOrDefault(node, Long.MIN_VALUE) > env.clock().monotonicMillis() - 3 * HaTimes.ROUND;
+    /** Returns whether the node's LRM has written since this time. An update sees a write up to a round late. */
+    boolean hasReportedSince(String node, long millis) {
+        return reportedAt.getOrDefault(node, 0L) - HaTimes.ROUND >= millis;
     }
 
     /** Returns whether the node has a manager that knows of versions. */

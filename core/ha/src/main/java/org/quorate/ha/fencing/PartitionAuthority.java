@@ -170,7 +170,9 @@ public final class PartitionAuthority {
         }
         // Time proves nothing while the nodes that tell this one nothing can keep each other's leases alive.
         List<Integer> silent = idsOf(env.view().members().keySet().stream()
-                .filter(node -> !node.equals(env.node()) && !leases.isHeard(node) && !leases.isReporting(node)));
+                .filter(node -> !node.equals(env.node())
+                        && !leases.isHeard(node)
+                        && !leases.hasReportedSince(node, gapOutlastedMillis)));
         return env.clock().monotonicMillis() < gapOutlastedMillis
                 || leases.roster().orElseThrow().isBlocking(silent);
     }
@@ -215,6 +217,19 @@ public final class PartitionAuthority {
      */
     public boolean areWritesBinding(VoteStatus votes) {
         return isHeld(votes) && !(votes.isExclusive() && couldKeepLeases(_ -> true));
+    }
+
+    /**
+     * Returns whether the QDevice's vote can move to absent nodes. They would go by the promises that this node made before they left.
+     *
+     * @throws HaException if a file cannot be read
+     */
+    public boolean canLoseDeviceVote() {
+        if (!leases.hasDevice()) {
+            return false;
+        }
+        env.view().refresh();
+        return borrowsVotes() && !absent().stream().allMatch(this::isConfirmedOff);
     }
 
     /**

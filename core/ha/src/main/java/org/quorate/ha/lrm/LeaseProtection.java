@@ -118,8 +118,10 @@ final class LeaseProtection {
                 return abandon();
             }
 
+            publisher.requireLastingRelease();
             publisher.intend(GuardState.RELEASED);
             ManagerStatus current = publisher.barrier();
+            publisher.requireLastingRelease();
             require(authority.isHeld(env.view().votes()), "the partition has no majority");
             lease.release(current);
             report("The LRM of " + env.node() + " has ended its lease.");

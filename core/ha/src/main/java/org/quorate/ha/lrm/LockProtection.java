@@ -70,8 +70,9 @@ final class LockProtection {
     /** Tells the master, closes the watchdog and releases the lock. Returns false if that is not safe yet. */
     boolean release() {
         if (isOpen) {
-            publisher.intend(GuardState.RELEASED);
             try {
+                publisher.requireLastingRelease();
+                publisher.intend(GuardState.RELEASED);
                 publisher.write();
             } catch (HaException failure) {
                 env.log()

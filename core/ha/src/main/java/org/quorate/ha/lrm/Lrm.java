@@ -97,9 +97,7 @@ public final class Lrm implements LrmDaemon {
         if (!(exit instanceof Exit.Running)) {
             return;
         }
-        if (reason == ExitReason.DETACH
-                && protection.isLeaseOnly()
-                && !(lease.needsExtension() && env.view().isQuorate())) {
+        if (reason == ExitReason.DETACH && protection.isLeaseOnly() && !prefersRelease()) {
             log.info("the services stay with the guard, which keeps its lease");
             advance(new Exit.Detaching());
             lease.detach();
@@ -107,6 +105,16 @@ public final class Lrm implements LrmDaemon {
         }
         boolean isRestart = reason == ExitReason.RESTART || reason == ExitReason.DETACH;
         drain(ExitPlan.of(isRestart ? ExitReason.RESTART : reason, mode, env), isRestart);
+    }
+
+    /** A lease that only the LRM can renew would limit the time for its restart. */
+    private boolean prefersRelease() {
+        try {
+            return lease.needsExtension() && env.view().isQuorate() && !authority.canLoseDeviceVote();
+        } catch (HaException failure) {
+            log.warn("unable to end the lease for the restart - " + failure.getMessage());
+            return false;
+        }
     }
 
     private void advance(Exit next) {
@@ -375,7 +383,7 @@ public final class Lrm implements LrmDaemon {
             case WAIT_FOR_AGENT_LOCK, LOST_AGENT_LOCK -> {
                 boolean wanted = state == LrmState.LOST_AGENT_LOCK
                         || (mode != LrmMode.DISARM && activeServices() > 0)
-                        || (!reading.isBinding() && lease.needsExtension());
+                        || lease.needsExtension();
                 if (wanted && !fenceRequested && env.view().isQuorate() && protection.renew()) {
                     enter(LrmState.ACTIVE);
                 }
@@ -441,6 +449,8 @@ public final class Lrm implements LrmDaemon {
         log.info(message);
         if (protection.release()) {
             enter(LrmState.WAIT_FOR_AGENT_LOCK);
+        } else if (state == LrmState.MAINTENANCE && !protection.renew()) {
+            enter(LrmState.LOST_AGENT_LOCK);
         }
     }
 

@@ -109,7 +109,7 @@ final class RejoinGate {
         watched.addAll(strays.values());
         watched.forEach(this::watch);
         // With a QDevice, two sides can write versions without knowing of each other, so their order proves less.
-        if (!status.version.isNone() && !hasDevice()) {
+        if (!status.version.isNone() && !leases.hasDevice()) {
             // Such a guard would have told of any newer status, even if its manager is down.
             awaited.keySet().removeIf(leases::isInforming);
         }
@@ -128,7 +128,7 @@ final class RejoinGate {
     void notePresentNodes() {
         SortedSet<String> now = new TreeSet<>(env.view().members().keySet());
         now.removeIf(node -> node.equals(env.node()) || !env.view().isPresent(node));
-        if (hasDevice() && gaps != authority.gaps()) {
+        if (leases.hasDevice() && gaps != authority.gaps()) {
             gaps = authority.gaps();
             suspicious = true;
             present = Set.of();
@@ -141,10 +141,6 @@ final class RejoinGate {
             }
         }
         present = now;
-    }
-
-    private boolean hasDevice() {
-        return leases.roster().filter(roster -> roster.deviceVotes() > 0).isPresent();
     }
 
     private Optional<StrayReport> report(String node) {

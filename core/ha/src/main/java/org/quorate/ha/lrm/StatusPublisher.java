@@ -169,6 +169,13 @@ final class StatusPublisher {
         return votes;
     }
 
+    /** Throws if services run, and a master may never learn that they have lost their protection. */
+    void requireLastingRelease() {
+        require(
+                !authority.canLoseDeviceVote() || services.mayRun().isEmpty(),
+                "an absent node could get the QDevice's vote; bring it back, or power it off and run 'ha-manager confirm-off'");
+    }
+
     @Override
     public String toString() {
         return "intended " + intended.word() + ", published " + published.word();

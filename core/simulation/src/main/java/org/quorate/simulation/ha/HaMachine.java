@@ -295,6 +295,10 @@ public final class HaMachine {
             areManagersStarting = false;
         }
         areManagersToStayDown = true;
+        if (managers != null && needsDeviceVote()) {
+            // Only the manager can renew this lease, so it has to end it.
+            managers.requestExit(ExitReason.RESTART);
+        }
         restartManagers();
     }
 
@@ -382,7 +386,7 @@ public final class HaMachine {
         if (process == managers) {
             killManagers();
             SimulatedMultiplexer running = multiplexer();
-            if (hasGuard && running != null && process.exitReason() == ExitReason.RESTART) {
+            if (hasGuard && running != null && process.exitReason() == ExitReason.RESTART && !areManagersToStayDown) {
                 running.retire(this::startManagers);
             } else if (!areManagersToStayDown) {
                 startManagers();
@@ -631,7 +635,13 @@ public final class HaMachine {
 
     /** Returns whether no fault is in effect on the machine itself. */
     boolean isHealthy() {
-        return !isGoingDown && hasNoFault();
+        boolean awaitsPeer = managers != null && managers.exitReason() == ExitReason.RESTART && needsDeviceVote();
+        return !isGoingDown && !awaitsPeer && hasNoFault();
+    }
+
+    private boolean needsDeviceVote() {
+        CorosyncConf conf = all.configurations().newest();
+        return conf.hasDevice() && 2L * WorkingGroup.votes(all.contact(this).writers()) <= conf.votes();
     }
 
     boolean hasNoFault() {
