@@ -14,12 +14,14 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.ha.HaPolicy;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.lease.Roster;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
@@ -50,6 +52,7 @@ public final class FakeCluster {
     public boolean locksExpireAtOnce;
 
     public LoadFigures figures = LoadFigures.NONE;
+    public @Nullable Roster roster;
 
     /** Creates the nodes n1, n2 and so on, with these policies. */
     public FakeCluster(List<HaPolicy> policies) {

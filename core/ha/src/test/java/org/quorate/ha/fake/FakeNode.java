@@ -24,6 +24,7 @@ import org.quorate.ha.HaPolicy;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.crm.Crm;
+import org.quorate.ha.lease.Roster;
 import org.quorate.ha.lrm.ExitReason;
 import org.quorate.ha.lrm.LrmDaemon;
 import org.quorate.ha.replay.InlineWorkers;
@@ -103,8 +104,8 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     public void startDaemons() {
         exit = null;
-        crm = new Crm(environment(1));
-        lrm = LrmDaemon.of(environment(2), this, new InlineWorkers());
+        crm = new Crm(environment(1, GuardLink.NONE));
+        lrm = LrmDaemon.of(environment(2, GuardLink.NONE), this, new InlineWorkers());
     }
 
     /** Kills the daemons of a node that is not the master, while its LRM has the watchdog open. */
@@ -170,7 +171,12 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
         }
     }
 
-    private HaEnvironment environment(int client) {
+    /** Returns the environment of a further daemon, whose guard is played by the test. */
+    public HaEnvironment environment(GuardLink guard) {
+        return environment(3, guard);
+    }
+
+    private HaEnvironment environment(int client, GuardLink guard) {
         Watchdog watchdog = new Watchdog() {
             @Override
             public boolean isAvailable() {
@@ -206,7 +212,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
                 this,
                 this,
                 cluster.random,
-                GuardLink.NONE,
+                guard,
                 this);
     }
 
@@ -314,6 +320,11 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
                 cluster.nodes.size(),
                 cluster.nodes.values().stream().filter(FakeNode::isPresent).count(),
                 cluster.relaxation);
+    }
+
+    @Override
+    public Optional<Roster> roster() {
+        return Optional.ofNullable(cluster.roster);
     }
 
     @Override
