@@ -7,9 +7,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +28,11 @@ class LeaseCodecTest {
     private static final List<GuardedService> SERVICES =
             List.of(new GuardedService("vm:1", 7, OnIsolation.FREEZE, 2, true));
     private static final String SERVICE_BYTES = "00000001 0004 766d3a31 0000000000000007 0006 465245455a45 00000002 01";
+    private static final String STATUS_BYTES =
+            "01 14 01 0000000000000021 0004 49444c45 00 0003 313d32 01 0000000000000022 0000000000000023"
+                    + "0000000000000024 00000001 00000002 00000001 00000003 00000001 00000004 0000000000000005";
+    private static final String HANDOVER_BYTES =
+            "01 1e 0007 52554e4e494e47" + SERVICE_BYTES + "0000000000000021 0000000000000022 01 0a 09";
 
     /** A message and its bytes in version 1. Guards of other releases read these bytes, so they must never change. */
     record Golden(Object message, String hex) {
@@ -53,27 +60,30 @@ class LeaseCodecTest {
                 new Golden(new GuardRequest.Run(SERVICES, 0x21), "01 0e" + SERVICE_BYTES + "0000000000000021"),
                 new Golden(new GuardRequest.Update(SERVICES), "01 0f" + SERVICE_BYTES),
                 new Golden(new GuardRequest.Release(SERVICES), "01 10" + SERVICE_BYTES),
-                new Golden(
-                        new GuardStatus(
-                                true,
-                                0x21,
-                                GuardStatus.Phase.IDLE,
-                                false,
-                                "1=2",
-                                true,
-                                0x22,
-                                0x23,
-                                0x24,
-                                new TreeSet<>(List.of(2)),
-                                new TreeSet<>(List.of(3)),
-                                new TreeMap<>(Map.of(4, 5L)),
-                                GuardStatus.Peers.UNKNOWN),
-                        "01 14 01 0000000000000021 0004 49444c45 00 0003 313d32 01 0000000000000022 0000000000000023"
-                                + "0000000000000024 00000001 00000002 00000001 00000003 00000001 00000004 0000000000000005"),
-                new Golden(
-                        new GuardHandover(
-                                GuardStatus.Phase.RUNNING, SERVICES, 0x21, 0x22, new WatchdogTimeouts(1, 10, 9), null),
-                        "01 1e 0007 52554e4e494e47" + SERVICE_BYTES + "0000000000000021 0000000000000022 01 0a 09"));
+                new Golden(status(GuardStatus.Peers.UNKNOWN), STATUS_BYTES),
+                new Golden(handover(null), HANDOVER_BYTES));
+    }
+
+    private static GuardStatus status(GuardStatus.Peers peers) {
+        return new GuardStatus(
+                true,
+                0x21,
+                GuardStatus.Phase.IDLE,
+                false,
+                "1=2",
+                true,
+                0x22,
+                0x23,
+                0x24,
+                new TreeSet<>(List.of(2)),
+                new TreeSet<>(List.of(3)),
+                new TreeMap<>(Map.of(4, 5L)),
+                peers);
+    }
+
+    private static GuardHandover handover(GuardHandover.@Nullable Addendum addendum) {
+        return new GuardHandover(
+                GuardStatus.Phase.RUNNING, SERVICES, 0x21, 0x22, new WatchdogTimeouts(1, 10, 9), addendum);
     }
 
     /** Each of these begins with a message of version 1 that an earlier guard can safely take it for. */
@@ -96,6 +106,15 @@ class LeaseCodecTest {
                 new Golden(
                         new GuardRequest.Progress(true, List.of("vm:1"), List.of(2)),
                         "01 0a 03 01 00000001 0004 766d3a31 00000001 00000002"),
+                new Golden(
+                        status(new GuardStatus.Peers(
+                                VERSION, Set.of(6), Set.of(7), Set.of(8), new TreeMap<>(Map.of(9, 10L)))),
+                        STATUS_BYTES + "02" + VERSION_BYTES + "00000001 00000006 00000001 00000007 00000001 00000008"
+                                + "00000001 00000009 000000000000000a"),
+                new Golden(
+                        handover(new GuardHandover.Addendum(
+                                0x23, VERSION, Optional.of(new GuardRequest.Progress(true, List.of(), List.of())))),
+                        HANDOVER_BYTES + "02 0000000000000023" + VERSION_BYTES + "03 01 00000000 00000000"),
                 new Golden(new GuardRequest.Discard(), "01 10 00000000 04"),
                 new Golden(
                         new GuardRequest.Update(List.of(SERVICES.getFirst().with(OnIsolation.AUTO))),
