@@ -3,11 +3,10 @@
  * either node's files can win when the ring forms again, an old status can be copied back, and a node can reboot.
  *
  * There is no clock. Grants and extensions end at any step, a node without either runs nothing (lease.pml), and a wait can end once the
- * leases that it outlasts have ended. Each BREAK_ switch removes one rule, each WITHOUT_ switch removes one assumption, and each
- * SHOW_ switch asks for a state that must be reachable. All of them must lead to a counterexample.
+ * leases that it outlasts have ended. Each BREAK_ switch removes one rule, and each SHOW_ switch asks for a state that must be
+ * reachable. All of them must lead to a counterexample.
  */
 
-#define TERMS 3
 #define WRITES 3 /* In each term. A version is term * WRITES + counter. */
 
 #define BOTH 2
@@ -30,19 +29,21 @@ typedef Status {
 byte ring = BOTH;
 Status file[2], backup;
 
-/* The guards. A grant is recent if it was made after the vote last moved. */
+/* The guards. */
 byte newest[2];
-bool isGranted[2], isExtended[2], runs[2], isGrantRecent;
+bool isGranted[2], isExtended[2], runs[2];
 
-/* PartitionAuthority and RejoinGate. The first two belong to the node that has the vote. */
-bool isWaiting, lacksNewTerm, awaitsPeer[2];
+/* PartitionAuthority of the node that has the vote. */
+bool isWaiting;
+
+/* RejoinGate. It notes a peer in every round, even without a binding status, and awaits that peer's check for strays. */
+bool awaitsPeer[2];
 
 /* The master works from memory. What it knows of a node is an answer to its present request, or a proof. */
 byte master = NOBODY;
 Status memory;
 bool hasOwnTerm, hasMissedExtension;
 mtype known[2];
-byte terms;
 
 inline copy(to, from) {
     to.version = from.version;
@@ -89,8 +90,12 @@ inline read(n) {
 }
 
 inline hear(n) {
-    newest[n] = max(newest[n], newest[peer(n)]);
-    awaitsPeer[n] = false
+    newest[n] = max(newest[n], newest[peer(n)])
+}
+
+/* A member loses its lease, or is given up by a gate, only if its LRM has been silent. That LRM then awaits its peer anew. */
+inline noteGap(n) {
+    awaitsPeer[n] = awaitsPeer[n] || ring == BOTH
 }
 
 inline regainQuorum(n) {
@@ -98,8 +103,6 @@ inline regainQuorum(n) {
     depose(1);
     ring = n;
     isWaiting = true;
-    lacksNewTerm = true;
-    isGrantRecent = false;
     awaitsPeer[0] = false;
     awaitsPeer[1] = false
 }
@@ -113,23 +116,19 @@ inline regainQuorum(n) {
 #define isBinding(n) (!isOutdated(n) && file[n].state != REBUILDING)
 #define isTold(n, order) (isBinding(n) && file[n].state == order && file[n].owner == n)
 
+/* PartitionAuthority.isUpToDate. The version that a holder tells is not enough, because its clock may have chosen a lower term. */
+#if defined(BREAK_WAIT)
+#define hasOutlasted(n) (!isGranted[n])
+#elif defined(BREAK_HOLDER)
+#define hasOutlasted(n) (!isExtended[n] && (!isGranted[n] || newest[n] <= newest[peer(n)]))
+#else
+#define hasOutlasted(n) (!hasLease(n))
+#endif
+
 #ifdef BREAK_GATE
-#define isGateOpen(n) (!isWaiting)
+#define mayStart(n) (!isWaiting)
 #else
-#define isGateOpen(n) (!isWaiting && !awaitsPeer[n])
-#endif
-
-/* A node to which the vote has moved starts nothing before its master has begun a term. */
-#ifdef WITHOUT_NEW_TERM
-#define mayStart(n) isGateOpen(n)
-#else
-#define mayStart(n) (isGateOpen(n) && !lacksNewTerm)
-#endif
-
-#ifdef BREAK_WAIT
-#define hasOutlasted(n) true
-#else
-#define hasOutlasted(n) (!isExtended[n] && (!isGranted[n] || isGrantRecent))
+#define mayStart(n) (!isWaiting && !awaitsPeer[n])
 #endif
 
 /* Master.advanceVersion. */
@@ -139,26 +138,21 @@ inline regainQuorum(n) {
 #define needsRebuild (memory.version < newest[master])
 #endif
 
-#if defined(BREAK_HEARING)
-#define mayAdvance (!isWaiting)
-#elif defined(BREAK_KEEP_VERSION)
-#define mayAdvance (hasOwnTerm || !awaitsPeer[master])
-#else
-#define mayAdvance (!isWaiting && (hasOwnTerm || !awaitsPeer[master]))
-#endif
 #define mayWrite (hasOwnTerm && !needsRebuild && !isWaiting && memory.version % WRITES < WRITES - 1)
 
-/* By the wall clocks, a later term is greater even if its master knows nothing of the earlier one. */
-#ifdef WITHOUT_CLOCKS
-#define nextTerm (newest[master] / WRITES + 1)
-#else
-#define nextTerm terms
-#endif
+/* A master begins a term without having heard its peer, because it waits for that only for a short time. */
+#define mayBegin(term) (master != NOBODY && (!hasOwnTerm || needsRebuild) && !isWaiting && term * WRITES > newest[master])
 
-/* LeaseMode.hasExpired. The master has read the extensions after the moment for which its guard proves the expiry. */
+inline begin(term) {
+    hasOwnTerm = true;
+    memory.state = (needsRebuild -> REBUILDING : memory.state);
+    write(term * WRITES, memory.state)
+}
+
+/* LeaseMode.hasExpired. The master reads the extensions again once its guard has proved the expiry. */
 #if defined(BREAK_EXTENSION)
 #define hasExpired(n) (!isGranted[n])
-#elif defined(WITHOUT_FRESH_REPORTS)
+#elif defined(BREAK_FRESH_REPORTS)
 #define hasExpired(n) (!isGranted[n] && (!isExtended[n] || hasMissedExtension))
 #else
 #define hasExpired(n) (!hasLease(n))
@@ -172,32 +166,42 @@ inline regainQuorum(n) {
 #define hasAnswers (known[0] && known[1])
 #endif
 
-/* When a status is copied back, each node of the partition has heard of a newer one. */
-#ifdef WITHOUT_MEMORY
-#define wouldNotice(n) true
-#else
-#define wouldNotice(n) (!isQuorate(n) || backup.version < newest[n])
-#endif
+/* A master that has not written for as long as a gate waits for a silent node has been replaced. */
+#define isStored (master == NOBODY || (memory.version == file[master].version && memory.owner == file[master].owner))
 
 active [2] proctype node() {
 #define self _pid
 #define other peer(_pid)
     do
     /* The ring splits, the vote moves here, or the ring forms again and this node's files win. */
-    :: d_step { ring == BOTH -> ring = self; depose(other); awaitsPeer[other] = false }
+    :: d_step {
+        ring == BOTH ->
+        ring = self;
+        depose(other);
+        awaitsPeer[other] = false;
+#ifdef BREAK_EVERY_ROUND
+        if
+        :: awaitsPeer[self] && !isBinding(self) -> read(self); awaitsPeer[self] = false
+        :: else
+        fi
+#endif
+    }
     :: d_step { ring == other -> regainQuorum(self) }
     :: d_step {
         ring != BOTH ->
+#ifdef BREAK_GAP
+        /* Only an LRM that has just started awaits its peer. */
+        awaitsPeer[peer(ring)] = newest[peer(ring)] == 0;
+#else
         awaitsPeer[peer(ring)] = true;
+#endif
         awaitsPeer[ring] = awaitsPeer[ring] || isWaiting;
         ring = BOTH;
         copy(file[other], file[self]);
         depose(other);
-        isWaiting = false;
-        lacksNewTerm = false;
-        isGrantRecent = false
+        isWaiting = false
     }
-    :: d_step { ring == self && isWaiting && hasOutlasted(other) -> isWaiting = false; isGrantRecent = false }
+    :: d_step { ring == self && isWaiting && hasOutlasted(other) -> isWaiting = false }
 
     /* The node reboots, and its guard forgets the version. */
     :: d_step {
@@ -212,16 +216,9 @@ active [2] proctype node() {
         fi
     }
 
-    /* Heartbeats get through or not, whatever the ring does. A guard that grants a lease also gets an answer from the holder. */
-    :: d_step { awaitsPeer[self] || newest[self] < newest[other] -> hear(self) }
-    :: d_step {
-        hear(self);
-#ifndef WITHOUT_MUTUAL_NEWS
-        hear(other);
-#endif
-        isGranted[self] = true;
-        isGrantRecent = isGrantRecent || (isWaiting && ring == other)
-    }
+    /* Heartbeats get through or not, whatever the ring does. Both a request and its reply carry a version. */
+    :: d_step { newest[self] < newest[other] -> hear(self) }
+    :: d_step { hear(other); hear(self); isGranted[self] = true }
     :: d_step { isGranted[self] -> isGranted[self] = false; runs[self] = runs[self] && hasLease(self) }
     :: d_step { isExtended[self] -> isExtended[self] = false; runs[self] = runs[self] && hasLease(self) }
 
@@ -229,7 +226,7 @@ active [2] proctype node() {
     :: d_step {
         isQuorate(self) && (isBinding(self) -> !isTold(self, FENCE) : runs[self]) ->
         read(self);
-#ifdef WITHOUT_FRESH_REPORTS
+#ifdef BREAK_FRESH_REPORTS
         hasMissedExtension = hasMissedExtension || (isAsked(self) && memory.state == FENCE);
 #endif
         isExtended[self] = true
@@ -250,26 +247,38 @@ active [2] proctype node() {
         known[self] = (runs[self] -> RUNS_IT : RUNS_NOTHING)
     }
 
+    /* The LRM checks for strays and stops them. The peer's gate opens for that, or for the end of this node's lease. */
+    :: d_step {
+        ring == BOTH && awaitsPeer[other] && isBinding(self) && isBinding(other) ->
+        read(self);
+        read(other);
+        runs[self] = runs[self] && file[self].owner == self;
+        awaitsPeer[other] = false
+    }
+    :: d_step {
+        awaitsPeer[other] && isBinding(other) && !hasLease(self) && isStored ->
+        read(other);
+        awaitsPeer[other] = false;
+        if
+        :: isBinding(self) -> noteGap(self)
+        :: else
+        fi
+    }
+
     /* The CRM becomes the master. A master proves that this node has been without a lease since its request. */
-    :: d_step { isQuorate(self) && terms < TERMS -> depose(0); depose(1); master = self; read(self); copy(memory, file[self]) }
-    :: d_step { isAsked(self) && memory.state != MOVING && hasExpired(self) -> known[self] = RUNS_NOTHING }
+    :: d_step { isQuorate(self) -> depose(0); depose(1); master = self; read(self); copy(memory, file[self]) }
+    :: d_step { isAsked(self) && memory.state != MOVING && hasExpired(self) -> noteGap(self); known[self] = RUNS_NOTHING }
     od
 }
 
 active proctype cluster() {
     do
     /* The first status comes back. */
-    :: d_step { wouldNotice(0) && wouldNotice(1) -> store(backup) }
+    :: d_step { store(backup) }
 
-    /* A new master begins a term, and so does a rebuild. */
-    :: d_step {
-        master != NOBODY && (!hasOwnTerm || needsRebuild) && mayAdvance && terms < TERMS ->
-        terms++;
-        hasOwnTerm = true;
-        lacksNewTerm = false;
-        memory.state = (needsRebuild -> REBUILDING : memory.state);
-        write(nextTerm * WRITES, memory.state)
-    }
+    /* A new master begins a term, and so does a rebuild. Its clock may choose any term above those that it has heard of. */
+    :: d_step { mayBegin(1) -> begin(1) }
+    :: d_step { mayBegin(2) -> begin(2) }
     :: d_step { mayWrite && memory.state == STARTED -> write(memory.version + 1, MOVING) }
     :: d_step { mayWrite && memory.state != REBUILDING -> write(memory.version + 1, FENCE) }
 

@@ -28,7 +28,7 @@ class ModelCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lease.pml", "status-version.pml", "master-term.pml"})
+    @ValueSource(strings = {"lease.pml", "status-version.pml", "guard-memory.pml", "master-term.pml"})
     void noStateViolatesTheModel(String model, @TempDir Path work) throws Exception {
         String report = search(model, "UNBROKEN", work);
         assertThat(report).contains("errors: 0").doesNotContain("Search not completed", "depth too small");
@@ -54,20 +54,22 @@ class ModelCheckTest {
         "lease.pml, BREAK_GIVE_BACK",
         "lease.pml, BREAK_RESUMPTION",
         "status-version.pml, BREAK_ALL_ANSWERS",
+        "status-version.pml, BREAK_EVERY_ROUND",
         "status-version.pml, BREAK_EXTENSION",
+        "status-version.pml, BREAK_FRESH_REPORTS",
+        "status-version.pml, BREAK_GAP",
         "status-version.pml, BREAK_GATE",
-        "status-version.pml, BREAK_HEARING",
+        "status-version.pml, BREAK_HOLDER",
         "status-version.pml, BREAK_INVENTORY",
-        "status-version.pml, BREAK_KEEP_VERSION",
         "status-version.pml, BREAK_OUTDATED",
         "status-version.pml, BREAK_REBUILD",
         "status-version.pml, BREAK_WAIT",
         "status-version.pml, SHOW_REBUILD",
-        "status-version.pml, WITHOUT_CLOCKS",
-        "status-version.pml, WITHOUT_FRESH_REPORTS",
-        "status-version.pml, WITHOUT_MEMORY",
-        "status-version.pml, WITHOUT_MUTUAL_NEWS",
-        "status-version.pml, WITHOUT_NEW_TERM",
+        "guard-memory.pml, BREAK_BLOCKING_SET",
+        "guard-memory.pml, BREAK_HEARING",
+        "guard-memory.pml, BREAK_MEMORY",
+        "guard-memory.pml, BREAK_MUTUAL_NEWS",
+        "guard-memory.pml, SHOW_START",
         "master-term.pml, BREAK_DELETE_DRAFTS",
         "master-term.pml, BREAK_DRAFT_FIRST"
     })
