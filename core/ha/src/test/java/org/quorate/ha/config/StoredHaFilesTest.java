@@ -9,22 +9,30 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.quorate.ha.StatusVersion;
 import org.quorate.ha.fake.FakeCluster;
 import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.LeaseReport;
 import org.quorate.ha.status.LrmStatusJson;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.OffConfirmationsJson;
+import org.quorate.ha.status.Testimony;
 import org.quorate.ha.store.PveStore;
 
-/** Every release must read the HA files of 994c7edf (version 1) and of 0f16953c (version 2). Never regenerate them; add a folder for a new version instead. */
+/**
+ * Every release must read the HA files of 994c7edf (version 1), of 0f16953c (version 2), and of the first release that numbers
+ * manager_status (version 3). Never regenerate them; add a folder for a new version instead.
+ */
 final class StoredHaFilesTest {
     private static final Path VERSION_1 = Path.of("src/test/resources/version-1");
 
     private static final Path VERSION_2 = Path.of("src/test/resources/version-2");
+
+    private static final Path VERSION_3 = Path.of("src/test/resources/version-3");
 
     private final FakeCluster cluster = FakeCluster.safe(3);
 
@@ -87,6 +95,44 @@ final class StoredHaFilesTest {
                 .isEqualTo(2);
         assertThat(requireNonNull(cluster.store().readFenceDevices().get("n2")).parameters())
                 .containsEntry("password", "a word");
+    }
+
+    @Test
+    void aRebuildIsReadWhole() throws IOException {
+        String text = install(VERSION_3, PveStore.MANAGER_STATUS);
+        ManagerStatus status = cluster.store().readManagerStatus();
+
+        assertThat(status.version).isEqualTo(new StatusVersion(1_700_000_229, 0));
+        assertThat(status.isRebuilding).isTrue();
+        assertThat(status.testedDevices).containsEntry("node3", "47510d0a");
+        assertThat(ManagerStatusJson.format(status)).isEqualTo(text);
+    }
+
+    @Test
+    void aTestimonyAndAnExtensionAreReadWhole() throws IOException {
+        String text = install(VERSION_3, PveStore.lrmStatusPath("node1"));
+        Testimony testimony = requireNonNull(guardOf("node1").testimony());
+        LeaseReport lease = requireNonNull(guardOf("node1").lease());
+
+        assertThat(testimony.newest()).isEqualTo(new StatusVersion(1_700_000_229, 0));
+        assertThat(testimony.expired()).containsEntry(3, 197_238L);
+        assertThat(testimony.inventoryTerm()).isEqualTo(1_700_000_229);
+        assertThat(testimony.inventory()).containsExactly("systemd:web.service", "vm:100");
+        assertThat(lease.nodeId()).isOne();
+        assertThat(lease.votes()).isEqualTo("1=1,2=1,3=1");
+        assertThat(lease.extensionMillis()).isEqualTo(94_499);
+        assertThat(LrmStatusJson.format(cluster.store().readLrmStatus("node1"))).isEqualTo(text);
+    }
+
+    @Test
+    void theObserversOfAConfirmationAreReadWhole() throws IOException {
+        String text = install(VERSION_3, PveStore.CONFIRMATIONS);
+
+        assertThat(requireNonNull(cluster.store().readConfirmations().get("node3"))
+                        .observers())
+                .isEqualTo(Map.of("node1", "node1-1", "node2", "node2-1"));
+        assertThat(OffConfirmationsJson.format(cluster.store().readConfirmations()))
+                .isEqualTo(text);
     }
 
     private GuardReport guardOf(String node) {
