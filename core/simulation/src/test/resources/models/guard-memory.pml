@@ -1,12 +1,12 @@
 /*
  * What the guards of three nodes remember. The holder runs the service and has left the ring. The files of the other two have gone back to a
- * status that gives the service to its former owner, and both of them can reboot. At first, only the witness knows of the newer status.
+ * status that gives the service to its former owner, and both of them can reboot. At first, only its neighbor knows of the newer status.
  *
  * As in status-version.pml, there is no clock, and each switch must lead to a counterexample.
  */
 
 #define FORMER_OWNER 0
-#define WITNESS 1
+#define NEIGHBOR 1
 
 /* The holder runs the service until its lease is interrupted. A grant is old if its grantor has booted since. */
 bool runs = true, isExtended = true, isGranted[2], isGrantOld[2];
@@ -64,7 +64,7 @@ active proctype lrm() {
 
     /* The wait runs out. The other two could keep a lease alive, so one of them must be heard, by its guard or by its lrm_status. */
     :: d_step {
-        hasOutlastedBoot(FORMER_OWNER) && hasOutlastedBoot(WITNESS) ->
+        hasOutlastedBoot(FORMER_OWNER) && hasOutlastedBoot(NEIGHBOR) ->
 #ifndef BREAK_HEARING
         hear(FORMER_OWNER);
 #endif

@@ -93,7 +93,7 @@ inline hear(n) {
     newest[n] = max(newest[n], newest[peer(n)])
 }
 
-/* A member loses its lease, or is given up by a gate, only if its LRM has been silent. That LRM then awaits its peer anew. */
+/* A member is taken over, or is no longer awaited, only if its LRM has been silent. That LRM then awaits its peer again. */
 inline noteGap(n) {
     awaitsPeer[n] = awaitsPeer[n] || ring == BOTH
 }
