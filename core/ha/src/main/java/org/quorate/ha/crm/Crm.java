@@ -161,6 +161,9 @@ public final class Crm {
         try {
             StatusReader.Reading found = statuses.read();
             ManagerStatus status = found.status();
+            if (found.isBinding()) {
+                authority.noteBindingStatus();
+            }
             if (!env.view().isQuorate()
                     || !refreshed
                     || (found.isBinding() && status.hasServiceInFence(env.node()) && expectsReset())) {

@@ -36,6 +36,7 @@ import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.Disarm;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
+import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.QuorumRelaxation;
@@ -215,6 +216,7 @@ final class Master {
 
     /** Carries out the commands and moves the services on. Returns false if the status is not to be written. */
     private boolean manage(Round round, long renewedAtMillis, boolean isGuarded) {
+        noteUnprotectedServices(round);
         CrmCommands commands = new CrmCommands(round);
         if (isGuarded || leases.isOn()) {
             takeCommands().forEach(commands::execute);
@@ -242,6 +244,20 @@ final class Master {
             }
         }
         return true;
+    }
+
+    /** A node that no longer writes cannot correct an old copy of its lrm_status, so the status keeps what that node last said. */
+    private void noteUnprotectedServices(Round round) {
+        status.services.forEach((sid, entry) -> {
+            GuardReport guard = reports.of(entry.node).guard();
+            boolean isSilent = !env.view().isPresent(entry.node) || reports.silenceOf(entry.node) > 3 * HaTimes.ROUND;
+            if (entry.state == ServiceState.FREEZE
+                    && isSilent
+                    && guard != null
+                    && guard.running().contains(sid)) {
+                round.setCustody(entry, Custody.UNKNOWN);
+            }
+        });
     }
 
     private static SortedSet<String> union(Set<String> some, Set<String> others) {

@@ -1,5 +1,6 @@
 package org.quorate.ha.crm;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +39,9 @@ final class StatusRebuild {
     private long askedAtMillis = Long.MAX_VALUE;
 
     private long askedAtOnGuard = Long.MAX_VALUE;
+
+    /** The nodes that have had a lease during the rebuild. They cannot have ended it with their services running. */
+    private final Set<String> leased = new HashSet<>();
 
     StatusRebuild(HaEnvironment env, PartitionAuthority authority, LeaseMode leases) {
         this.env = env;
@@ -96,12 +100,18 @@ final class StatusRebuild {
                 && round.reports.silenceOf(node) < waitedMillis() - HaTimes.ROUND;
     }
 
-    /** The node's lrm_status may be old too, so the node gets the time of a lock, of an extension and of a lease. */
+    /** A silent node gets the time of a lock, of an extension and of a lease. That proves nothing if its report may be an old one. */
     private boolean runsNothing(Round round, String node) {
         if (authority.isConfirmedOff(node)) {
             return true;
         }
-        if (Math.min(waitedMillis(), round.reports.silenceOf(node)) < HaTimes.RESET_BOUND
+        if (leases.isRenewing(node)) {
+            leased.add(node);
+        }
+        boolean isPromiseKnown =
+                authority.remembersReports() || leased.contains(node) || leases.hasReportedSince(node, askedAtMillis);
+        if (!isPromiseKnown
+                || Math.min(waitedMillis(), round.reports.silenceOf(node)) < HaTimes.RESET_BOUND
                 || env.view().votes().relaxation() != QuorumRelaxation.NONE
                 || leases.isHolder(node)) {
             return false;

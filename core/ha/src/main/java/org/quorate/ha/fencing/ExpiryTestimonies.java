@@ -42,9 +42,7 @@ final class ExpiryTestimonies {
             byVoter.forEach((voter, testimony) -> {
                 boolean isReply = testimony.newest().term() == write.version().term()
                         && !testimony.newest().isOlderThan(write.version());
-                if (isReply
-                        && testimony.expired().getOrDefault(node, 0L)
-                                >= LeaseTimes.withDrift(now - write.beganAt() + 1)) {
+                if (isReply && showsExpiry(testimony, node, now - write.beganAt() + 1)) {
                     voters.add(voter);
                 }
             });
@@ -53,5 +51,10 @@ final class ExpiryTestimonies {
             }
         }
         return false;
+    }
+
+    /** Returns whether the writer had granted the node no lease for this long, by the reader's clock. */
+    static boolean showsExpiry(Testimony testimony, int node, long millis) {
+        return testimony.expired().getOrDefault(node, 0L) >= LeaseTimes.withDrift(millis);
     }
 }

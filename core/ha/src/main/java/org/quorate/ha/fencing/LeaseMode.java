@@ -2,6 +2,7 @@ package org.quorate.ha.fencing;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -28,6 +29,9 @@ import org.quorate.ha.status.Testimony;
 
 /** What one daemon knows about leases: whether the cluster uses them, and what the guard of its node has last said. */
 public final class LeaseMode {
+    /** Expiries of this age overlap if they are reported within this time. */
+    private static final long LONG_EXPIRY_MILLIS = 3 * HaTimes.ROUND;
+
     /** The last extension of a node's lease that was seen, and a time on the guard's clock by which all of them have ended. */
     private record Extension(long extendedAt, long millis, long end) {}
 
@@ -187,7 +191,7 @@ public final class LeaseMode {
     }
 
     /** Returns whether the node's LRM has written since this time. An update sees a write up to a round late. */
-    boolean hasReportedSince(String node, long millis) {
+    public boolean hasReportedSince(String node, long millis) {
         return reportedAt.getOrDefault(node, 0L) - HaTimes.ROUND >= millis;
     }
 
@@ -288,5 +292,27 @@ public final class LeaseMode {
         return Roster.ofVotes(votes)
                 .filter(counted -> testimonies.proveExpiry(id.getAsInt(), counted, byVoter, after, now))
                 .isPresent();
+    }
+
+    /** Returns whether the LRMs of a majority have just written that the node has long been without a lease. Any daemon can tell that. */
+    public boolean hasLongExpired(String node, String votes) {
+        Extension extension = extensions.get(node);
+        if (guard == null || extension == null || extension.end() >= guard.now() - LONG_EXPIRY_MILLIS) {
+            return false;
+        }
+        long since = env.clock().monotonicMillis() - LONG_EXPIRY_MILLIS;
+        int id = idOf(node).orElse(0);
+        List<Integer> voters = reports.keySet().stream()
+                .filter(voter -> hasReportedSince(voter, since)
+                        && reportOf(voter)
+                                .testimony()
+                                .filter(each -> ExpiryTestimonies.showsExpiry(each, id, LONG_EXPIRY_MILLIS))
+                                .isPresent())
+                .flatMap(voter -> idOf(voter).stream().boxed())
+                .toList();
+        return !voters.isEmpty()
+                && Roster.ofVotes(votes)
+                        .filter(counted -> counted.isMajority(voters))
+                        .isPresent();
     }
 }

@@ -29,13 +29,16 @@ public final class PartitionAuthority {
      */
     private static final long MAX_GAP_MILLIS = 23_500;
 
+    /** Within this time, the LRMs of the other nodes have written which version they know. */
+    private static final long NEWS_MILLIS = HaTimes.ROUND + HaTimes.IDLE_ROUND;
+
     private final HaEnvironment env;
     private final LeaseMode leases;
     private final Confirmations confirmations;
     private long quorateAtMillis = Long.MIN_VALUE;
 
-    /** By this time, the locks and leases have ended that another partition had during the last gap. */
-    private long gapOutlastedMillis = Long.MAX_VALUE;
+    /** When the last gap ended. The locks and leases that another partition had then last for {@link HaTimes#RESET_BOUND} at most. */
+    private long gapEndMillis = Long.MAX_VALUE / 2;
 
     /** Whether it has been certain since the last gap that no service runs by a version which the present nodes have forgotten. */
     private boolean knowsNewestVersion;
@@ -53,6 +56,7 @@ public final class PartitionAuthority {
     private final Map<String, Long> absentSince = new HashMap<>();
 
     private int gaps;
+    private boolean remembersReports;
     private boolean wasQuorate;
     private long firstQuorateMillis = Long.MAX_VALUE;
 
@@ -107,7 +111,8 @@ public final class PartitionAuthority {
 
     private void noteGap(long now) {
         gaps++;
-        gapOutlastedMillis = now + HaTimes.RESET_BOUND;
+        remembersReports = false;
+        gapEndMillis = now;
         knowsNewestVersion = false;
         mayHaveMissedChanges = true;
         try {
@@ -136,9 +141,19 @@ public final class PartitionAuthority {
 
     /** Returns whether the other nodes have had the time to tell this daemon of a newer manager_status. */
     public boolean hasHeardOthers() {
-        return firstQuorateMillis <= env.clock().monotonicMillis() - HaTimes.ROUND - HaTimes.IDLE_ROUND
+        return firstQuorateMillis <= env.clock().monotonicMillis() - NEWS_MILLIS
                 || env.view().members().keySet().stream()
                         .allMatch(node -> node.equals(env.node()) || leases.isInforming(node));
+    }
+
+    /** Notes that this round has read a binding status. */
+    public void noteBindingStatus() {
+        remembersReports |= wasQuorate && env.clock().monotonicMillis() - gapEndMillis >= NEWS_MILLIS;
+    }
+
+    /** Returns whether this daemon has read the nodes' lrm_status since before the files went back in time, and so knows the newest. */
+    public boolean remembersReports() {
+        return remembersReports;
     }
 
     private List<Integer> idsOf(Stream<String> nodes) {
@@ -168,12 +183,13 @@ public final class PartitionAuthority {
         if (!leases.isOn() || leases.remembersVersions() || absent().stream().allMatch(leases::isInforming)) {
             return false;
         }
+        long outlasted = gapEndMillis + HaTimes.RESET_BOUND;
         // Time proves nothing while the nodes that tell this one nothing can keep each other's leases alive.
         List<Integer> silent = idsOf(env.view().members().keySet().stream()
                 .filter(node -> !node.equals(env.node())
                         && !leases.isHeard(node)
-                        && !leases.hasReportedSince(node, gapOutlastedMillis)));
-        return env.clock().monotonicMillis() < gapOutlastedMillis
+                        && !leases.hasReportedSince(node, outlasted)));
+        return env.clock().monotonicMillis() < outlasted
                 || leases.roster().orElseThrow().isBlocking(silent);
     }
 
@@ -196,7 +212,8 @@ public final class PartitionAuthority {
         long now = env.clock().monotonicMillis();
         // Two sides order their terms only by their clocks, so a holder may run anything, whichever version it tells.
         boolean hasWaited = !mayHaveMissedChanges
-                || (now >= gapOutlastedMillis && absent().stream().noneMatch(leases::isHolder));
+                || (now - gapEndMillis >= HaTimes.RESET_BOUND
+                        && absent().stream().noneMatch(leases::isHolder));
         return quorateAtMillis >= now - MAX_GAP_MILLIS
                 && ((hasWaited && !couldKeepLeases(node -> !leases.isInforming(node))) || areOthersOffSinceGap());
     }

@@ -105,6 +105,7 @@ public final class Guard {
             // A new LRM must go on announcing what rests on the file system, or the master would not wait for it.
             if (addendum != null) {
                 exchange.holder.extend(addendum.extendedUntil());
+                exchange.grantor.inherit(addendum.grantEnds());
             } else if (exchange.config().roster().deviceVotes() > 0) {
                 exchange.holder.extend(Math.min(handover.leaseUntil(), now + LeaseTimes.MAX_LEGACY_LEASE));
             }
@@ -466,7 +467,11 @@ public final class Guard {
                 leaseUntil(),
                 holder.askedUntil(),
                 timeouts,
-                new GuardHandover.Addendum(holder.extendedUntil(), managers.newest(), managers.progress())));
+                new GuardHandover.Addendum(
+                        holder.extendedUntil(),
+                        managers.newest(),
+                        managers.progress(),
+                        status(true, now).peers().grantEnds())));
     }
 
     /** Goes back to the configured times, after an upgrade has failed. */

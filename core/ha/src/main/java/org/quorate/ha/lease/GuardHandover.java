@@ -2,6 +2,7 @@ package org.quorate.ha.lease;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.StatusVersion;
 
@@ -25,6 +26,11 @@ public record GuardHandover(
      * @param extendedUntil the end of the lease that rests on the file system
      * @param newest the newest version of manager_status that the guard has heard of
      * @param progress the LRM's last report, if there was one
+     * @param grantEnds for each peer, the end of what the guard has granted
      */
-    public record Addendum(long extendedUntil, StatusVersion newest, Optional<GuardRequest.Progress> progress) {}
+    public record Addendum(
+            long extendedUntil,
+            StatusVersion newest,
+            Optional<GuardRequest.Progress> progress,
+            SortedMap<Integer, Long> grantEnds) {}
 }

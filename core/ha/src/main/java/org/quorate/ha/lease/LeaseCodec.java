@@ -330,6 +330,7 @@ public final class LeaseCodec {
             if (addendum.progress().isPresent()) {
                 writeProgress(out, addendum.progress().get());
             }
+            writeTimes(out, addendum.grantEnds());
         }
     }
 
@@ -353,7 +354,8 @@ public final class LeaseCodec {
                         ? new GuardHandover.Addendum(
                                 readTime(in),
                                 readVersion(in),
-                                follows(in, PROGRESS) ? Optional.of(readProgress(in)) : Optional.empty())
+                                follows(in, PROGRESS) ? Optional.of(readProgress(in)) : Optional.empty(),
+                                readTimes(in))
                         : null);
     }
 

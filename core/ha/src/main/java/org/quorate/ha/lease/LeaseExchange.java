@@ -16,10 +16,11 @@ final class LeaseExchange {
     private record Contact(Heartbeat.Stamp stamp, long requestedAt, Heartbeat.@Nullable News news) {}
 
     final LeaseHolder holder = new LeaseHolder();
+    final LeaseGrantor grantor;
 
     private final long process;
     private final BiConsumer<Integer, Heartbeat> network;
-    private final LeaseGrantor grantor;
+
     private final ManagerWatch managers;
     private final ExpiryTally tally = new ExpiryTally();
     private final Map<Integer, Contact> contacts = new HashMap<>();

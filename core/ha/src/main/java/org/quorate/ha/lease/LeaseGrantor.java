@@ -41,6 +41,11 @@ final class LeaseGrantor {
         return grants.computeIfAbsent(node, _ -> new Grant(startedAt + LeaseTimes.withDrift(LeaseTimes.MAX_LEASE)));
     }
 
+    /** Replaces the assumption by what the previous process has granted. */
+    void inherit(Map<Integer, Long> ends) {
+        ends.forEach((node, end) -> grants.put(node, new Grant(end)));
+    }
+
     /** Grants the request if it is fresh, and returns whether it did. */
     boolean grant(Heartbeat.Request request, long now) {
         long length = request.until() - request.sent().millis();

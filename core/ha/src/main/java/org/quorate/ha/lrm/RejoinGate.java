@@ -165,7 +165,9 @@ final class RejoinGate {
         boolean isLost = peer.hadLease && guard.state() == GuardState.LEASED && !present.contains(node);
         boolean isStarved = isStarved(node, peer);
         return ((isSilent || isLost) && leases.hasExpired(node, guard.lease().votes(), peer.leaseSince))
-                || (isSilent && isStarved);
+                || (isSilent
+                        && (isStarved
+                                || leases.hasLongExpired(node, guard.lease().votes())));
     }
 
     /** Nodes without a guard confirm no expiry, but grant no lease either. The caller knows that the partition is a majority. */

@@ -56,7 +56,8 @@ final class RandomMessages {
                                 : new GuardHandover.Addendum(
                                         time(),
                                         version(),
-                                        some(this::progress).stream().findFirst()));
+                                        some(this::progress).stream().findFirst(),
+                                        times()));
         };
     }
 

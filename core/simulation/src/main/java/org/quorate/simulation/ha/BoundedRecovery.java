@@ -263,7 +263,8 @@ public final class BoundedRecovery {
                 continue;
             }
             boolean isOwner = owns(machine, service);
-            if ((isOwner || all.hazards().isUnheard(machine)) && (machine.isDetached() || !trustsWatchdogs)) {
+            boolean mayHaveIt = isOwner || all.hazards().isUnheard(machine);
+            if (all.hazards().isPromiseUnknown(machine) || (mayHaveIt && (machine.isDetached() || !trustsWatchdogs))) {
                 return true;
             }
             if (((isOwner || !service.isGuest()) && suspectsOf(service).contains(machine))

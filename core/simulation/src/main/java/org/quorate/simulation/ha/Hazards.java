@@ -26,6 +26,11 @@ final class Hazards {
     /** The machines that could not yet say what they run since the files went back in time. */
     private final Map<HaMachine, Streak> unheard = new HashMap<>();
 
+    private final Map<HaMachine, Streak> watching = new HashMap<>();
+
+    /** The machines whose managers have not watched the files since before those went back in time. */
+    private final Set<HaMachine> forgetful = new HashSet<>();
+
     private final Set<HaMachine> withoutQuorum = new HashSet<>();
 
     /** The machines that have the latest changes. */
@@ -39,6 +44,13 @@ final class Hazards {
         unheard.entrySet().removeIf(each -> each.getValue().sample(all.group().has(each.getKey()), all.nowNanos()));
         for (HaMachine machine : all.members()) {
             Contact contact = all.contact(machine);
+            boolean watches = machine.hasQuorum() && machine.canWork() && machine.areManagersRunning();
+            if (!watching.computeIfAbsent(machine, _ -> new Streak(REPORT_NANOS))
+                    .sample(watches, all.nowNanos())) {
+                forgetful.add(machine);
+            } else if (!hasOldFiles()) {
+                forgetful.remove(machine);
+            }
             if (machine.suspension().isAsleep() && contact.stalledNanos() >= LONG_SUSPENSION_NANOS) {
                 seen.add(UnsafeSchedule.SUSPENDED_NODE);
             }
@@ -119,6 +131,12 @@ final class Hazards {
     /** Returns whether the files may lack a service that this machine has been given. */
     boolean isUnheard(HaMachine machine) {
         return unheard.containsKey(machine);
+    }
+
+    /** Returns whether the master may have only an old report of the machine, which may have ended its protection since. */
+    boolean isPromiseUnknown(HaMachine machine) {
+        return isUnheard(machine)
+                && !Collections.disjoint(forgetful, all.group().members());
     }
 
     Set<UnsafeSchedule> seen() {
