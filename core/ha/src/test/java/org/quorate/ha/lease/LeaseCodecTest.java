@@ -113,8 +113,12 @@ class LeaseCodecTest {
                                 + "00000001 00000009 000000000000000a"),
                 new Golden(
                         handover(new GuardHandover.Addendum(
-                                0x23, VERSION, Optional.of(new GuardRequest.Progress(true, List.of(), List.of())))),
-                        HANDOVER_BYTES + "02 0000000000000023" + VERSION_BYTES + "03 01 00000000 00000000"),
+                                0x23,
+                                VERSION,
+                                Optional.of(new GuardRequest.Progress(true, List.of(), List.of())),
+                                new TreeMap<>(Map.of(9, 10L)))),
+                        HANDOVER_BYTES + "02 0000000000000023" + VERSION_BYTES + "03 01 00000000 00000000"
+                                + "00000001 00000009 000000000000000a"),
                 new Golden(new GuardRequest.Discard(), "01 10 00000000 04"),
                 new Golden(
                         new GuardRequest.Update(List.of(SERVICES.getFirst().with(OnIsolation.AUTO))),
