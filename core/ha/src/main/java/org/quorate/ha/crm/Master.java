@@ -183,11 +183,12 @@ final class Master {
             return;
         }
         if (needsRebuild) {
+            boolean mayBeOld = !hasOwnTerm || status.version.isOlderThan(leases.newest());
             env.log()
-                    .warn(
-                            "manager_status is older than what a node has seen, asking all nodes which services they run");
+                    .warn((mayBeOld ? "manager_status is older than what a node has seen" : "a guest's file has moved")
+                            + ", asking all nodes which services they run");
             status.isRebuilding = true;
-            rebuild = new StatusRebuild(env, authority, leases);
+            rebuild = new StatusRebuild(env, authority, leases, mayBeOld);
         }
         status.version = hasOwnTerm && !needsRebuild
                 ? status.version.next()

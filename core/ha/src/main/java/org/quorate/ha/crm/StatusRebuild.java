@@ -35,6 +35,9 @@ final class StatusRebuild {
     private final PartitionAuthority authority;
     private final LeaseMode leases;
 
+    /** Whether the operator's requests for maintenance and disarming are in doubt too, and not only the places of the services. */
+    private final boolean hasOldRequests;
+
     /** When the nodes could first read the request, on this daemon's clock and on its guard's. */
     private long askedAtMillis = Long.MAX_VALUE;
 
@@ -43,10 +46,11 @@ final class StatusRebuild {
     /** The nodes that have had a lease during the rebuild. They cannot have ended it with their services running. */
     private final Set<String> leased = new HashSet<>();
 
-    StatusRebuild(HaEnvironment env, PartitionAuthority authority, LeaseMode leases) {
+    StatusRebuild(HaEnvironment env, PartitionAuthority authority, LeaseMode leases, boolean hasOldRequests) {
         this.env = env;
         this.authority = authority;
         this.leases = leases;
+        this.hasOldRequests = hasOldRequests;
     }
 
     void statusWritten() {
@@ -83,7 +87,9 @@ final class StatusRebuild {
         }
         if (missing.isEmpty() && round.mayAssign() && moveGuestFiles(round, hosts)) {
             round.status.services.forEach((sid, entry) -> restore(round, sid, entry, hosts.get(sid), answered));
-            restoreRequests(round, answered);
+            if (hasOldRequests) {
+                restoreRequests(round, answered);
+            }
             round.status.isRebuilding = false;
             env.log().notice("manager_status is rebuilt from what the nodes run");
         }

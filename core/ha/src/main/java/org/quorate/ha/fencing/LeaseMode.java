@@ -181,6 +181,11 @@ public final class LeaseMode {
         return Optional.ofNullable(roster);
     }
 
+    /** Returns whether all nodes have guards that exchange heartbeats, as they also do under locks. */
+    boolean hasHeartbeats() {
+        return !isMixed && roster != null;
+    }
+
     public boolean hasDevice() {
         return roster != null && roster.deviceVotes() > 0;
     }

@@ -180,7 +180,9 @@ public final class PartitionAuthority {
 
     /** Guards forget the versions when they start, and could then take a restored backup for the newest status. */
     private boolean mayHaveForgotten() {
-        if (!leases.isOn() || leases.remembersVersions() || absent().stream().allMatch(leases::isInforming)) {
+        if (!leases.hasHeartbeats()
+                || leases.remembersVersions()
+                || absent().stream().allMatch(leases::isInforming)) {
             return false;
         }
         long outlasted = gapEndMillis + HaTimes.RESET_BOUND;

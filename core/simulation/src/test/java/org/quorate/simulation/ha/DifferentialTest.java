@@ -35,7 +35,9 @@ final class DifferentialTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SUSPENDED_NODE")
     void locksAreSafeToo(UnsafeSchedule kind) throws IOException {
-        assertThat(HaScripts.violated(HaScripts.parse(scriptOf(kind).replace("ha leases\n", ""))))
+        // Only guards can tell a cold start.
+        String locks = kind == UnsafeSchedule.COLD_START ? "ha leases\nat 0s failover-time off\n" : "";
+        assertThat(HaScripts.violated(HaScripts.parse(scriptOf(kind).replace("ha leases\n", locks))))
                 .isNull();
     }
 
