@@ -250,6 +250,13 @@ public final class LeaseMode {
         return isAmong(node, own -> own.peers().holders());
     }
 
+    /** Returns whether it may have, which includes the grants of an earlier process. */
+    boolean mayBeHolder(String node) {
+        return guard == null
+                ? isOn()
+                : guard.peers().grantEnds().getOrDefault(idOf(node).orElse(0), 0L) > guard.now();
+    }
+
     /** Estimates the milliseconds until the node's lease ends, which are negative afterwards. This proves nothing. */
     public OptionalLong remainingLease(String node) {
         Long granted =

@@ -215,7 +215,7 @@ public final class PartitionAuthority {
         // Two sides order their terms only by their clocks, so a holder may run anything, whichever version it tells.
         boolean hasWaited = !mayHaveMissedChanges
                 || (now - gapEndMillis >= HaTimes.RESET_BOUND
-                        && absent().stream().noneMatch(leases::isHolder));
+                        && absent().stream().noneMatch(leases::mayBeHolder));
         return quorateAtMillis >= now - MAX_GAP_MILLIS
                 && ((hasWaited && !couldKeepLeases(node -> !leases.isInforming(node))) || areOthersOffSinceGap());
     }
