@@ -37,8 +37,8 @@ final class SafeEndStatesTest {
                 .as("the differences after this log:%n%s", safe.log)
                 .containsExactlyInAnyOrderElementsOf(stored);
         assertThat(safe.doubleRuns)
-                .as("only a guest whose file is moved from under it runs twice")
-                .allMatch(sid -> Hardware.text(folder, "cmdlist").contains(sid + " manual-migrate"));
+                .as("only a guest whose file was moved while it was ignored runs twice")
+                .allMatch(sid -> Hardware.text(folder, "cmdlist").contains(sid + " ignored"));
     }
 
     @Test
