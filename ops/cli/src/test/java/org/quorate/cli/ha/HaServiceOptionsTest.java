@@ -122,6 +122,18 @@ class HaServiceOptionsTest {
         cluster.output("add 100 --on-isolation freeze");
     }
 
+    @ParameterizedTest
+    @CsvSource({"crm-command disarm-ha freeze", "remove " + WEB, "set " + WEB + " --state ignored"})
+    void noServiceLosesItsProtectionWhileAQdeviceStandsInForANode(String command) throws IOException {
+        cluster.write("nodes/node1/lrm_status", """
+                {"state": "active", "mode": "active", "quorate": {"guard": "leased", "lease": {"votes": "1=1,2=1,3=1+2"}}}""");
+        cluster.setMembers(true, false);
+        assertThat(cluster.refusal(command)).contains("QDevice's vote", "ha-manager confirm-off node3");
+
+        cluster.output("confirm-off node3");
+        cluster.output(command);
+    }
+
     @Test
     void theStartOrderCountsAsAPositiveRule() {
         String apart = "rules add resource-affinity apart --affinity negative --resources " + WEB + ',' + DB;

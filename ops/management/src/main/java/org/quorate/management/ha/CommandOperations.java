@@ -49,6 +49,11 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         return result;
     }
 
+    void disarm(String mode) {
+        files.requireReleasable(_ -> true);
+        queue("disarm-ha " + mode);
+    }
+
     void stop(ValidatedParameters parameters) {
         queue("stop " + managedService(parameters) + ' ' + parameters.number("timeout", 0));
     }

@@ -48,7 +48,9 @@ public final class HaAbsentNodes {
             for (NodelistEntry node : nodes) {
                 JsonNode _ = new HaOperations(HaHost.of(managedHost), operator)
                         .run(HaRequest.CONFIRM_OFF, Map.of("node", node.name()));
-                operator.print("HA: node '" + node.name() + "' is confirmed to be off, so its services are recovered.");
+                operator.print(
+                        "HA: node '" + node.name()
+                                + "' is confirmed to be off, so its services are recovered. Keep it off until it can reach this node.");
             }
         } catch (OperationException e) {
             throw new OperationException(

@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.HaSettings;
@@ -17,6 +19,7 @@ import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.config.StartOrder;
+import org.quorate.ha.lease.Roster;
 import org.quorate.ha.placement.CompiledRules;
 import org.quorate.ha.placement.RuleChecks;
 import org.quorate.ha.status.GuardReport;
@@ -130,6 +133,38 @@ final class HaFiles {
         if (entry != null && entry.state == ServiceState.ERROR) {
             throw new HaException("service '" + sid + "' in error state, must be disabled and fixed first");
         }
+    }
+
+    /** Requires that no absent node can get the QDevice's vote, and then recover one of these services because it takes it for protected. */
+    void requireReleasable(Predicate<String> isReleased) {
+        List<String> absent = members.presence().keySet().stream()
+                .filter(node -> !members.presence().getOrDefault(node, false))
+                .toList();
+        if (absent.isEmpty()
+                || !members.isQuorate()
+                || !needsDeviceVote(absent)
+                || assignments().mayRun().stream().noneMatch(isReleased)) {
+            return;
+        }
+        for (String node : absent) {
+            HaException.require(
+                    isConfirmedOff(node),
+                    "node '" + node
+                            + "' would miss this change, and could start services a second time if it gets the QDevice's vote; bring it back, or power it off and run 'ha-manager confirm-off "
+                            + node + "'");
+        }
+    }
+
+    private boolean needsDeviceVote(List<String> absent) {
+        List<Integer> ids = absent.stream()
+                .flatMap(
+                        node -> ClusterMembers.idOf(host.files(), node).stream().boxed())
+                .toList();
+        return Optional.ofNullable(requiredLrmStatus(members.localNode()).guard())
+                .map(GuardReport::lease)
+                .flatMap(lease -> Roster.ofVotes(lease.votes()))
+                .filter(roster -> roster.deviceVotes() > 0 && !roster.isMajorityWithout(ids))
+                .isPresent();
     }
 
     /** Returns the rules of the file, and those that groups imply. */

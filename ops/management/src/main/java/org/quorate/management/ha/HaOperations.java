@@ -99,7 +99,7 @@ public final class HaOperations {
             case REMOVE_FENCE_DEVICE -> new FenceDeviceOperations(files, host).remove(parameters.text("node"));
             case STOP -> commands.stop(parameters);
             case ARM -> commands.queue("arm-ha");
-            case DISARM -> commands.queue("disarm-ha " + parameters.text("resource-mode"));
+            case DISARM -> commands.disarm(parameters.text("resource-mode"));
             case ENABLE_MAINTENANCE -> commands.setMaintenance(parameters.text("node"), true);
             case DISABLE_MAINTENANCE -> commands.setMaintenance(parameters.text("node"), false);
             case CONFIRM_OFF -> commands.confirmOff(parameters.text("node"));

@@ -194,6 +194,9 @@ record ResourceOperations(HaFiles files, HaHost host) {
         if (!parameters.text("state").equals("disabled")) {
             files.requireNotInError(sid);
         }
+        if (parameters.text("state").equals("ignored")) {
+            files.requireReleasable(sid::equals);
+        }
         files.change("update resources config failed: ", () -> {
             SectionFile file = files.store.read(SectionFormat.ofService(sid));
             Sections.requireUnchanged(file, parameters);
@@ -207,6 +210,7 @@ record ResourceOperations(HaFiles files, HaHost host) {
         if (files.store.read(format).get(sid).isEmpty()) {
             throw new HaException("cannot delete service '" + sid + "', not HA managed!");
         }
+        files.requireReleasable(sid::equals);
         files.change("delete resource failed: ", () -> {
             StartOrderChecks.requireNoDependents(files.store.readResources(), sid);
             Optional<SectionFile> rules =
