@@ -61,6 +61,10 @@ public final class Crm {
     private final StatusReader statuses;
     private final RoundScheduler scheduler;
     private final MasterSuccession succession;
+
+    /** The present and former members. A removed node may have to be fenced too. */
+    private final SortedSet<String> knownNodes = new TreeSet<>();
+
     private State state = State.STARTUP;
     private Demand demand = Demand.UNHEALTHY;
     private @Nullable Master master;
@@ -136,7 +140,8 @@ public final class Crm {
         SortedMap<String, Boolean> members = env.view().members();
         try {
             lockWatch.observe(Locks.MASTER);
-            members.keySet().forEach(node -> lockWatch.observe(Locks.agent(node)));
+            knownNodes.addAll(members.keySet());
+            knownNodes.forEach(node -> lockWatch.observe(Locks.agent(node)));
             if (state == State.MASTER) {
                 endConfirmations(members);
             }

@@ -37,7 +37,11 @@ public final class LeaseMode {
 
     private final HaEnvironment env;
     private final Map<String, LrmStatus> reports = new HashMap<>();
-    private final Map<String, Long> reportedAt = new HashMap<>();
+
+    /** When each report was last read, and a time before which its LRM had not yet written it. */
+    private final Map<String, Long> readAt = new HashMap<>();
+
+    private final Map<String, Long> writtenAfter = new HashMap<>();
     private final Map<String, Extension> extensions = new HashMap<>();
     private final ExpiryTestimonies testimonies = new ExpiryTestimonies();
     /** The nodes whose leases a master awaits. They may have been removed from the cluster. */
@@ -100,10 +104,12 @@ public final class LeaseMode {
 
     private boolean readReport(String node) {
         try {
+            long now = env.clock().monotonicMillis();
             LrmStatus status = env.store().readLrmStatus(node);
+            Long before = readAt.put(node, now);
             LrmStatus former = reports.put(node, status);
-            if (former != null && former.timestamp() < status.timestamp()) {
-                reportedAt.put(node, env.clock().monotonicMillis());
+            if (former != null && before != null && former.timestamp() < status.timestamp()) {
+                writtenAfter.put(node, before);
             }
             newest = newest.max(status.newestSeen());
             return true;
@@ -195,9 +201,9 @@ public final class LeaseMode {
         return leaseOf(node).isPresent();
     }
 
-    /** Returns whether the node's LRM has written since this time. An update sees a write up to a round late. */
+    /** Returns whether the node's LRM has written since this time. */
     public boolean hasReportedSince(String node, long millis) {
-        return reportedAt.getOrDefault(node, 0L) - HaTimes.ROUND >= millis;
+        return writtenAfter.getOrDefault(node, Long.MIN_VALUE) >= millis;
     }
 
     /** Returns whether the node has a manager that knows of versions. */

@@ -413,7 +413,7 @@ final class LeaseHold {
                         expired.put(node, guard.now() - end);
                     }
                 }));
-        return services.testify(leases.newest(), expired);
+        return services.testify(leases.newest(), expired, gate.isSettled());
     }
 
     /** Returns what lrm_status says about the guard, or null if the node has none that others may count on. */

@@ -115,8 +115,8 @@ final class LocalServices {
     }
 
     /** Returns the testimony with the last inventory. */
-    Testimony testify(StatusVersion newest, SortedMap<Integer, Long> expired) {
-        return new Testimony(newest, expired, inventoryTerm, inventory);
+    Testimony testify(StatusVersion newest, SortedMap<Integer, Long> expired, boolean isSettled) {
+        return new Testimony(newest, expired, inventoryTerm, inventory, isSettled);
     }
 
     /**

@@ -383,9 +383,12 @@ public final class Lrm implements LrmDaemon {
             case WAIT_FOR_AGENT_LOCK, LOST_AGENT_LOCK -> {
                 boolean wanted = state == LrmState.LOST_AGENT_LOCK
                         || (mode != LrmMode.DISARM && activeServices() > 0)
-                        || lease.needsExtension();
+                        || lease.needsExtension()
+                        || (!reading.isBinding() && lease.isRunning());
                 if (wanted && !fenceRequested && env.view().isQuorate() && protection.renew()) {
                     enter(LrmState.ACTIVE);
+                    // The master may first have to read old results before it asks for the services to be checked.
+                    scheduler.hurry();
                 }
             }
             case ACTIVE, MAINTENANCE -> {

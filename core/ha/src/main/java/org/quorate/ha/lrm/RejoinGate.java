@@ -18,6 +18,7 @@ import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.StrayReport;
+import org.quorate.ha.status.Testimony;
 
 /**
  * Holds starts back while the files may have been rolled back. When a node that was confirmed off rejoins, its version of {@code /etc/pve}
@@ -85,6 +86,11 @@ final class RejoinGate {
         return oldFilesSince < env.clock().monotonicMillis() - 3 * HaTimes.ROUND;
     }
 
+    /** Returns whether this LRM would start any service that the files give it, whoever joins. */
+    boolean isSettled() {
+        return !suspicious && strays.isEmpty();
+    }
+
     /** Returns whether it is known which services run elsewhere. */
     boolean isOpen() {
         return known && awaited.isEmpty();
@@ -112,6 +118,10 @@ final class RejoinGate {
         if (!status.version.isNone() && !leases.hasDevice()) {
             // Such a guard would have told of any newer status, even if its manager is down.
             awaited.keySet().removeIf(leases::isInforming);
+            // A peer that has done its waiting goes by the same files, so a node without a manager need not hold this
+            // one up.
+            awaited.values()
+                    .removeIf(peer -> present.stream().anyMatch(other -> isSettledSince(other, peer.sinceMillis)));
         }
         suspicious = !votes.isExclusive() || !isUpToDate || !awaited.isEmpty();
         if (!isUpToDate && mayHaveOldFiles()) {
@@ -141,6 +151,14 @@ final class RejoinGate {
             }
         }
         present = now;
+    }
+
+    private boolean isSettledSince(String node, long millis) {
+        return leases.hasReportedSince(node, millis)
+                && leases.reportOf(node)
+                        .testimony()
+                        .filter(Testimony::isSettled)
+                        .isPresent();
     }
 
     private Optional<StrayReport> report(String node) {

@@ -65,7 +65,8 @@ public final class LrmStatusJson {
                 Json.version(json.path("seen")),
                 expired,
                 json.path("inventory_term").asLong(),
-                new TreeSet<>(Json.texts(json.path("inventory"))));
+                new TreeSet<>(Json.texts(json.path("inventory"))),
+                json.path("settled").asInt() != 0);
     }
 
     private static void formatTestimony(Testimony testimony, ObjectNode json) {
@@ -78,6 +79,9 @@ public final class LrmStatusJson {
             json.put("inventory_term", testimony.inventoryTerm());
         }
         Json.putTexts(json, "inventory", testimony.inventory());
+        if (testimony.isSettled()) {
+            json.put("settled", 1);
+        }
     }
 
     private static LeaseReport parseLease(JsonNode json) {

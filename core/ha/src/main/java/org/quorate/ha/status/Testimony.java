@@ -11,6 +11,11 @@ import org.quorate.ha.StatusVersion;
  * @param expired by node id, for how many milliseconds its guard had granted no lease, at a moment when it knew of that version
  * @param inventoryTerm the term of the rebuild that the inventory answers, or 0
  * @param inventory the managed services that run on the node
+ * @param isSettled whether the LRM has no reason to fear that a rejoining node has rolled the files back
  */
 public record Testimony(
-        StatusVersion newest, SortedMap<Integer, Long> expired, long inventoryTerm, SortedSet<String> inventory) {}
+        StatusVersion newest,
+        SortedMap<Integer, Long> expired,
+        long inventoryTerm,
+        SortedSet<String> inventory,
+        boolean isSettled) {}

@@ -46,6 +46,7 @@ public final class RandomHaScenario {
     private final List<HaSetup.Service> services;
     private final List<ScenarioStep> steps = new ArrayList<>();
     private final int drainedNode;
+    private final boolean isCompared;
     private final @Nullable RandomLeaseActions leaseActions;
     private long atMillis;
     private int victim;
@@ -58,6 +59,7 @@ public final class RandomHaScenario {
         random = RandomSource.seeded(setup.seed() ^ 0x6861L);
         coincidences = RandomSource.seeded(setup.seed() ^ 0x636fL);
         drainedNode = anyNode();
+        isCompared = keepsDefaults;
         leaseActions = ha.leases() == null
                 ? null
                 : new RandomLeaseActions(setup, ha.leases(), random, this::addAfter, keepsDefaults);
@@ -312,7 +314,11 @@ public final class RandomHaScenario {
     private void pause(HaMachine.Daemon daemon, int node, MachineVerb cure) {
         CallKind kind = oneOf(List.of(CallKind.values()));
         int count = 1 + random.nextInt(kind == CallKind.CALL || kind == CallKind.CLOCK ? 40 : 2);
-        add(new HaScenarioActions.PauseBefore(daemon, node, kind, count), on(cure, node));
+        // The two policies make different calls, so only the next call is the same moment in both.
+        add(
+                new HaScenarioActions.PauseBefore(
+                        daemon, node, isCompared ? CallKind.CALL : kind, isCompared ? 1 : count),
+                on(cure, node));
     }
 
     /** A time server that is wrong steps all clocks at once. */
