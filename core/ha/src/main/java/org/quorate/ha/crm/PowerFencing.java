@@ -33,6 +33,9 @@ final class PowerFencing {
     /** What the eviction from the ring, the agent and the start of the services take of the failover time. */
     private static final long OVERHEAD_MILLIS = 17_000;
 
+    /** With two_node, the side that lacks the master needs this much more. */
+    private static final long DUEL_MILLIS = 3_000;
+
     private static final long RETRY_MILLIS = 15_000;
 
     private static final class Attempt {
@@ -93,6 +96,7 @@ final class PowerFencing {
                 || mode == LrmMode.RESTART
                 || mode == LrmMode.SHUTDOWN
                 || leases.isHeard(node)
+                || leases.isRenewing(node)
                 || status.activeServicesOf(env.node()) == 0
                 || !env.store().readFenceDevices().keySet().containsAll(List.of(node, env.node()))) {
             return false;
@@ -153,11 +157,14 @@ final class PowerFencing {
     /** By default, no node is switched off before Proxmox's manager would have reset it, or with two_node have run its services twice. */
     private boolean isDue(String node, FenceWait wait, boolean isDuel) {
         if (!leases.options().isPatient()) {
-            return wait.needsProof()
-                    || (wait == FenceWait.LEASE
-                            && devices.isTested(node)
-                            && authority.isAbsentFor(
-                                    node, leases.options().failoverSeconds() * 1000L - OVERHEAD_MILLIS));
+            long spareMillis = leases.options().failoverSeconds() * 1000L - OVERHEAD_MILLIS;
+            if (wait.needsProof()) {
+                return !isDuel
+                        || !env.view().members().containsKey(node)
+                        || spareMillis <= DUEL_MILLIS
+                        || authority.isAbsentFor(node, spareMillis - DUEL_MILLIS);
+            }
+            return wait == FenceWait.LEASE && devices.isTested(node) && authority.isAbsentFor(node, spareMillis);
         }
         GuardReport guard = env.store().readLrmStatus(node).guard();
         boolean needsProof = wait.needsProof() || (guard != null && guard.state() == GuardState.LEASED_WITHOUT_RESET);

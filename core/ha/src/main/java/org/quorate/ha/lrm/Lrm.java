@@ -572,7 +572,10 @@ public final class Lrm implements LrmDaemon {
         }
         // When a whole cluster shuts down, the slowest node loses quorum. It needs no reset if it stops in time.
         boolean stopped = stopsServices() && done && !queue.hasFailedStop();
-        if (((stopped || activeServices() == 0) && protection.abandon()) || mustLeaveLease()) {
+        // The watchdog of a dead guard would turn the shutdown into a reboot.
+        boolean needsNoGuard =
+                stopped && protection.isLeaseOnly() && leases.guard().isEmpty();
+        if (needsNoGuard || ((stopped || activeServices() == 0) && protection.abandon()) || mustLeaveLease()) {
             return true;
         }
         log.error(

@@ -295,11 +295,15 @@ public final class HaMachine {
             areManagersStarting = false;
         }
         areManagersToStayDown = true;
-        if (managers != null && needsDeviceVote()) {
-            // Only the manager can renew this lease, so it has to end it.
+        restartManagers();
+    }
+
+    /** Does the same, but also ends the lease, as {@code systemctl stop} does. */
+    public void releaseManagers() {
+        if (managers != null) {
             managers.requestExit(ExitReason.RESTART);
         }
-        restartManagers();
+        stopManagers();
     }
 
     /** Restarts the managers and the guard cleanly, without a handover. */

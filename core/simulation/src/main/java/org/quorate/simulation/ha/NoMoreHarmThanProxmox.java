@@ -42,6 +42,7 @@ public final class NoMoreHarmThanProxmox {
                     HaMachine other = theirs.machine(own.nodeId());
                     return own.hasPower() == other.hasPower()
                             && own.isHealthy() == other.isHealthy()
+                            && own.hasManagers() == other.hasManagers()
                             && own.isListed() == other.isListed();
                 });
     }
@@ -59,6 +60,7 @@ public final class NoMoreHarmThanProxmox {
             ModelService other = theirs.service(own.id());
             long sinceNanos = Math.max(own.changedNanos(), other.changedNanos());
             if (lateExcuse.isEmpty()
+                    && ours.operator().wantsManaged(own)
                     && own.host() == null
                     && other.host() != null
                     && other.interruptions() >= own.interruptions()

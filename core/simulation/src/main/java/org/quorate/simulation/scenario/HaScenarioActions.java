@@ -18,6 +18,7 @@ final class HaScenarioActions {
         HA_STARTED("ha", "started"),
         HA_RESTARTED("ha", "restarted"),
         HA_STOPPED("ha", "stopped"),
+        HA_RELEASED("ha", "released"),
         CRM_PAUSED("crm", "paused"),
         CRM_RESUMED("crm", "resumed"),
         LRM_PAUSED("lrm", "paused"),
@@ -64,6 +65,7 @@ final class HaScenarioActions {
                 case HA_STARTED -> machine.startManagers();
                 case HA_RESTARTED -> machine.restartManagers();
                 case HA_STOPPED -> machine.stopManagers();
+                case HA_RELEASED -> machine.releaseManagers();
                 case GUARD_UPGRADED -> machine.upgradeGuard();
                 case GUARD_RESTARTED -> machine.restartWithGuard();
                 case GUARD_INSTALLED -> machine.setGuardInstalled(true);

@@ -101,7 +101,11 @@ final class RandomLeaseActions {
         // The last cases change the settings, or are commands that Proxmox does not have.
         switch (random.nextInt(keepsDefaults ? 10 : 16)) {
             case 0, 1 -> add(on(MachineVerb.GUARD_UPGRADED, node));
-            case 2 -> add(on(MachineVerb.HA_STOPPED, node), millis, on(MachineVerb.HA_STARTED, node));
+            case 2 ->
+                add(
+                        on(keepsDefaults || millis % 2 == 0 ? MachineVerb.HA_RELEASED : MachineVerb.HA_STOPPED, node),
+                        millis,
+                        on(MachineVerb.HA_STARTED, node));
             case 3, 4 -> add(new ScenarioAction.Cut(true, NetworkPathSelector.ALL), millis, new ScenarioAction.Heal());
             case 5 ->
                 add(
