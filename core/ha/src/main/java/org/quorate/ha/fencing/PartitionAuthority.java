@@ -99,7 +99,6 @@ public final class PartitionAuthority {
         wasQuorate = isQuorate;
         knowsNewestVersion = isQuorate && (knowsNewestVersion || !mayHaveForgotten());
         if (isRefreshed && (absent().isEmpty() || (leases.roster().isPresent() && !borrowsVotes()))) {
-
             mayHaveMissedChanges = false;
         }
     }
@@ -202,8 +201,8 @@ public final class PartitionAuthority {
 
     /**
      * Returns whether services may be started by what the files say. Borrowed votes can give quorum to nodes that have missed all changes
-     * of the other side. They must wait until that side has lost its locks and its leases. So must nodes
-     * that have just booted, while another one is missing.
+     * of the other side. They must wait until that side has lost its locks and its leases. So must nodes that have just booted,
+     * while another one is missing.
      *
      * @throws HaException if a file cannot be read
      */
