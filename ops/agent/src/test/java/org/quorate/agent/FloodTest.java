@@ -200,6 +200,9 @@ class FloodTest {
     @ValueSource(ints = {256 << 10, 2560 << 10})
     void largeJsonOfRoot(int bytes) throws Exception {
         String login = "Cookie: PVEAuthCookie=" + ticket + "\r\nContent-Type: application/json\r\n";
+        // The first login reads the keys. Beside a flood, that can take longer than a request waits for them.
+        assertThat(status("127.1.0.1", post("/version", login, "{}").replaceFirst("POST", "GET")))
+                .isEqualTo(200);
         String json = "{\"a\":[" + "{},".repeat(bytes / 3 - 3) + "1]}";
         assertThat(statuses(60, 1, post("/version", login, json).replaceFirst("POST", "GET")))
                 .isSubsetOf(0, 400);
