@@ -95,13 +95,13 @@ final class LeaseGrantor {
 
     /** Returns from when on each of the other nodes, also a former member, counts as being without a lease from this guard. */
     SortedMap<Integer, Long> ends(Roster roster, int self) {
+        SortedSet<Integer> nodes = new TreeSet<>(grants.keySet());
+        roster.members().stream()
+                .map(Roster.Member::id)
+                .filter(id -> id != self)
+                .forEach(nodes::add);
         SortedMap<Integer, Long> ends = new TreeMap<>();
-        grants.forEach((node, grant) -> ends.put(node, Math.max(quietUntil, grant.until)));
-        for (Roster.Member member : roster.members()) {
-            if (member.id() != self) {
-                ends.put(member.id(), Math.max(quietUntil, of(member.id()).until));
-            }
-        }
+        nodes.forEach(node -> ends.put(node, Math.max(quietUntil, of(node).until)));
         return ends;
     }
 

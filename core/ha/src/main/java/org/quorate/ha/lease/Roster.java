@@ -109,4 +109,9 @@ public record Roster(List<Member> members, long deviceVotes, long stallMillis) {
     public boolean isMajorityWithout(Collection<Integer> ids) {
         return 2 * (votesOf(ids) + deviceVotes) < total();
     }
+
+    /** Returns whether the nodes other than these have no majority unless a QDevice is with them. It is false without a QDevice. */
+    public boolean needsDeviceWithout(Collection<Integer> ids) {
+        return deviceVotes > 0 && !isMajorityWithout(ids);
+    }
 }

@@ -329,7 +329,6 @@ public final class Lrm implements LrmDaemon {
 
     /** Runs the queue, and returns whether it is done. */
     private boolean runQueue() {
-
         if (queue.isEmpty()) {
             return true;
         }

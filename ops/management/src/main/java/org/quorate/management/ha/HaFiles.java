@@ -163,7 +163,7 @@ final class HaFiles {
         return Optional.ofNullable(requiredLrmStatus(members.localNode()).guard())
                 .map(GuardReport::lease)
                 .flatMap(lease -> Roster.ofVotes(lease.votes()))
-                .filter(roster -> roster.deviceVotes() > 0 && !roster.isMajorityWithout(ids))
+                .filter(roster -> roster.needsDeviceWithout(ids))
                 .isPresent();
     }
 
