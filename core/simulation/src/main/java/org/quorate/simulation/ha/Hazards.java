@@ -59,6 +59,9 @@ final class Hazards {
             }
             if (contact.hasSteadyWriters()) {
                 judge(machine, contact.writers());
+            } else if (!Collections.disjoint(contact.writers(), upToDate)) {
+                // A moment is enough for a write that the others miss.
+                upToDate = upToDate.stream().filter(contact.writers()::contains).toList();
             }
             if (contact.absentNanos() >= REPORT_NANOS
                     && !machine.isGuarded()

@@ -36,7 +36,9 @@ public final class NoMoreHarmThanProxmox {
     public boolean areAlike() {
         return guests.stream().allMatch(own -> {
                     ModelService other = theirs.service(own.id());
-                    return own.nodeId().equals(other.nodeId()) && own.isAtRest() == other.isAtRest();
+                    return own.nodeId().equals(other.nodeId())
+                            && own.isAtRest() == other.isAtRest()
+                            && !isAboutToBeGuarded(own, other);
                 })
                 && ours.machines().stream().allMatch(own -> {
                     HaMachine other = theirs.machine(own.nodeId());
@@ -45,6 +47,18 @@ public final class NoMoreHarmThanProxmox {
                             && own.hasManagers() == other.hasManagers()
                             && own.isListed() == other.isListed();
                 });
+    }
+
+    /** An LRM that is starting or restarting has no watchdog open yet, and Proxmox's takes longer for that. */
+    private boolean isAboutToBeGuarded(ModelService own, ModelService other) {
+        HaMachine host = own.host();
+        HaMachine otherHost = other.host();
+        return host != null
+                && otherHost != null
+                && ours.operator().wantsManaged(own)
+                && host.isGuarded()
+                && otherHost.areManagersRunning()
+                && !otherHost.isGuarded();
     }
 
     /** Looks for a service that is late, and throws unless that is excused. It must be called about once a second. */

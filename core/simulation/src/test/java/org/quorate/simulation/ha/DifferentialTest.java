@@ -72,4 +72,12 @@ final class DifferentialTest {
                 .extracting(step -> step.action().text())
                 .containsExactly("service vm:100 crashes");
     }
+
+    @Test
+    void aFaultIsLeftOutWhileOnlyOneRunHasItsWatchdogOpen() {
+        assertThat(HaScripts.compare(GUEST + "at 60s ha 3 restarted\nat 84s mux 3 killed\n")
+                        .omitted())
+                .extracting(step -> step.action().text())
+                .containsExactly("mux 3 killed");
+    }
 }
