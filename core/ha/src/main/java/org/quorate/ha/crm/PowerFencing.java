@@ -11,6 +11,7 @@ import org.quorate.ha.HaTimes;
 import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.PartitionAuthority;
+import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.Machine;
@@ -157,6 +158,12 @@ final class PowerFencing {
     /** By default, no node is switched off before Proxmox's manager would have reset it, or with two_node have run its services twice. */
     private boolean isDue(String node, FenceWait wait, boolean isDuel) {
         if (!leases.options().isPatient()) {
+            // A node whose pmxcfs or corosync restarts is absent at once, and only its heartbeats would spare it.
+            if (leases.hasWrittenUnheard(node)
+                    && !authority.isAbsentFor(
+                            node, LeaseTimes.tolerance(leases.options().failoverSeconds()))) {
+                return false;
+            }
             long spareMillis = leases.options().failoverSeconds() * 1000L - OVERHEAD_MILLIS;
             if (wait.needsProof()) {
                 return !isDuel

@@ -2,9 +2,9 @@ package org.quorate.ha.fencing;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.quorate.ha.StatusVersion;
 import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.lease.Roster;
@@ -38,23 +38,24 @@ final class ExpiryTestimonies {
      */
     boolean proveExpiry(int node, Roster roster, Map<Integer, Testimony> byVoter, long after, long now) {
         for (Write write : writes) {
-            Set<Integer> voters = new HashSet<>();
-            byVoter.forEach((voter, testimony) -> {
-                boolean isReply = testimony.newest().term() == write.version().term()
-                        && !testimony.newest().isOlderThan(write.version());
-                if (isReply && showsExpiry(testimony, node, now - write.beganAt() + 1)) {
-                    voters.add(voter);
-                }
-            });
-            if (write.beganAt() > after && !voters.isEmpty() && roster.isMajority(voters)) {
+            Map<Integer, Testimony> replies = new HashMap<>(byVoter);
+            replies.values()
+                    .removeIf(testimony ->
+                            testimony.newest().term() != write.version().term()
+                                    || testimony.newest().isOlderThan(write.version()));
+            if (write.beganAt() > after && showExpiry(node, roster, replies, now - write.beganAt() + 1)) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Returns whether the writer had granted the node no lease for this long, by the reader's clock. */
-    static boolean showsExpiry(Testimony testimony, int node, long millis) {
-        return testimony.expired().getOrDefault(node, 0L) >= LeaseTimes.withDrift(millis);
+    /** Returns whether a majority had granted the node no lease for this long, by the reader's clock. */
+    static boolean showExpiry(int node, Roster roster, Map<Integer, Testimony> byVoter, long millis) {
+        List<Integer> voters = byVoter.entrySet().stream()
+                .filter(each -> each.getValue().expired().getOrDefault(node, 0L) >= LeaseTimes.withDrift(millis))
+                .map(Map.Entry::getKey)
+                .toList();
+        return !voters.isEmpty() && roster.isMajority(voters);
     }
 }

@@ -2,7 +2,6 @@ package org.quorate.ha.fencing;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -35,15 +34,23 @@ public final class LeaseMode {
     /** The last extension of a node's lease that was seen, and a time on the guard's clock by which all of them have ended. */
     private record Extension(long extendedAt, long millis, long end) {}
 
+    /** An lrm_status, when it was last read, and a time before which its LRM had not yet written it. */
+    private record Report(LrmStatus status, long readAt, long writtenAfter) {
+        static final Report MISSING = new Report(LrmStatus.MISSING, Long.MIN_VALUE, Long.MIN_VALUE);
+
+        Report followedBy(LrmStatus next, long now) {
+            return new Report(next, now, status.timestamp() < next.timestamp() ? readAt : writtenAfter);
+        }
+    }
+
     private final HaEnvironment env;
-    private final Map<String, LrmStatus> reports = new HashMap<>();
-
-    /** When each report was last read, and a time before which its LRM had not yet written it. */
-    private final Map<String, Long> readAt = new HashMap<>();
-
-    private final Map<String, Long> writtenAfter = new HashMap<>();
+    private final Map<String, Report> reports = new HashMap<>();
     private final Map<String, Extension> extensions = new HashMap<>();
     private final ExpiryTestimonies testimonies = new ExpiryTestimonies();
+
+    /** For each node whose guard does not answer, the time of the last read of its report before that was noticed. */
+    private final Map<String, Long> unheardSince = new HashMap<>();
+
     /** The nodes whose leases a master awaits. They may have been removed from the cluster. */
     private final Set<String> watched = new HashSet<>();
 
@@ -83,6 +90,8 @@ public final class LeaseMode {
         current = after.isPresent() ? read : Set.of();
         extensions.keySet().retainAll(nodes);
         after.ifPresent(status -> read.forEach(node -> noteExtension(node, status.now())));
+        read.forEach(node -> unheardSince.putIfAbsent(node, lastReport(node).readAt()));
+        unheardSince.keySet().removeIf(node -> isHeard(node) || !nodes.contains(node));
     }
 
     /** Has the next updates read these nodes' reports, also if they are no members. */
@@ -106,11 +115,7 @@ public final class LeaseMode {
         try {
             long now = env.clock().monotonicMillis();
             LrmStatus status = env.store().readLrmStatus(node);
-            Long before = readAt.put(node, now);
-            LrmStatus former = reports.put(node, status);
-            if (former != null && before != null && former.timestamp() < status.timestamp()) {
-                writtenAfter.put(node, before);
-            }
+            reports.put(node, lastReport(node).followedBy(status, now));
             newest = newest.max(status.newestSeen());
             return true;
         } catch (HaException damaged) {
@@ -119,13 +124,17 @@ public final class LeaseMode {
         }
     }
 
+    private Report lastReport(String node) {
+        return reports.getOrDefault(node, Report.MISSING);
+    }
+
     /** Returns the node's lrm_status as of the last update that could read it. */
     public LrmStatus reportOf(String node) {
-        return reports.getOrDefault(node, LrmStatus.MISSING);
+        return lastReport(node).status();
     }
 
     private Optional<LeaseReport> leaseOf(String node) {
-        return Optional.ofNullable(reports.get(node)).map(LrmStatus::guard).map(GuardReport::lease);
+        return Optional.ofNullable(reportOf(node).guard()).map(GuardReport::lease);
     }
 
     private Optional<LeaseReport> rereadLease(String node) {
@@ -203,7 +212,7 @@ public final class LeaseMode {
 
     /** Returns whether the node's LRM has written since this time. */
     public boolean hasReportedSince(String node, long millis) {
-        return writtenAfter.getOrDefault(node, Long.MIN_VALUE) >= millis;
+        return lastReport(node).writtenAfter() >= millis;
     }
 
     /** Returns whether the node has a manager that knows of versions. */
@@ -232,6 +241,11 @@ public final class LeaseMode {
     /** Returns whether the node's guard answers this node's. */
     public boolean isHeard(String node) {
         return isAmong(node, GuardStatus::heard);
+    }
+
+    /** Returns whether the node's LRM has written while its guard did not answer, so that the silence is no sign of a failure. */
+    public boolean hasWrittenUnheard(String node) {
+        return hasReportedSince(node, unheardSince.getOrDefault(node, Long.MAX_VALUE));
     }
 
     /** Returns whether the node's guard keeps renewing its lease with this node's. */
@@ -303,12 +317,11 @@ public final class LeaseMode {
             // The guard's answer may be newer than the report, and an old status may have hidden the fence request.
             return leaseOf(node).equals(rereadLease(node));
         }
-        Map<Integer, Testimony> byVoter = new HashMap<>();
-        reports.forEach((voter, status) -> status.testimony()
-                .ifPresent(testimony -> leaseOf(voter).ifPresent(lease -> byVoter.put(lease.nodeId(), testimony))));
+
         long now = guard.now();
         return Roster.ofVotes(votes)
-                .filter(counted -> testimonies.proveExpiry(id.getAsInt(), counted, byVoter, after, now))
+                .filter(counted ->
+                        testimonies.proveExpiry(id.getAsInt(), counted, testimoniesSince(Long.MIN_VALUE), after, now))
                 .isPresent();
     }
 
@@ -320,17 +333,21 @@ public final class LeaseMode {
         }
         long since = env.clock().monotonicMillis() - LONG_EXPIRY_MILLIS;
         int id = idOf(node).orElse(0);
-        List<Integer> voters = reports.keySet().stream()
-                .filter(voter -> hasReportedSince(voter, since)
-                        && reportOf(voter)
-                                .testimony()
-                                .filter(each -> ExpiryTestimonies.showsExpiry(each, id, LONG_EXPIRY_MILLIS))
-                                .isPresent())
-                .flatMap(voter -> idOf(voter).stream().boxed())
-                .toList();
-        return !voters.isEmpty()
-                && Roster.ofVotes(votes)
-                        .filter(counted -> counted.isMajority(voters))
-                        .isPresent();
+        return Roster.ofVotes(votes)
+                .filter(counted ->
+                        ExpiryTestimonies.showExpiry(id, counted, testimoniesSince(since), LONG_EXPIRY_MILLIS))
+                .isPresent();
+    }
+
+    /** Returns the testimonies that were written since this time, by the ids of their writers. */
+    private Map<Integer, Testimony> testimoniesSince(long millis) {
+        Map<Integer, Testimony> byVoter = new HashMap<>();
+        for (String voter : reports.keySet()) {
+            reportOf(voter)
+                    .testimony()
+                    .filter(_ -> hasReportedSince(voter, millis))
+                    .ifPresent(testimony -> leaseOf(voter).ifPresent(lease -> byVoter.put(lease.nodeId(), testimony)));
+        }
+        return byVoter;
     }
 }
