@@ -4,12 +4,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.lease.LeaseTimes;
+import org.quorate.ha.lease.Roster;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.VoteStatus;
 import org.quorate.ha.status.GuardReport;
@@ -23,10 +25,7 @@ import org.quorate.ha.status.OffConfirmation;
  * {@code two_node} and lowered expected votes can give quorum to both sides. Each daemon has its own instance.
  */
 public final class PartitionAuthority {
-    /**
-     * A node that was denied the QDevice's vote is without quorum for the 24.2 s of the handover. A shorter time between two looks cannot
-     * hide that, even if the clocks differ by 2 %.
-     */
+    /** A daemon that has not looked for this long assumes that the node was without quorum meanwhile. */
     private static final long MAX_GAP_MILLIS = 23_500;
 
     /** Within this time, the LRMs of the other nodes have written which version they know. */
@@ -55,6 +54,11 @@ public final class PartitionAuthority {
     /** Since when each absent node has been missing from a partition with quorum. */
     private final Map<String, Long> absentSince = new HashMap<>();
 
+    private final DeviceVoteHistory voteHistory = new DeviceVoteHistory();
+
+    /** The id of the current tenure of the QDevice's vote, if its beginning has been noted as a gap. */
+    private OptionalLong lateTenure = OptionalLong.empty();
+
     private int gaps;
     private boolean remembersReports;
     private boolean wasQuorate;
@@ -76,8 +80,11 @@ public final class PartitionAuthority {
         boolean isQuorate = isRefreshed && env.view().isQuorate();
         long now = env.clock().monotonicMillis();
         if (isQuorate) {
-            if (quorateAtMillis < now - MAX_GAP_MILLIS) {
+            if (isGap(now)) {
                 noteGap(now);
+            }
+            if (leases.hasDevice()) {
+                followDeviceVote(now);
             }
             quorateAtMillis = before;
             firstQuorateMillis = Math.min(firstQuorateMillis, now);
@@ -101,6 +108,39 @@ public final class PartitionAuthority {
         if (isRefreshed && (absent().isEmpty() || (leases.roster().isPresent() && !borrowsVotes()))) {
             mayHaveMissedChanges = false;
         }
+    }
+
+    /** With a long token timeout, the eviction of a node blocks the writes for longer than usual. */
+    private boolean isGap(long now) {
+        return quorateAtMillis < now - Math.max(MAX_GAP_MILLIS, leases.hasDevice() ? stallMillis() * 5 / 4 : 0);
+    }
+
+    private long stallMillis() {
+        return leases.roster().map(Roster::stallMillis).orElse(MAX_GAP_MILLIS);
+    }
+
+    private void followDeviceVote(long now) {
+        try {
+            VoteStatus votes = env.view().votes();
+            if (!noteLateVote(votes) && !dependsOnBorrowedVotes(votes)) {
+                voteHistory.noteMajority(votes.tenure(), now, stallMillis());
+            }
+        } catch (HaException failure) {
+            env.log().warn("unable to read the votes - " + failure.getMessage());
+        }
+    }
+
+    /** Returns whether the other side may have had the QDevice's vote, and notes a gap when that is new. */
+    private boolean noteLateVote(VoteStatus votes) {
+        boolean isLate = (leases.hasDevice() || votes.dependsOnDevice())
+                && dependsOnBorrowedVotes(votes)
+                && !voteHistory.isKept(votes.tenure(), stallMillis());
+        OptionalLong former = lateTenure;
+        lateTenure = isLate ? OptionalLong.of(votes.tenure().id()) : OptionalLong.empty();
+        if (isLate && !lateTenure.equals(former)) {
+            noteGap(env.clock().monotonicMillis());
+        }
+        return isLate;
     }
 
     /** Returns how often this daemon has found quorum after a time in which it may have missed changes. */
@@ -196,7 +236,7 @@ public final class PartitionAuthority {
 
     /** Returns whether the files may lack what another partition has done, even if none of that still runs. */
     public boolean mayHaveOldFiles(VoteStatus votes) {
-        return mayHaveMissedChanges && dependsOnBorrowedVotes(votes);
+        return noteLateVote(votes) || (mayHaveMissedChanges && dependsOnBorrowedVotes(votes));
     }
 
     /**
@@ -207,15 +247,16 @@ public final class PartitionAuthority {
      * @throws HaException if a file cannot be read
      */
     public boolean isUpToDate(VoteStatus votes) {
+        boolean mayHaveOldFiles = mayHaveOldFiles(votes);
         if (!dependsOnBorrowedVotes(votes)) {
             return knowsNewestVersion || !votes.isExclusive() || !mayHaveForgotten() || areOthersOffSinceGap();
         }
         long now = env.clock().monotonicMillis();
         // Two sides order their terms only by their clocks, so a holder may run anything, whichever version it tells.
-        boolean hasWaited = !mayHaveMissedChanges
+        boolean hasWaited = !mayHaveOldFiles
                 || (now - gapEndMillis >= HaTimes.RESET_BOUND
                         && absent().stream().noneMatch(leases::mayBeHolder));
-        return quorateAtMillis >= now - MAX_GAP_MILLIS
+        return !isGap(now)
                 && ((hasWaited && !couldKeepLeases(node -> !leases.isInforming(node))) || areOthersOffSinceGap());
     }
 
@@ -247,7 +288,8 @@ public final class PartitionAuthority {
             return false;
         }
         env.view().refresh();
-        return borrowsVotes() && !absent().stream().allMatch(this::isConfirmedOff);
+        return leases.roster().orElseThrow().needsDeviceWithout(idsOf(absent().stream()))
+                && !absent().stream().allMatch(this::isConfirmedOff);
     }
 
     /**

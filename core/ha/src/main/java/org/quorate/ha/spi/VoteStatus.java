@@ -1,5 +1,6 @@
 package org.quorate.ha.spi;
 
+import org.quorate.base.VoteTenure;
 import org.quorate.ha.status.QuorumRelaxation;
 
 /**
@@ -9,11 +10,17 @@ import org.quorate.ha.status.QuorumRelaxation;
  * @param relaxation the first option of corosync.conf that lets a minority be quorate; else {@code LOWERED_EXPECTED_VOTES} if the quorum
  *     in force is at most half of the configured votes; else {@code NONE}
  * @param deviceVotes the part of the present votes that the QDevice casts
+ * @param tenure what the QDevice has reported; it is at least as new as the votes
  */
-public record VoteStatus(long configuredVotes, long presentVotes, QuorumRelaxation relaxation, long deviceVotes) {
+public record VoteStatus(
+        long configuredVotes, long presentVotes, QuorumRelaxation relaxation, long deviceVotes, VoteTenure tenure) {
     /** Creates the votes of a partition without a QDevice. */
     public VoteStatus(long configuredVotes, long presentVotes, QuorumRelaxation relaxation) {
-        this(configuredVotes, presentVotes, relaxation, 0);
+        this(configuredVotes, presentVotes, relaxation, 0, VoteTenure.NONE);
+    }
+
+    public VoteStatus withTenure(VoteTenure reported) {
+        return new VoteStatus(configuredVotes, presentVotes, relaxation, deviceVotes, reported);
     }
 
     /** Returns whether the previous majority may have had no node in common with this one. */

@@ -3,6 +3,7 @@ package org.quorate.qdevice.device;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.quorate.base.RingId;
+import org.quorate.base.VoteTenure;
 import org.quorate.qdevice.QdeviceLog;
 import org.quorate.qdevice.QdeviceProblemCodes;
 import org.quorate.qdevice.QnetConnection;
@@ -38,6 +39,9 @@ public interface QdeviceOutputs extends QdeviceLog {
 
     /** Tells that a qnetd has admitted this node. */
     default void onConnected(int server) {}
+
+    /** Tells that the tenure has changed. This comes before the {@link #poll} that rests on it. */
+    default void onTenure(VoteTenure tenure) {}
 
     /** Stops the device after a fatal error, whose reason has been logged. */
     void fail();

@@ -5,8 +5,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
+import org.quorate.base.VoteTenure;
 import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
@@ -42,6 +44,8 @@ public final class QdeviceStateMachine {
 
     private final Timer nextVote;
     private boolean isHandingOver;
+    private long contestedSinceNanos = VoteLease.NEVER;
+    private @Nullable VoteTenure tenure;
 
     /**
      * Creates the device.
@@ -157,6 +161,22 @@ public final class QdeviceStateMachine {
                 .orElseThrow();
     }
 
+    private void reportTenure(long now) {
+        contestedSinceNanos = isContested() ? Math.min(contestedSinceNanos, now) : VoteLease.NEVER;
+        long since = choice.needed().stream()
+                .mapToLong(link -> link.voteLease.grantedSinceNanos())
+                .max()
+                .orElseThrow();
+        long uncontestedMillis = since < contestedSinceNanos ? (contestedSinceNanos - since) / 1_000_000 : 0;
+        VoteTenure current = since == VoteLease.NEVER
+                ? VoteTenure.NONE
+                : new VoteTenure(since, isContested() ? uncontestedMillis : Long.MAX_VALUE);
+        if (!current.equals(tenure)) {
+            tenure = current;
+            host.onTenure(current);
+        }
+    }
+
     /**
      * Polls corosync if the vote has changed or the poll interval has passed. It delays a new ring only if that can
      * preserve the vote that the node has.
@@ -167,6 +187,7 @@ public final class QdeviceStateMachine {
         }
         long now = timers.nowNanos();
         long interval = QdeviceSettings.nanos(settings.pollMillis());
+        reportTenure(now);
         VoteState voteState = stance();
         boolean casts = voteState == VoteState.CAST;
         boolean letsWait = engineWaits && voteState == VoteState.PENDING && lastPoll.castsVote;

@@ -26,7 +26,7 @@ final class VoteLease {
         CAST
     }
 
-    private static final long NEVER = Long.MAX_VALUE;
+    static final long NEVER = Long.MAX_VALUE;
 
     private final QdeviceSettings settings;
     private final LocalPartitionState partition;
@@ -104,6 +104,13 @@ final class VoteLease {
         return grantedRing.equals(partition.ring) && timers.nowNanos() >= countsFromNanos
                 ? VoteState.CAST
                 : VoteState.PENDING;
+    }
+
+    /** Returns since when qnetd has granted the vote without a break, or {@link #NEVER}. */
+    long grantedSinceNanos() {
+        return countsFromNanos == NEVER || timers.nowNanos() >= leaseEndNanos
+                ? NEVER
+                : countsFromNanos - QdeviceSettings.nanos(settings.handoverMillis());
     }
 
     /** Returns the remaining milliseconds if only the handover prevents the vote from being cast, and 0 otherwise. */

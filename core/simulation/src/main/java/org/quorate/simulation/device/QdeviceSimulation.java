@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.quorate.base.VoteTenure;
 import org.quorate.config.key.ConfigKeyValues;
 import org.quorate.config.key.QuorumConfigKeys;
 import org.quorate.engine.CpgConfiguration;
@@ -222,5 +223,11 @@ public final class QdeviceSimulation implements SimulationObserver {
         if (process != null && process.client == client) {
             process.simulatedEventLoop.post(() -> news.accept(process.qdeviceStateMachine));
         }
+    }
+
+    /** Returns what the node's QDevice reports. systemd removes that file when the process ends. */
+    public VoteTenure tenureOf(int nodeId) {
+        SimulatedQdeviceProcess process = processes.get(nodeId);
+        return process == null ? VoteTenure.NONE : process.tenure;
     }
 }

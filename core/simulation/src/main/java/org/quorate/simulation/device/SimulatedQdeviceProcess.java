@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
+import org.quorate.base.VoteTenure;
 import org.quorate.base.log.Level;
 import org.quorate.base.time.Timer;
 import org.quorate.engine.LocalClient;
@@ -43,6 +44,8 @@ final class SimulatedQdeviceProcess implements QdeviceOutputs, VotequorumListene
 
     /** The number of the cpg client with which it joins the group of the QDevices. */
     final long client;
+
+    VoteTenure tenure = VoteTenure.NONE;
 
     private final QdeviceSimulation all;
     private final SimulatedNode node;
@@ -160,6 +163,11 @@ final class SimulatedQdeviceProcess implements QdeviceOutputs, VotequorumListene
                 all.exclusiveVote.onCast(node, ring, ringMembers);
             }
         });
+    }
+
+    @Override
+    public void onTenure(VoteTenure current) {
+        tenure = current;
     }
 
     @Override

@@ -8,7 +8,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import org.quorate.simulation.files.SimulatedPmxcfsProcess;
 
 /** Recognizes each {@link UnsafeSchedule} from what happens in the model, and tracks which nodes old files leave in doubt. */
 final class Hazards {
@@ -32,6 +34,8 @@ final class Hazards {
     private final Set<HaMachine> forgetful = new HashSet<>();
 
     private final Set<HaMachine> withoutQuorum = new HashSet<>();
+
+    private final Map<HaMachine, Long> versions = new HashMap<>();
 
     /** The machines that have the latest changes. */
     private List<HaMachine> upToDate = List.of();
@@ -57,9 +61,10 @@ final class Hazards {
             if (!machine.hasQuorum()) {
                 withoutQuorum.add(machine);
             }
+            boolean hasWritten = noteVersion(machine);
             if (contact.hasSteadyWriters()) {
                 judge(machine, contact.writers());
-            } else if (!Collections.disjoint(contact.writers(), upToDate)) {
+            } else if (hasWritten && !Collections.disjoint(contact.writers(), upToDate)) {
                 // A moment is enough for a write that the others miss.
                 upToDate = upToDate.stream().filter(contact.writers()::contains).toList();
             }
@@ -71,6 +76,13 @@ final class Hazards {
                 seen.add(UnsafeSchedule.UNGUARDED_NODE);
             }
         }
+    }
+
+    /** Returns whether the machine's files have changed since the last sample. */
+    private boolean noteVersion(HaMachine machine) {
+        SimulatedPmxcfsProcess process = machine.files().process();
+        long version = process == null ? 0 : process.tree().modifications();
+        return !Objects.equals(versions.put(machine, version), version);
     }
 
     private void judge(HaMachine machine, List<HaMachine> writers) {

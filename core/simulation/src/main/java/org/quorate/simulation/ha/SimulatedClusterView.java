@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.base.VoteTenure;
 import org.quorate.engine.QuorumView;
 import org.quorate.ha.HaException;
 import org.quorate.ha.lease.Roster;
@@ -94,7 +95,8 @@ final class SimulatedClusterView implements ClusterView {
                 configured,
                 Math.min(configured, votes.totalVotes() - cast + counted),
                 relaxation(votes, configured),
-                counted);
+                counted,
+                all.devices().map(devices -> devices.tenureOf(node.nodeId())).orElse(VoteTenure.NONE));
     }
 
     @Override

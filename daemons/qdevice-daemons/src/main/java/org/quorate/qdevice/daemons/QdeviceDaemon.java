@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
+import org.quorate.base.VoteTenure;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.client.Cluster;
@@ -27,6 +28,7 @@ import org.quorate.client.service.ConnectedCluster;
 import org.quorate.client.service.QuorumDeviceSession;
 import org.quorate.host.EventLogFile;
 import org.quorate.host.StandardPaths;
+import org.quorate.host.VoteTenureFile;
 import org.quorate.ipc.message.IpcMessage;
 import org.quorate.ipc.message.VotequorumMessages;
 import org.quorate.qdevice.InvalidSettingException;
@@ -183,6 +185,18 @@ public final class QdeviceDaemon implements QdeviceDaemonRunner.RunningDaemon, Q
     @Override
     public void poll(boolean castsVote, RingId ring) {
         votes.poll(castsVote, ring);
+    }
+
+    @Override
+    public void onTenure(VoteTenure tenure) {
+        try {
+            new VoteTenureFile(Path.of(settings.advanced.text("local_socket_file"))).write(tenure);
+        } catch (IOException e) {
+            log.log(
+                    Level.WARNING,
+                    "The tenure of the vote cannot be written, so HA may fail over later: "
+                            + QdeviceDaemonLog.reason(e));
+        }
     }
 
     @Override

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
@@ -14,6 +13,7 @@ import org.quorate.config.file.ConfDocument;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.store.PveStore;
 import org.quorate.host.ProductVersion;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.ha.HaStates;
@@ -27,7 +27,6 @@ import org.quorate.management.spi.FileAccess;
 
 /** Builds the answers to the read-only requests (spec 70 §5, §5.1). */
 final class ClusterQueries {
-    private static final Path QDEVICE = Path.of("/var/run/corosync-qdevice/corosync-qdevice.sock");
 
     private final ManagedHost managedHost;
     private final FileAccess files;
@@ -164,7 +163,7 @@ final class ClusterQueries {
 
     JsonNode quorumDevice() throws IOException {
         ObjectNode json = ApiJson.object();
-        if (files.exists(QDEVICE)) {
+        if (files.exists(StandardPaths.QDEVICE_SOCKET)) {
             Pattern.compile("(?m)^(Algorithm|Echo reply|Last poll call|Model|QNetd host|State|Tie-breaker):\\s*(.*)$")
                     .matcher(new String(
                             managedHost.programs().output(new byte[0], "corosync-qdevice-tool", "-s", "-v"), UTF_8))

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.base.VoteTenure;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.client.VoteInfo;
 import org.quorate.config.cmap.Cmap;
@@ -96,7 +97,11 @@ final class ConfiguredVotes {
         long surplus = Math.max(0, reported.totalVotes() - present);
         boolean isLowered = 2 * (reported.quorum() - surplus) <= configured;
         return new VoteStatus(
-                configured, Math.min(present, reported.totalVotes()), relaxation(reported.flags(), isLowered), cast);
+                configured,
+                Math.min(present, reported.totalVotes()),
+                relaxation(reported.flags(), isLowered),
+                cast,
+                VoteTenure.NONE);
     }
 
     private long deviceVotes(long reported) {

@@ -11,12 +11,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
+import org.quorate.base.VoteTenure;
 import org.quorate.client.VoteInfo;
 import org.quorate.client.oneshot.ClientExceptionFactory;
 import org.quorate.client.oneshot.OneShotClient;
 import org.quorate.client.request.CmapRequests;
 import org.quorate.ha.HaException;
 import org.quorate.ha.spi.VoteStatus;
+import org.quorate.host.VoteTenureFile;
 
 /** Asks the cluster daemon for the votes of this partition. */
 final class VoteQuery {
@@ -38,10 +40,11 @@ final class VoteQuery {
         try (OneShotClient<IOException> client = new OneShotClient<>(clientSockets, TIMEOUT, new Failures())) {
             List<Integer> members = members(client);
             VoteInfo reported = client.votes().voteInfo(LOCAL_NODE);
+            VoteTenure tenure = VoteTenureFile.USUAL.read();
             if (!members.equals(members(client))) {
                 throw new HaException("the membership is changing");
             }
-            return judge(corosyncConf, () -> inForce(client), members, reported);
+            return judge(corosyncConf, () -> inForce(client), members, reported).withTenure(tenure);
         } catch (IOException e) {
             throw noAnswer(e);
         }

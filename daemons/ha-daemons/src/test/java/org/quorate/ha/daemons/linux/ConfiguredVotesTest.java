@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.quorate.base.VoteTenure;
 import org.quorate.client.VoteInfo;
 import org.quorate.ha.spi.VoteStatus;
 
@@ -64,7 +65,7 @@ class ConfiguredVotesTest {
     void aQdeviceIsPresentOnlyWhileItVotes() {
         ConfiguredVotes pair = cluster("device {\nmodel: net\nvotes: 1\n}", 1, 1);
         assertThat(pair.judge(List.of(1), reported(2, 2, VoteInfo.Flag.DEVICE_CAST_VOTE)))
-                .isEqualTo(new VoteStatus(3, 2, NONE, 1));
+                .isEqualTo(new VoteStatus(3, 2, NONE, 1, VoteTenure.NONE));
         assertThat(pair.judge(List.of(1), reported(1, 2))).isEqualTo(new VoteStatus(3, 1, NONE));
         assertThat(cluster("device {\nmodel: net\nnet {\nalgorithm: lms\n}\n}", 1, 1, 1)
                         .judge(List.of(1, 2, 3), reported(3, 3)))
