@@ -103,7 +103,8 @@ run_lanes() {
         use_package || failed_steps+=(package)
     fi
     if [ ${#failed_steps[@]} -eq 0 ]; then
-        start machines lane machines -10 2 '&machines&!failover' '^tests/system$'
+        # One pool of machines can keep two CPUs busy. A second one saves no time, and makes the daemons of both miss their timeouts.
+        start machines lane machines -10 $(($(nproc) > 2 ? 2 : 1)) '&machines&!failover' '^tests/system$'
         start rings lane rings -10 "$ring_jvms" '&!machines&!timed' '^tests/system$'
     fi
     finish_steps
