@@ -203,6 +203,21 @@ final class BootedMachine implements AutoCloseable {
         awaitBoot();
     }
 
+    /** Copies the disk of a machine that is off to a directory, which it replaces. */
+    void saveDisk(Path copy) {
+        replaceTree(directory.resolve("upper"), copy);
+    }
+
+    /** Gives a machine that is off the disk that {@link #saveDisk} has copied. */
+    void restoreDisk(Path copy) {
+        replaceTree(copy, directory.resolve("upper"));
+    }
+
+    private static void replaceTree(Path source, Path target) {
+        ExternalCommand.of("rm", "-rf", "--one-file-system", target.toString()).output();
+        ExternalCommand.of("cp", "-a", source.toString(), target.toString()).output();
+    }
+
     /** Boots the machine again with this much RAM, in bytes, and without swap. */
     MemoryCgroup bootWithMemory(long bytes) throws IOException {
         pullThePlug();
@@ -256,7 +271,7 @@ final class BootedMachine implements AutoCloseable {
     }
 
     String journal() {
-        return run("journalctl -q -n 40 -u corosync -u pve-cluster -u quorate-api;"
+        return run("journalctl -q -n 40 -u corosync -u pve-cluster -u quorate-api; journalctl -q -n 20 -u corosync-qdevice -u corosync-qnetd;"
                         + " journalctl -q -n 60 -u quorate-ha -u watchdog-mux")
                 .stdout();
     }

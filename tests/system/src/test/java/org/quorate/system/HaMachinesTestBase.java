@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * The base class of the tests of the HA manager on three machines with five services. All timeouts are those of
@@ -36,7 +37,12 @@ abstract class HaMachinesTestBase extends BootedMachinesTestBase {
 
     /** Creates a cluster whose machines have the units, of which none is managed or running. */
     void fiveUnits() throws IOException {
-        threeNodes();
+        // A subclass that installs the machines in its own way needs its own snapshot.
+        Class<?> installer = ReflectionSupport.findMethod(getClass(), "installed")
+                .orElseThrow()
+                .getDeclaringClass();
+        new DiskSnapshot(image(), installer.getSimpleName()).boot(room, this::threeNodes);
+        assertOneCluster(one, two, three);
         installUnits();
     }
 
