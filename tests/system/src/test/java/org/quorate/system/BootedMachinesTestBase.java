@@ -166,6 +166,13 @@ abstract class BootedMachinesTestBase extends InteropTest {
         one.await(BOTH_VOTE);
     }
 
+    /** Edits the cluster's corosync.conf on the first machine with a Perl expression, and raises its version. */
+    void editCorosyncConf(String expression) {
+        one.output(
+                "perl -pe 's/(config_version: )(\\d+)/$1.($2+1)/e; " + expression
+                        + "' /etc/pve/corosync.conf >/etc/pve/corosync.conf.new && mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf");
+    }
+
     static String links(BootedMachine machine) {
         return " --link0 " + machine.address(0) + " --link1 " + machine.address(1);
     }

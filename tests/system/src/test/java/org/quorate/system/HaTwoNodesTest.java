@@ -34,9 +34,7 @@ class HaTwoNodesTest extends HaLeaseTestBase {
 
     void servicesWithFenceDevices() throws IOException {
         twoNodes();
-        one.output(
-                "perl -pe 's/(config_version: )(\\d+)/$1.($2+1)/e; s/(provider: corosync_votequorum)/$1\\n  two_node: 1/'"
-                        + " /etc/pve/corosync.conf >/etc/pve/corosync.conf.new && mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf");
+        editCorosyncConf("s/provider: corosync_votequorum/$&\\n  two_node: 1/");
         nodes().forEach(node -> node.await("corosync-quorumtool -s | grep 2Node"));
         bmcs = room.attach(new SimulatedBmcs(room, three, nodes()));
         nodes().forEach(node -> setFenceDevice(node, SimulatedBmcs.PASSWORD));
@@ -68,8 +66,17 @@ class HaTwoNodesTest extends HaLeaseTestBase {
     @MachineTestStep(from = "servicesWithAQdevice")
     @Order(2)
     void withAQdeviceANodeLosesItsPowerAndThenTheQdeviceIsRemoved() {
+        // With this timeout, the ring blocks the survivor's writes for longer than a handover of the vote takes.
+        editCorosyncConf("s/^totem \\{/$&\\n  token: 15000/");
+        nodes().forEach(node -> node.await("corosync-cmapctl -g runtime.config.totem.token | grep 15000"));
+        // The side that has lost the cut has only just got the vote back.
+        Deadline.seconds(30).elapse();
         BootedMachine victim = withAService(master());
+        Instant began = Instant.now();
         assertRecovered("power loss with a QDevice", victim, () -> cutPower(victim));
+        assertThat(log.runs().getLast().first())
+                .as("the recovery does not wait as it would after a loss of the vote")
+                .isBefore(began.plus(RESET_BOUND));
 
         BootedMachine survivor = running().getFirst();
         List<String> before = instances();

@@ -267,6 +267,8 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
     @MachineTestStep(from = "threeNodes", to = "threeNodes")
     @Order(11)
     void aCrashIsAnnouncedAndSystemdRestartsTheDaemon() {
+        // A busy machine can take longer than the usual token timeout to end a process and to start another one.
+        editCorosyncConf("s/^totem \\{/$&\\n  token: 20000/");
         for (String kill : List.of("kill -9 $(pidof corosync)", "systemctl kill -s KILL corosync")) {
             assertOneCluster(one, two, three);
             String killed = two.output("date +%s.%N; " + kill).strip();
@@ -280,6 +282,8 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
             note("  new quorum %.0f ms after '%s'"
                     .formatted(1000 * (Double.parseDouble(quorum) - Double.parseDouble(killed)), kill));
         }
+        assertOneCluster(one, two, three);
+        editCorosyncConf("s/^  token: .*\\n//");
         assertOneCluster(one, two, three);
     }
 
