@@ -38,13 +38,17 @@ start() {
     steps[$1]=$!
 }
 
-# Waits for the steps that have been started, and notes which of them failed.
+# Waits for the step $1, and notes if it has failed.
+finish_step() {
+    wait "${steps[$1]}" || failed_steps+=("$1")
+    unset "steps[$1]"
+}
+
 finish_steps() {
     local name
     for name in "${!steps[@]}"; do
-        wait "${steps[$name]}" || failed_steps+=("$name")
+        finish_step "$name"
     done
-    steps=()
 }
 
 joined() {
@@ -92,7 +96,7 @@ use_package() {
 }
 
 run_lanes() {
-    local core_jvms=1 ring_jvms=2
+    local core_jvms=1 ring_jvms=2 pools=2
     [ -z "$soak" ] || core_jvms=2 ring_jvms=3
     start unit lane unit -10 1 '' '^(platform|api|daemons|ops)/|^tests/bench$'
     # Each additional JVM would JIT-compile the simulation again. This lane has more work than the next, so it gets a higher priority.
@@ -103,9 +107,13 @@ run_lanes() {
         use_package || failed_steps+=(package)
     fi
     if [ ${#failed_steps[@]} -eq 0 ]; then
-        # One pool of machines can keep two CPUs busy. A second one saves no time, and makes the daemons of both miss their timeouts.
-        start machines lane machines -10 $(($(nproc) > 2 ? 2 : 1)) '&machines&!failover' '^tests/system$'
         start rings lane rings -10 "$ring_jvms" '&!machines&!timed' '^tests/system$'
+        # One pool of machines can keep two CPUs busy. Beside other work of high priority, its daemons miss their timeouts.
+        if [ "$(nproc)" -le 2 ]; then
+            finish_step rings
+            pools=1
+        fi
+        start machines lane machines -10 "$pools" '&machines&!failover' '^tests/system$'
     fi
     finish_steps
     # These long tests measure a safety-critical time limit. They run alone, because other tests would distort the measurement.
