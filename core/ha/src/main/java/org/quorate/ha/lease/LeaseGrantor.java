@@ -2,6 +2,7 @@ package org.quorate.ha.lease;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -95,7 +96,7 @@ final class LeaseGrantor {
 
     /** Returns from when on each of the other nodes, also a former member, counts as being without a lease from this guard. */
     SortedMap<Integer, Long> ends(Roster roster, int self) {
-        SortedSet<Integer> nodes = new TreeSet<>(grants.keySet());
+        Set<Integer> nodes = new TreeSet<>(grants.keySet());
         roster.members().stream()
                 .map(Roster.Member::id)
                 .filter(id -> id != self)
