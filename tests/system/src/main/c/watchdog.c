@@ -1,9 +1,10 @@
 /*
- * Emulates /dev/watchdog for a container: watchdog FILE EVENTS COMMAND...
+ * Emulates /dev/watchdog for a container: watchdog FILE EVENTS LINKS COMMAND...
  *
  * It mounts a FUSE file on FILE that behaves like a device of Linux's watchdog core, and executes COMMAND, which must end up as the
  * parent of the container's pid 1. A child process serves the file from outside the container, so nothing in there can stop it. When
- * the timer expires, it kills the container's pid 1. It writes a line to EVENTS for each of: armed, disarmed, abandoned, expired.
+ * the timer expires, it takes down the interfaces in the comma-separated list LINKS, and then kills the container's pid 1. It writes a
+ * line to EVENTS for each of: armed, disarmed, abandoned, expired.
  */
 #define _GNU_SOURCE
 #include <err.h>
@@ -11,14 +12,17 @@
 #include <fcntl.h>
 #include <linux/fuse.h>
 #include <linux/watchdog.h>
+#include <net/if.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/uio.h>
 #include <time.h>
@@ -27,6 +31,7 @@
 enum { DEFAULT_TIMEOUT = 60, MAX_TIMEOUT = 65535, MAX_WRITE = 4096 };
 
 static int fuse, events;
+static char *links;
 static bool is_open, is_armed, may_disarm;
 static int timeout_seconds = DEFAULT_TIMEOUT;
 static long long fed_millis;
@@ -192,6 +197,20 @@ static void answer(const struct fuse_in_header *request)
 	}
 }
 
+/* The kernel closes the connections of killed processes. A machine that is reset tells its peers nothing. */
+static void take_links_down(void)
+{
+	int control = socket(AF_INET, SOCK_DGRAM, 0);
+	for (char *name; (name = strsep(&links, ","));) {
+		struct ifreq link = {0};
+		snprintf(link.ifr_name, sizeof link.ifr_name, "%s", name);
+		bool is_known = ioctl(control, SIOCGIFFLAGS, &link) == 0;
+		link.ifr_flags &= ~IFF_UP;
+		if (!is_known || ioctl(control, SIOCSIFFLAGS, &link) < 0)
+			warn("cannot take %s down", name);
+	}
+}
+
 /* Kills the other children of the command. The kernel kills all processes of a container together with its pid 1. */
 static void reset_machine(pid_t command)
 {
@@ -200,6 +219,7 @@ static void reset_machine(pid_t command)
 	FILE *children = fopen(path, "r");
 	if (!children)
 		err(1, "cannot read %s", path);
+	take_links_down();
 	dprintf(events, "expired\n");
 	for (pid_t child; fscanf(children, "%d", &child) == 1;)
 		if (child != getpid())
@@ -227,8 +247,9 @@ static void serve(pid_t command)
 
 int main(int argc, char **argv)
 {
-	if (argc < 4)
-		errx(64, "usage: watchdog FILE EVENTS COMMAND...");
+	if (argc < 5)
+		errx(64, "usage: watchdog FILE EVENTS LINKS COMMAND...");
+	links = argv[3];
 	if ((events = open(argv[2], O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644)) < 0)
 		err(1, "cannot create %s", argv[2]);
 	if (mknod(argv[1], S_IFREG | 0600, 0) < 0 && errno != EEXIST)
@@ -244,11 +265,11 @@ int main(int argc, char **argv)
 	if (server < 0)
 		err(1, "cannot fork");
 	if (server > 0) {
-		execvp(argv[3], argv + 3);
-		err(1, "cannot execute %s", argv[3]);
+		execvp(argv[4], argv + 4);
+		err(1, "cannot execute %s", argv[4]);
 	}
 	if (prctl(PR_SET_PDEATHSIG, SIGKILL) < 0 || getppid() != command)
-		errx(1, "%s has already exited", argv[3]);
+		errx(1, "%s has already exited", argv[4]);
 	/* A real timer does not wait for a CPU. */
 	if (setsid() < 0 || setpriority(PRIO_PROCESS, 0, -20) < 0)
 		warn("cannot raise the priority");

@@ -9,9 +9,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,15 +31,18 @@ final class BootedMachine implements AutoCloseable {
 
     private final Path image;
     private final Path directory;
+    private final BridgedTestNetwork bridges;
     private final TestNetworkNamespace namespace;
+    private final Set<Integer> pulledCables = new HashSet<>();
     private volatile @Nullable Process container;
     private volatile @Nullable ProcessHandle leader;
     private @Nullable MemoryCgroup memory;
 
-    BootedMachine(Path image, Path directory, TestNetworkNamespace namespace) {
+    BootedMachine(Path image, Path directory, BridgedTestNetwork bridges, int number) {
         this.image = image;
         this.directory = directory;
-        this.namespace = namespace;
+        this.bridges = bridges;
+        this.namespace = bridges.addNamespace(number);
     }
 
     String address(int link) {
@@ -55,8 +62,9 @@ final class BootedMachine implements AutoCloseable {
      * Starts the machine and returns at once; {@link #awaitBoot} waits for the boot. The disk keeps its contents from
      * the previous boot.
      */
-    void powerOn() throws IOException {
+    synchronized void powerOn() throws IOException {
         Files.createDirectories(directory);
+        connectCables();
         // The mounts are private to the container and disappear with it. Each machine needs its own control groups, or
         // its systemd would mistake another machine's processes for its own services. No machine may load softdog,
         // which would reset the host.
@@ -90,6 +98,8 @@ final class BootedMachine implements AutoCloseable {
                 CProgram.WATCHDOG.path().toAbsolutePath().toString(),
                 "watchdog",
                 WATCHDOG_EVENTS,
+                links().mapToObj(link -> bridges.vethName(namespace.number(), link))
+                        .collect(Collectors.joining(",")),
                 "sh",
                 "-ec",
                 script,
@@ -155,8 +165,45 @@ final class BootedMachine implements AutoCloseable {
                 .output();
     }
 
+    private IntStream links() {
+        return IntStream.range(0, bridges.links());
+    }
+
+    /** Pulls all network cables. They stay out when the machine boots again. */
+    void unplug() {
+        links().forEach(this::unplug);
+    }
+
+    /** Pulls the cable of one link. */
+    synchronized void unplug(int link) {
+        pulledCables.add(link);
+        bridges.unplug(namespace, link);
+    }
+
+    /** Puts all cables back. The links of a machine without power stay down. */
+    synchronized void plug() {
+        pulledCables.clear();
+        if (hasPower()) {
+            connectCables();
+        }
+    }
+
+    /** Returns whether any cable is in. */
+    synchronized boolean isPlugged() {
+        return pulledCables.size() < bridges.links();
+    }
+
+    private void connectCables() {
+        links().filter(link -> !pulledCables.contains(link)).forEach(link -> bridges.plug(namespace, link));
+    }
+
+    /**
+     * Cuts the power. The links go down first, because the kernel and the network namespace outlive the container. They would close its
+     * connections cleanly, and answer packets.
+     */
     synchronized void pullThePlug() {
         if (container != null) {
+            links().forEach(link -> bridges.unplug(namespace, link));
             container.children().forEach(ProcessHandle::destroyForcibly);
             container.onExit().orTimeout(60, TimeUnit.SECONDS).join();
         }

@@ -53,7 +53,8 @@ final class BridgedTestNetwork implements AutoCloseable {
         return namespace;
     }
 
-    private String vethName(int number, int link) {
+    /** Returns the name of the interface that connects a node to the bridge of a link. */
+    String vethName(int number, int link) {
         return VETH_PREFIX + owner + number + "l" + link;
     }
 
@@ -125,7 +126,8 @@ final class BridgedTestNetwork implements AutoCloseable {
         }
     }
 
-    private static boolean isOrphan(String name, String prefix) {
+    /** Returns whether the name consists of the prefix, the pid of a process that has exited, and anything else. */
+    static boolean isOrphan(String name, String prefix) {
         if (!name.startsWith(prefix)) {
             return false;
         }

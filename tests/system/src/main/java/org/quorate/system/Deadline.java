@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 public final class Deadline {
     private static final long SHORTEST_POLL_MILLIS = 20;
     private static final long LONGEST_POLL_MILLIS = 150;
+    private static final long SLOW_POLL_MILLIS = 1000;
 
     /**
      * A test states a limit that is ample on an idle machine. Other tests run at the same time, so the limit is
@@ -17,16 +18,18 @@ public final class Deadline {
 
     private final long endNanos;
     private final Duration limit;
+    private final long firstPollMillis;
     private final long longestPollMillis;
 
-    private Deadline(Duration limit, long longestPollMillis) {
+    private Deadline(Duration limit, long firstPollMillis, long longestPollMillis) {
         this.limit = limit;
+        this.firstPollMillis = firstPollMillis;
         this.longestPollMillis = longestPollMillis;
         this.endNanos = System.nanoTime() + limit.toNanos();
     }
 
     public static Deadline in(Duration limit) {
-        return new Deadline(limit, LONGEST_POLL_MILLIS);
+        return new Deadline(limit, SHORTEST_POLL_MILLIS, LONGEST_POLL_MILLIS);
     }
 
     /**
@@ -34,12 +37,12 @@ public final class Deadline {
      * wait lasts.
      */
     public static Deadline measuredIn(Duration limit) {
-        return new Deadline(limit, SHORTEST_POLL_MILLIS);
+        return new Deadline(limit, SHORTEST_POLL_MILLIS, SHORTEST_POLL_MILLIS);
     }
 
     /** Returns a deadline for a wait of minutes, which checks its condition about once a second. */
     public static Deadline slowlyPolled(Duration limit) {
-        return new Deadline(limit, 1000);
+        return new Deadline(limit, SLOW_POLL_MILLIS, SLOW_POLL_MILLIS);
     }
 
     public static Deadline seconds(long seconds) {
@@ -56,7 +59,7 @@ public final class Deadline {
      */
     public void await(String what, BooleanSupplier condition, Supplier<String> actual) {
         Duration grace = limit.multipliedBy(BUSY_MACHINE_FACTOR - 1);
-        if (!isMetBy(condition) && !new Deadline(grace, longestPollMillis).isMetBy(condition)) {
+        if (!isMetBy(condition) && !new Deadline(grace, longestPollMillis, longestPollMillis).isMetBy(condition)) {
             throw new AssertionError("timed out after " + limit.plus(grace).toSeconds() + " s waiting for: " + what
                     + "\nactual: " + actual.get());
         }
@@ -65,7 +68,7 @@ public final class Deadline {
     /** Waits until the condition holds, and returns false if the deadline passes first. */
     public boolean isMetBy(BooleanSupplier condition) {
         // Many conditions start a program or read a log, so a long wait polls less often.
-        long pollMillis = SHORTEST_POLL_MILLIS;
+        long pollMillis = firstPollMillis;
         while (!condition.getAsBoolean()) {
             if (passed()) {
                 return false;

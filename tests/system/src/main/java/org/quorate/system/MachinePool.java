@@ -2,12 +2,11 @@ package org.quorate.system;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -20,26 +19,42 @@ import org.jspecify.annotations.Nullable;
  */
 final class MachinePool implements AutoCloseable {
     private static final int BUILD_SECONDS = 1200;
+    private static final String DIRECTORY_PREFIX = "room";
 
     private static @Nullable Path built;
 
     private final BridgedTestNetwork network = BridgedTestNetwork.withLinks(2);
     private final Path directory;
     private final List<BootedMachine> machines = new ArrayList<>();
-    private final Set<BootedMachine> unplugged = new HashSet<>();
+
     private final List<Closeable> attached = new ArrayList<>();
 
     /** Boots machines from the root file system that {@link #plainImage} or {@link #serviceImage} has made. */
     MachinePool(int count, Path image) throws IOException {
-        directory = Files.createTempDirectory(image.getParent(), "room");
+        Path cache = image.resolveSibling("");
+        removeLeftovers(cache);
+        directory = Files.createTempDirectory(
+                cache, DIRECTORY_PREFIX + ProcessHandle.current().pid() + '-');
         Files.copy(debianPackage(), Files.createDirectory(media()).resolve("quorate.deb"));
         Files.copy(proxmoxPackage(), media().resolve("quorate-proxmox.deb"));
         Files.createDirectory(shared());
         for (int number = 1; number <= count; number++) {
-            machines.add(new BootedMachine(image, directory.resolve("m" + number), network.addNamespace(number)));
+            machines.add(new BootedMachine(image, directory.resolve("m" + number), network, number));
             machines.getLast().powerOn();
         }
         machines.forEach(BootedMachine::awaitBoot);
+    }
+
+    /** Deletes the disks of test runs that were killed. Another run may do so at the same time. */
+    private static void removeLeftovers(Path cache) throws IOException {
+        try (DirectoryStream<Path> pools = Files.newDirectoryStream(cache, DIRECTORY_PREFIX + "*-*")) {
+            for (Path pool : pools) {
+                if (BridgedTestNetwork.isOrphan(String.valueOf(pool.getFileName()), DIRECTORY_PREFIX)) {
+                    ExternalCommand.of("rm", "-rf", "--one-file-system", pool.toString())
+                            .run();
+                }
+            }
+        }
     }
 
     /** Returns the image of a release of Debian, such as {@code bookworm}. */
@@ -102,30 +117,6 @@ final class MachinePool implements AutoCloseable {
     /** Returns the directory that every machine can write to as {@code /srv/shared}, even without a network. */
     Path shared() {
         return directory.resolve("shared");
-    }
-
-    /** Pulls all network cables of a machine. */
-    void unplug(BootedMachine machine) {
-        unplugged.add(machine);
-        for (int link = 0; link < network.links(); link++) {
-            network.unplug(machine.network(), link);
-        }
-    }
-
-    void plug(BootedMachine machine) {
-        unplugged.remove(machine);
-        for (int link = 0; link < network.links(); link++) {
-            network.plug(machine.network(), link);
-        }
-    }
-
-    /** Pulls the cable of one link. */
-    void unplug(BootedMachine machine, int link) {
-        network.unplug(machine.network(), link);
-    }
-
-    boolean isPlugged(BootedMachine machine) {
-        return !unplugged.contains(machine);
     }
 
     /** Connects a host to the networks that is none of the machines. A pool can have one. */

@@ -143,7 +143,8 @@ abstract class DoctorDrillTestBase extends BootedMachinesTestBase {
 
     DoctorRunResult awaitDoctor(BootedMachine machine, String what, Predicate<DoctorRunResult> condition) {
         List<DoctorRunResult> visits = new ArrayList<>();
-        if (!Deadline.in(patience())
+        // Each visit starts a JVM and makes all nodes collect their facts.
+        if (!Deadline.slowlyPolled(patience())
                 .isMetBy(() -> visits.add(DoctorRunResult.to(machine)) && condition.test(visits.getLast()))) {
             throw new AssertionError("the doctor of " + machine + " did not find " + what + " within "
                     + patience().toSeconds() + " s, but " + visits.getLast().codes() + '\n'
@@ -212,7 +213,7 @@ abstract class DoctorDrillTestBase extends BootedMachinesTestBase {
         BootedMachine broken = room.machine(drill.machine());
         BootedMachine asked = room.machine(drill.askedMachine());
         runWithoutTerminal(broken, drill.call("harm"));
-        drill.unpluggedLinks().forEach(link -> room.unplug(broken, link));
+        drill.unpluggedLinks().forEach(broken::unplug);
         DoctorRunResult diagnosis = awaitDiagnosis(asked, drill);
         JsonNode finding = diagnosis.findings().getFirst();
         String theirs = realTools(asked);
@@ -261,7 +262,7 @@ abstract class DoctorDrillTestBase extends BootedMachinesTestBase {
             runWithoutTerminal(asked, command);
         }
         if (!drill.unpluggedLinks().isEmpty()) {
-            room.plug(broken);
+            broken.plug();
         }
         if (!command.isEmpty() && (drill.needsTidying() || drill.spendsCluster())) {
             // The drill's cleanup would fix the fault as well, so the test first checks that the doctor's command has

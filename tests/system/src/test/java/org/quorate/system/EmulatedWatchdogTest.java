@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The tests of HA rely on the machines' emulated watchdog, so this checks that it behaves like one of Linux. */
+/** The tests of HA rely on the machines' emulated watchdog and power, so this checks that they behave like real ones. */
 @Tag("soak")
 class EmulatedWatchdogTest extends BootedMachinesTestBase {
     /** Runs Perl statements with the device open as W. The numbers are those of linux/watchdog.h. */
@@ -43,16 +43,48 @@ class EmulatedWatchdogTest extends BootedMachinesTestBase {
     }
 
     @Test
-    @MachineTestStep(from = "bare")
+    @MachineTestStep(from = "bare", to = "bare")
     @Order(2)
     void itResetsOnlyItsOwnMachineAfterAnyOtherClose() throws IOException {
+        connectTo(two);
         two.output("touch /root/kept; " + withDevice("set_timeout 5; syswrite W, \"V\"; syswrite W, \"x\";"));
         Deadline.seconds(10).await("the reset", () -> !two.isOn());
         assertThat(two.watchdogEvents()).containsExactly("armed", "abandoned", "expired");
         assertThat(room.all()).filteredOn(BootedMachine::isOn).containsExactly(one, three);
+        assertHasVanished(two);
 
         two.bootAgain();
         two.output("test -e /root/kept");
         assertThat(two.watchdogEvents()).isEmpty();
+    }
+
+    @Test
+    @MachineTestStep(from = "bare")
+    @Order(3)
+    void aPowerLossClosesNoConnectionAndABootPlugsNoCable() throws IOException {
+        connectTo(three);
+        three.unplug(1);
+
+        three.pullThePlug();
+
+        assertHasVanished(three);
+        three.bootAgain();
+        assertThat(three.output("cat /sys/class/net/eth[01]/carrier")).isEqualTo("1\n0\n");
+    }
+
+    private void connectTo(BootedMachine server) {
+        one.output("systemd-run bash -c 'exec sleep infinity </dev/tcp/" + server.address(0) + "/22'");
+        one.await(isConnectedTo(server));
+    }
+
+    private static String isConnectedTo(BootedMachine server) {
+        return "ss -Htn state established dst " + server.address(0) + " | grep .";
+    }
+
+    /** Asserts that the machine refuses no new connection, and has not closed the old one. */
+    private void assertHasVanished(BootedMachine server) {
+        assertThat(refused(one, "timeout 3 bash -c ': </dev/tcp/" + server.address(0) + "/22'"))
+                .doesNotContain("refused");
+        one.output(isConnectedTo(server));
     }
 }

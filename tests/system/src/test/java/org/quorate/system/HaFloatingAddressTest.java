@@ -84,7 +84,7 @@ class HaFloatingAddressTest extends HaLeaseTestBase {
     void theAddressesMoveAfterAPowerLoss() throws IOException {
         BootedMachine victim = withAService(awaitWebServer());
         Instant began = Instant.now();
-        cutPower(victim);
+        victim.pullThePlug();
         // The network namespace outlives the container, but a machine loses its addresses with its power.
         for (String address : List.of(IPV4, IPV6)) {
             victim.network().command("ip", "address", "flush", "to", address).output();
@@ -101,7 +101,7 @@ class HaFloatingAddressTest extends HaLeaseTestBase {
     void theAddressesMoveAfterAnIsolation() throws IOException {
         BootedMachine victim = withAService(awaitWebServer());
         Instant began = Instant.now();
-        room.unplug(victim);
+        victim.unplug();
         assertThat(awaitWebServer()).isNotEqualTo(victim);
         noteOutage("isolation", began);
         victim.output("! test -e " + STATE_FILE + " && ! pgrep -x nginx");

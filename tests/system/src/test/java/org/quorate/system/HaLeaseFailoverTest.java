@@ -17,7 +17,7 @@ class HaLeaseFailoverTest extends HaLeaseTestBase {
     @Order(1)
     void aFollowerLosesItsPower() throws IOException {
         BootedMachine victim = withAService(busiestFollower());
-        assertRecovered("power loss of a follower", victim, () -> cutPower(victim));
+        assertRecovered("power loss of a follower", victim, victim::pullThePlug);
         rejoin(victim);
     }
 
@@ -26,7 +26,7 @@ class HaLeaseFailoverTest extends HaLeaseTestBase {
     @Order(2)
     void theMasterLosesItsPower() throws IOException {
         BootedMachine victim = withAService(master());
-        assertRecovered("power loss of the master", victim, () -> cutPower(victim));
+        assertRecovered("power loss of the master", victim, victim::pullThePlug);
         rejoin(victim);
         assertThat(master()).isNotEqualTo(victim);
     }
@@ -63,7 +63,7 @@ class HaLeaseFailoverTest extends HaLeaseTestBase {
         victim.output("ha-manager set systemd:" + unitsOn(victim).getFirst() + " --on-isolation reset");
         // Nothing shows when the guard has the new value. The LRM passes it on in its next round.
         assertUndisturbed(instances());
-        assertResetBeforeRecovery("isolation with on-isolation reset", victim, () -> room.unplug(victim));
+        assertResetBeforeRecovery("isolation with on-isolation reset", victim, victim::unplug);
     }
 
     private void assertResetBeforeRecovery(String fault, BootedMachine victim, Runnable cause) throws IOException {

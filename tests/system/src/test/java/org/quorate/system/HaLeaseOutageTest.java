@@ -66,14 +66,14 @@ class HaLeaseOutageTest extends HaLeaseTestBase {
         List<String> pids = pidsOfFreezingServices();
         int earlierRuns = log.runs().size();
         Instant began = Instant.now();
-        room.all().forEach(room::unplug);
+        room.all().forEach(BootedMachine::unplug);
         Deadline.in(OUTAGE).elapse();
         assertNoReset();
         // Any node might have been the only one without links, and its services taken over by then.
         assertThat(log.runs()).allSatisfy(run -> assertThat(run.last()).isBefore(began.plus(FAILOVER_TIME)));
 
         Instant repaired = Instant.now();
-        room.all().forEach(room::plug);
+        room.all().forEach(BootedMachine::plug);
         for (String unit : UNITS) {
             awaitHa(
                     unit + " to run",
@@ -95,7 +95,7 @@ class HaLeaseOutageTest extends HaLeaseTestBase {
         BootedMachine victim = withAService(nodeOf(unit));
         String instance = log.latest(unit).orElseThrow().instance();
         String pid = victim.output(mainPid(unit)).strip();
-        assertRecovered("isolation with on-isolation freeze", victim, () -> room.unplug(victim));
+        assertRecovered("isolation with on-isolation freeze", victim, victim::unplug);
         victim.output("test -e /proc/" + pid);
         ServiceLog.Run frozen = log.runs().get(instances().indexOf(instance));
 

@@ -6,10 +6,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 
-/** The base class of the tests of HA with leases and, unless they choose otherwise, a failover time of 20 s. They assert no times. */
-@Tag("leases")
+/** The base class of the tests of HA with leases and, unless they choose otherwise, a failover time of 20 s.  */
 abstract class HaLeaseTestBase extends HaMachinesTestBase {
     /** A lease and a watchdog that nobody has renewed have both ended after this time. */
     static final Duration FAILOVER_TIME = Duration.ofSeconds(20);
@@ -52,16 +50,10 @@ abstract class HaLeaseTestBase extends HaMachinesTestBase {
         return named(log.latest(unit).orElseThrow().node());
     }
 
-    /** The container's network namespace outlives it, and would answer packets. So the cables go first. */
-    void cutPower(BootedMachine victim) {
-        room.unplug(victim);
-        victim.pullThePlug();
-    }
-
     /** Brings back a machine that is off or has no cables. It must rejoin without starting any service. */
     void rejoin(BootedMachine victim) throws IOException {
         List<String> before = instances();
-        room.plug(victim);
+        victim.plug();
         if (!victim.isOn()) {
             victim.bootAgain();
         }
@@ -73,7 +65,7 @@ abstract class HaLeaseTestBase extends HaMachinesTestBase {
 
     /** Isolates a node. Its services must move, and it must rejoin without a reset. */
     void assertIsolationIsSurvived(String fault, BootedMachine victim) throws IOException {
-        assertRecovered(fault, victim, () -> room.unplug(victim));
+        assertRecovered(fault, victim, victim::unplug);
         assertNoReset();
         rejoin(victim);
         assertNoReset();
@@ -81,10 +73,10 @@ abstract class HaLeaseTestBase extends HaMachinesTestBase {
 
     /** Cuts machines off for a while, and waits until all services run. */
     void cutOff(List<BootedMachine> machines, Duration outage) {
-        machines.forEach(room::unplug);
+        machines.forEach(BootedMachine::unplug);
         Deadline.in(outage).elapse();
         Instant repaired = Instant.now();
-        machines.forEach(room::plug);
+        machines.forEach(BootedMachine::plug);
         awaitHa(
                 "all services to write",
                 () -> UNITS.stream()

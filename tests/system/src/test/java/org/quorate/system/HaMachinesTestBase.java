@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
@@ -22,7 +21,6 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * production. The cluster uses locks, so a failover takes minutes; {@link HaLeaseTestBase} has leases. After each step, the
  * services' log must show no overlap.
  */
-@Tag("failover")
 @SuppressWarnings("NullAway.Init") // The log is set when the services are installed.
 abstract class HaMachinesTestBase extends BootedMachinesTestBase {
     static final List<String> UNITS =
@@ -103,7 +101,7 @@ abstract class HaMachinesTestBase extends BootedMachinesTestBase {
     List<BootedMachine> running() {
         return nodes().stream()
                 .filter(BootedMachine::isOn)
-                .filter(room::isPlugged)
+                .filter(BootedMachine::isPlugged)
                 .toList();
     }
 

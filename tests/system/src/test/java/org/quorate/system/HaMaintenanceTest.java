@@ -78,7 +78,7 @@ class HaMaintenanceTest extends HaMachinesTestBase {
         BootedMachine machine = busiestFollower();
         List<String> units = unitsOn(machine);
         machine.output("systemctl stop quorate-ha");
-        room.unplug(machine);
+        machine.unplug();
 
         // Nothing resets this machine, so a takeover after any time would run its services twice.
         Deadline.in(RESET_BOUND.plusSeconds(50)).elapse();

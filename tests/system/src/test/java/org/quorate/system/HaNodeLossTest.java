@@ -25,13 +25,13 @@ class HaNodeLossTest extends HaMachinesTestBase {
     @Order(2)
     void aMachineWithoutCablesIsResetAndSaysWhyAfterTheBoot() throws IOException {
         BootedMachine victim = busiestFollower();
-        assertResetAndRecovered("cut cables", victim, () -> room.unplug(victim));
+        assertResetAndRecovered("cut cables", victim, victim::unplug);
 
         // It boots while it is still cut off, and believes that the services are its own.
         victim.bootAgain();
         assertResetIsExplained(victim, "The watchdog reset this node", "no quorum");
         victim.output("! systemctl is-active " + String.join(" ", UNITS));
-        room.plug(victim);
+        victim.plug();
         assertOneCluster(one, two, three);
         awaitAllServices();
         assertThat(unitsOn(victim)).isEmpty();

@@ -59,7 +59,7 @@ class HaPatientDefaultTest extends HaLeaseTestBase {
         BootedMachine victim = withAService(busiestFollower());
         filter(DROP_HEARTBEATS);
         nodes().forEach(node -> node.await(UNREACHABLE));
-        assertRecovered("power loss with a closed port", victim, () -> cutPower(victim));
+        assertRecovered("power loss with a closed port", victim, victim::pullThePlug);
         assertNothingWasContained();
     }
 

@@ -22,7 +22,7 @@ class HaPatientFailoverTest extends HaLeaseTestBase {
     @Order(1)
     void theMasterLosesItsPower() throws IOException {
         BootedMachine victim = withAService(master());
-        assertRecovered("power loss of the master", victim, () -> cutPower(victim));
+        assertRecovered("power loss of the master", victim, victim::pullThePlug);
         rejoin(victim);
         assertNothingWasContained();
     }

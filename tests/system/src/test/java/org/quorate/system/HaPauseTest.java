@@ -46,7 +46,7 @@ class HaPauseTest extends HaLeaseTestBase {
                         .formatted(server.address(0)));
         server.await(CONNECTIONS + " | grep -E '^0 +[1-9]'");
 
-        nodes().forEach(room::unplug);
+        nodes().forEach(BootedMachine::unplug);
         server.await("journalctl -u watchdog-mux | grep 'are contained'");
         assertThat(server.output(CONNECTIONS).lines())
                 .singleElement()
@@ -74,7 +74,7 @@ class HaPauseTest extends HaLeaseTestBase {
                 + " && systemctl daemon-reload");
         awaitLeases();
         int earlierRuns = log.runs().size();
-        nodes().forEach(room::unplug);
+        nodes().forEach(BootedMachine::unplug);
         node.await("test -e /run/released");
         cutOff(nodes(), Duration.ofSeconds(2));
         assertNoReset();

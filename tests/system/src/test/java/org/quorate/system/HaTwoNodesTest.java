@@ -73,7 +73,7 @@ class HaTwoNodesTest extends HaLeaseTestBase {
         Deadline.seconds(30).elapse();
         BootedMachine victim = withAService(master());
         Instant began = Instant.now();
-        assertRecovered("power loss with a QDevice", victim, () -> cutPower(victim));
+        assertRecovered("power loss with a QDevice", victim, victim::pullThePlug);
         assertThat(log.runs().getLast().first())
                 .as("the recovery does not wait as it would after a loss of the vote")
                 .isBefore(began.plus(RESET_BOUND));
@@ -125,7 +125,7 @@ class HaTwoNodesTest extends HaLeaseTestBase {
     @Order(5)
     void withTwoNodeANodeLosesItsPower() {
         BootedMachine victim = withAService(master());
-        assertRecovered("power loss with two_node", victim, () -> cutPower(victim));
+        assertRecovered("power loss with two_node", victim, victim::pullThePlug);
     }
 
     /** Cuts both links between the nodes, which still reach the third machine, and returns the node that loses its services. */

@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Test;
  * is not installed. SBD has its default watchdog timeout of 5 s, and Pacemaker waits twice as long, as SBD's manual asks.
  */
 @Tag("soak")
-@Tag("failover")
-@Tag("leases")
 @SuppressWarnings("NullAway.Init") // The log is set when the service is installed.
 class SbdComparisonTest extends BootedMachinesTestBase {
     private static final String UNIT = "app.service";
@@ -114,7 +112,7 @@ class SbdComparisonTest extends BootedMachinesTestBase {
     @Order(3)
     void allMachinesAreResetWhenAllLinksAreDown() {
         Instant began = Instant.now();
-        room.all().forEach(room::unplug);
+        room.all().forEach(BootedMachine::unplug);
         MachinePool.inParallel(room.all(), machine -> awaitReset(machine, began));
         assertThat(log.overlaps()).isEmpty();
     }
@@ -131,7 +129,7 @@ class SbdComparisonTest extends BootedMachinesTestBase {
     private void measureFailover(String fault, BootedMachine victim, Runnable rest) {
         String role = victim.output("crmadmin -D").contains(victim.toString()) ? "the DC" : "another node than the DC";
         Instant began = Instant.now();
-        room.unplug(victim);
+        victim.unplug();
         rest.run();
         Deadline.seconds(60).await("the service to move", () -> !holder().equals(victim));
         note("  SBD, " + fault + " of " + role + ": the service runs elsewhere after "
@@ -147,7 +145,7 @@ class SbdComparisonTest extends BootedMachinesTestBase {
     }
 
     private void bootAndRejoin(BootedMachine victim) throws IOException {
-        room.plug(victim);
+        victim.plug();
         victim.bootAgain();
         startPacemaker(victim);
         awaitThreeNodes();
