@@ -352,14 +352,20 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
     @Test
     @MachineTestStep(from = "twoNodesAndAServer")
     @Order(15)
-    void anHaServiceRunsUnderALeaseAndIsRelocated() throws IOException {
+    void anHaServiceIsRelocatedAndThenRecoveredFromANodeThatIsCutOff() throws IOException {
+        three.output("systemctl disable --now corosync-qnetd && " + add(three));
+        assertOneCluster(one, two, three);
         ServiceLog log = HaTestService.install(room, List.of("app.service"));
         assertThat(room.all()).allMatch(machine -> !machine.watchdogEvents().contains("armed"));
         // The longest failover time keeps a busy host from ending a lease. That host may be a virtual machine.
         one.output("ha-manager options --failover-time 60 --lease-in-vms 1");
         one.output("! systemctl is-active quorate-ha watchdog-mux && ha-manager add systemd:app.service");
         Deadline.seconds(60).await("the service to start", () -> !log.runs().isEmpty(), one::journal);
-        BootedMachine source = log.runs().getFirst().node().equals(one.toString()) ? one : two;
+        BootedMachine source = room.all().stream()
+                .filter(machine ->
+                        machine.toString().equals(log.runs().getFirst().node()))
+                .findFirst()
+                .orElseThrow();
         BootedMachine target = source.equals(one) ? two : one;
         assertThat(source.watchdogEvents()).containsExactly("armed");
         refused(target, "systemctl start app.service");
@@ -369,7 +375,20 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
         source.output("! systemctl is-active app.service");
         target.await(HaTestService.isLeased(target));
         assertThat(log.runs()).extracting(ServiceLog.Run::node).containsExactly(source.toString(), target.toString());
+
+        target.unplug();
+        Deadline.seconds(90)
+                .await("the service to be recovered", () -> log.runs().size() > 2, source::journal);
+        assertThat(target.output("journalctl -q -b -u watchdog-mux")).contains("are contained");
+
+        // An instance that was only paused must not continue when its node is back.
+        target.plug();
+        assertOneCluster(one, two, three);
+        target.await("! systemctl is-active app.service");
+        assertThat(log.runs()).hasSize(3);
+        assertThat(log.runs().getLast().node()).isNotEqualTo(target.toString());
         assertThat(log.overlaps()).isEmpty();
+        assertThat(room.all()).noneMatch(BootedMachine::wasReset);
     }
 
     /** Asserts that docs/operating/pvecm.md shows this output. */
