@@ -1,6 +1,5 @@
 # shellcheck shell=sh
-# Sourced by the scripts of the source tree: sets JAVA_HOME to a Java 25 or newer, or explains what to install and returns 1.
-# It tries JAVA_HOME, then java on the PATH, and then the newest Java in /usr/lib/jvm.
+# Sourced by the scripts of the source tree: finds a Java 25 or newer.
 
 jdk_required=25
 
@@ -16,6 +15,7 @@ jdk_fits() {
     [ -n "$jdk_found" ] && [ "$jdk_found" -ge "$jdk_required" ]
 }
 
+# Sets JAVA_HOME, or fails. It tries JAVA_HOME, then java on the PATH, and then the newest Java in /usr/lib/jvm.
 jdk_find() {
     if [ -n "${JAVA_HOME:-}" ] && jdk_fits "$JAVA_HOME"; then
         return 0
@@ -38,8 +38,13 @@ jdk_find() {
             jdk_best_release=$jdk_found
         fi
     done
-    if [ -n "$jdk_best" ]; then
-        JAVA_HOME=$jdk_best
+    [ -n "$jdk_best" ] && JAVA_HOME=$jdk_best
+}
+
+# Exports JAVA_HOME, or explains what to install and fails.
+jdk_require() {
+    if jdk_find; then
+        export JAVA_HOME
         return 0
     fi
     cat >&2 <<END
@@ -48,6 +53,3 @@ Install one, for example the package openjdk-$jdk_required-jdk-headless or Eclip
 END
     return 1
 }
-
-jdk_find || return 1
-export JAVA_HOME

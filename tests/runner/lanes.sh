@@ -56,9 +56,16 @@ joined() {
     echo "$*"
 }
 
+# Sets the array "command" to the call of Maven, named $1, for the tests of the modules $2 with the patterns $3 and the tag expression $4.
+set_test_command() {
+    # jar:jar leaves the jars as they are, and only tells Maven where they are.
+    command=(mvn "${maven_options[@]}" -pl "$2" -am jar:jar surefire:test "-Dtest=$3" "-Dgroups=$4" -DexcludedTestGroups=
+        "-DtempDir=surefire-$1" -Dsurefire.failIfNoSpecifiedTests=false)
+}
+
 # Runs the lane $1 with the niceness $2 in $3 JVMs: the selected tests with the tag expression $4, of the modules that match $5.
 lane() {
-    local name=$1 niceness=$2 forks=$3 lane_tags=$4 module own=() patterns=()
+    local name=$1 niceness=$2 forks=$3 lane_tags=$4 module own=() patterns=() command
     for module in "${!selected[@]}"; do
         if [[ $module =~ $5 ]]; then
             own+=("$module")
@@ -66,80 +73,68 @@ lane() {
         fi
     done
     [ ${#own[@]} -gt 0 ] || return 0
+    set_test_command "$name" "$(joined "${own[@]}")" "$(joined "${patterns[@]}")" "($tags)$lane_tags"
     # A test that fails must not keep the modules after it from being tested; the report reads the results.
-    # jar:jar leaves the jars as they are, and only tells Maven where they are.
     # The run order starts the longest test, ThreeMachinesTest, first.
-    logged "$name" "${around[@]}" nice -n "$niceness" mvn "${maven_options[@]}" -pl "$(joined "${own[@]}")" -am jar:jar surefire:test \
-        "-Dtest=$(joined "${patterns[@]}")" "-Dgroups=($tags)$lane_tags" -DexcludedTestGroups= "-DforkCount=$forks" \
-        "-DtempDir=surefire-$name" -Dsurefire.runOrder=reversealphabetical \
-        -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.failure.ignore=true || return
+    logged "$name" "${around[@]}" nice -n "$niceness" "${command[@]}" "-DforkCount=$forks" -Dsurefire.runOrder=reversealphabetical \
+        -Dmaven.test.failure.ignore=true || return
     # Maven also ignores a crashed JVM, and no test report shows the crash, so search the log for it.
     ! grep -qE 'SurefireBooterForkException|There was an error in the forked process' "$logs/$name.log"
 }
 
-prepare_machine() {
-    install_packages >"$logs/packages.log" 2>&1 || return
-    if [[ ${selected[tests/system]:-} == *'**'* ]]; then
-        # If this fails, the first test that needs the image tries again and says why.
-        env --default-signal=INT tests/system/src/main/sh/make-image >"$logs/image.log" 2>&1 &
-    fi
-}
-
 # Builds the package once, and lets the system tests run its programs, because those are what ships, and start from their AOT caches.
+# $1 is empty, or a digest of its sources, with which the package of an earlier run is used again.
 use_package() {
     local out=$logs/package
-    logged package nice -n -15 packaging/make --no-tarball ops/cli/target/dist/lib "$out" || return
-    rm -rf "$out/files" && dpkg-deb -x "$out"/quorate_*.deb "$out/files" || return
+    if [ -z "$1" ] || ! grep -qsxF "$1" "$out/sources"; then
+        rm -rf "$out/sources" "$out/files"
+        logged package nice -n -15 packaging/make --no-tarball ops/cli/target/dist/lib "$out" || return
+        dpkg-deb -x "$out"/quorate_*.deb "$out/files" || return
+        echo "$1" >"$out/sources"
+    fi
     maven_options+=("-Dinterop.package=$(echo "$out"/quorate_*.deb)" -Dinterop.quorate=/usr/lib/quorate/quorate)
     # With a private /dev/shm, the shared memory of killed daemons is freed when the lane ends.
     around=(packaging/mounted "$out/files" sh -ec 'mount -t tmpfs shm /dev/shm; exec "$@"' -)
 }
 
 run_lanes() {
-    local core_jvms=1 ring_jvms=2 pools=2
-    [ -z "$soak" ] || core_jvms=2 ring_jvms=3
+    local pools=2
     start unit lane unit -10 1 '' '^(platform|api|daemons|ops)/|^tests/bench$'
     # Each additional JVM would JIT-compile the simulation again. This lane has more work than the next, so it gets a higher priority.
-    start core lane core 17 "$core_jvms" '' '^core/'
+    start core lane core 17 1 '' '^core/'
     start architecture lane architecture 19 1 '' '^tests/architecture$'
     # A single test class runs faster without the package, or builds the package itself.
     if [ -n "${selected[tests/system]:-}" ] && [ "$mode" != test ] && command -v dpkg-deb >/dev/null; then
-        use_package || failed_steps+=(package)
+        use_package '' || failed_steps+=(package)
     fi
     if [ ${#failed_steps[@]} -eq 0 ]; then
-        start rings lane rings -10 "$ring_jvms" '&!machines&!timed' '^tests/system$'
+        start rings lane rings -10 2 '&!machines' '^tests/system$'
         # One pool of machines can keep two CPUs busy. Beside other work of high priority, its daemons miss their timeouts.
         if [ "$(nproc)" -le 2 ]; then
             finish_step rings
             pools=1
         fi
-        start machines lane machines -10 "$pools" '&machines&!failover' '^tests/system$'
+        start machines lane machines -10 "$pools" '&machines' '^tests/system$'
     fi
     finish_steps
-    # These long tests measure a safety-critical time limit. They run alone, because other tests would distort the measurement.
-    if [ "$tags" != '!soak' ] && [[ " ${failed_steps[*]} " != *' package '* ]]; then
-        start timed lane timed -10 2 '&timed' '^tests/system$'
-        finish_steps
-        # These mostly wait for HA's real timeouts, so several run at once. Beside the other lanes, they would starve those of the CPU.
-        start failover lane failover -10 5 '&failover&!leases' '^tests/system$'
-        finish_steps
-        # With a short failover time, services are contained after 6 s without an answer, so fewer of these share the CPUs.
-        start leases lane leases -10 3 '&leases' '^tests/system$'
-        finish_steps
-    fi
 }
 
-run_selection() {
+lock_tree() {
     mkdir -p "$logs"
     exec 8>"$logs/lock"
     flock -n 8 || die "another ./check is running in this tree"
+}
+
+# Builds the selected modules, and then runs their tests with the function $1.
+build_and() {
     rm -rf "$logs"/*.log ./*/*/target/surefire-reports
     [ ${#selected[@]} -gt 0 ] || return 0
+    provide_packages 8>&-
     say "building; the logs go to ${logs#"$root"/}"
     {
-        ! is_privileged || start packages prepare_machine
+        start images provide_images
         start build logged build mvn "${maven_options[@]}" -T 1C -pl "$(joined "${!selected[@]}")" -am verify -DskipTests
         finish_steps
-        [ ${#failed_steps[@]} -gt 0 ] || run_lanes
+        [ ${#failed_steps[@]} -gt 0 ] || "$1"
     } 8>&-
 }

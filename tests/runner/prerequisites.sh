@@ -1,38 +1,78 @@
-# shellcheck shell=bash
-# Sourced by check: installs the Debian packages that the tests need.
+# shellcheck shell=bash disable=SC2154 # check and its parts share their variables
+# Sourced by check: provides the Debian packages and the machine images that the selected tests need.
 
-packages=(
-    corosync libcpg-dev libcmap-dev libcfg-dev libquorum-dev libvotequorum-dev libsam-dev corosync-notifyd corosync-qdevice corosync-qnetd
-    iproute2 nftables tcpdump gcc libc6-dev fuse3 libfuse3-3 vim git rsync rrdcached rrdtool debootstrap systemd-container openssh-client
-    dbus-daemon dbus-bin prometheus chromium chromium-driver curl qemu-user shellcheck lintian spin
-)
-# Only the long tests boot a guest in qemu.
-[ -z "${soak:-}" ] || packages+=(qemu-system-x86 busybox-static cpio)
+# A test needs the packages of a line if the regular expression matches its source, or a source that it uses.
+PACKAGES_BY_USE='
+class.SystemTestPrerequisites corosync iproute2 nftables tcpdump gcc procps
+enum.CProgram                 gcc libc6-dev libcpg-dev libcmap-dev libcfg-dev libquorum-dev libvotequorum-dev libsam-dev
+class.QdeviceTestProcess      corosync-qdevice corosync-qnetd
+class.NotifydTest             corosync-notifyd
+class.QuorateToolsCompat      corosync-notifyd dbus-daemon dbus-bin
+class.MachinePool             debootstrap systemd-container openssh-client iproute2
+class.Browser\b               chromium chromium-driver curl
+class.(Test)?NetworkNamespace iproute2
+class.Promtool                prometheus
+class.TrustProbeTest          openssh-client
+class.EverydayProgramsTest    vim git rsync perl python3
+class.RrdFileWriterTest       rrdcached rrdtool
+class.FaultyDisksTest         e2fsprogs
+FuseMount\.obstacle           fuse3
+/usr/bin/certutil             libnss3-tools
+"qemu-x86_64"                 qemu-user
+"qemu-system-x86_64"          qemu-system-x86 busybox-static cpio
+"shellcheck"                  shellcheck
+"lintian"                     lintian
+"spin"                        spin gcc libc6-dev
+'
+
+# The sources that the selected tests consist of.
+test_sources=()
 
 is_privileged() {
     [ "$(id -u)" -eq 0 ]
 }
 
-missing_packages() {
-    local package
-    for package in "${packages[@]}"; do
-        [ "$(dpkg-query -W -f '${db:Status-Abbrev}' "$package" 2>/dev/null)" = "ii " ] || echo "$package"
-    done
+tests_use() {
+    grep -qE "$1" /dev/null "${test_sources[@]}"
 }
 
-# Installs packages. It waits for dpkg's lock, because a machine that has just booted often installs its updates.
-apt_install() {
-    DEBIAN_FRONTEND=noninteractive apt-get -o DPkg::Lock::Timeout=600 install -y --no-install-recommends "$@"
+missing_test_packages() {
+    local use packages package
+    while read -r use packages; do
+        if [ -n "$use" ] && tests_use "$use"; then
+            for package in $packages; do
+                dpkg-query -W -f '${db:Status-Status}\n' "$package" 2>/dev/null | grep -qx installed || echo "$package"
+            done
+        fi
+    done <<<"$PACKAGES_BY_USE" | sort -u
 }
 
-# Installs the packages that are missing. It fails if apt does, because the tests would then skip themselves and prove nothing.
-install_packages() {
-    local missing
-    if ! command -v apt-get >/dev/null; then
-        echo "This machine has no apt. Tests skip themselves if they lack one of these packages: ${packages[*]}"
-        return
+# Installs what the build and the selected tests lack. As root, it fails if apt does, because the tests would skip themselves.
+provide_packages() {
+    local needed for_tests consent=ask
+    mapfile -t test_sources < <(selected_sources | with_used_sources)
+    mapfile -t needed < <(missing_build_packages)
+    mapfile -t for_tests < <(missing_test_packages)
+    if is_privileged && command -v apt-get >/dev/null; then
+        consent=yes
+        needed+=("${for_tests[@]}")
+    elif [ ${#for_tests[@]} -gt 0 ]; then
+        echo "check: some tests skip themselves without these Debian packages, which only root installs: ${for_tests[*]}"
     fi
-    mapfile -t missing < <(missing_packages)
-    # The first attempt avoids 'apt-get update' if the package lists are already present.
-    [ ${#missing[@]} -eq 0 ] || apt_install "${missing[@]}" || { apt-get update && apt_install "${missing[@]}"; }
+    if [ ${#needed[@]} -gt 0 ] && ! install_packages "$consent" "${needed[@]}"; then
+        jdk_require
+        exit 1
+    fi
+    jdk_require || exit 1
+}
+
+# Builds the images and old packages that are not in the cache yet. A test would do so too, but would starve the tests beside it.
+provide_images() {
+    local scripts=tests/system/src/main/sh commit
+    ! tests_use 'MachinePool\.plainImage' || logged images $scripts/make-image || return
+    ! tests_use '"trixie"' || logged images $scripts/make-image trixie || return
+    ! tests_use 'MachinePool\.serviceImage' || logged images $scripts/make-service-image || return
+    while read -r commit; do
+        logged images $scripts/make-old-package "$commit" || return
+    done < <(sed -n 's/.* OLD_RELEASE = "\(.*\)";/\1/p' /dev/null "${test_sources[@]}")
 }

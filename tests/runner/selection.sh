@@ -100,7 +100,7 @@ select_for_change() {
     */src/test/*) select_modules "$module" ;;
     */*/src/* | */*/pom.xml) select_dependents "$module" ;;
     docs/java/examples/* | packaging/* | quorate) select_dependents daemons/daemon && select_modules ops/agent ;;
-    docs/* | *.md | LICENSE) ;;
+    docs/* | *.md | LICENSE | tests/soak/ledger) ;;
     *) select_modules "${modules[@]}" ;;
     esac
     select_readers "$1"
@@ -120,4 +120,51 @@ select_changed() {
     select_modules tests/architecture
     maven_options+=("-Dquorate.modules=$(joined "${!selected[@]}")")
     echo "check: the changes since $(git rev-parse --short "$base") affect $(printf '%s\n' "${!selected[@]}" | sort | xargs)"
+}
+
+# Prints the sources of the selected test classes.
+selected_sources() {
+    local module pattern patterns long='^@Tag("soak")'
+    for module in "${!selected[@]}"; do
+        IFS=, read -ra patterns <<<"${selected[$module]}"
+        for pattern in "${patterns[@]}"; do
+            if [[ $pattern == *'**'* ]]; then
+                grep -rsL --include='*Test.java' "$long" "$module/src/test/java"
+            else
+                echo "$module/src/test/java/${pattern%%#*}.java"
+            fi
+        done
+    done
+}
+
+# Reads the paths of test sources, and prints them and the test code of their modules that they name, directly or not.
+with_used_sources() {
+    awk '
+        function add(file) {
+            if (!seen[file]++) queue[count++] = file
+        }
+        function index_classes(module,    find, file, name) {
+            find = "find " module (module ~ /^tests/ ? "/src" : "/src/test") " -name \"*.java\""
+            while ((find | getline file) > 0) {
+                name = file
+                gsub(/.*\/|\.java$/, "", name)
+                classes[module, name] = classes[module, name] " " file
+            }
+            close(find)
+        }
+        NF { add($0) }
+        END {
+            for (next_file = 0; next_file < count; next_file++) {
+                print source = module = queue[next_file]
+                sub(/\/src\/.*/, "", module)
+                if (!indexed[module]++) index_classes(module)
+                while ((getline line <source) > 0) {
+                    if (line ~ /^ *[\/*]/) continue
+                    for (; match(line, /[A-Z][A-Za-z0-9]*/); line = substr(line, RSTART + RLENGTH)) {
+                        for (i = split(classes[module, substr(line, RSTART, RLENGTH)], files); i > 0; i--) add(files[i])
+                    }
+                }
+                close(source)
+            }
+        }'
 }

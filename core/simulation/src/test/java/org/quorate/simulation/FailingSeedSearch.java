@@ -1,11 +1,12 @@
 package org.quorate.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import org.quorate.base.RandomSource;
 import org.quorate.simulation.ha.CoroutineThreads;
 import org.quorate.simulation.scenario.DifferentialRun;
@@ -31,7 +32,7 @@ final class FailingSeedSearch {
 
     private final long first;
     private final RunKind runKind;
-    private final BooleanSupplier goesOn;
+
     private final long limit;
     private final AtomicLong taken = new AtomicLong();
     private final AtomicLong virtualNanos = new AtomicLong();
@@ -79,21 +80,22 @@ final class FailingSeedSearch {
         }
     }
 
-    private FailingSeedSearch(long first, long limit, RunKind runKind, BooleanSupplier goesOn) {
+    private FailingSeedSearch(long first, long limit, RunKind runKind) {
         this.first = first;
         this.limit = limit;
         this.runKind = runKind;
-        this.goesOn = goesOn;
     }
 
     static Result ofSeeds(long first, long count, RunKind runKind, int threads) throws InterruptedException {
-        return new FailingSeedSearch(first, count, runKind, () -> true).search(threads);
+        return new FailingSeedSearch(first, count, runKind).search(threads);
     }
 
-    static Result forDuration(long first, Duration duration, RunKind runKind, int threads) throws InterruptedException {
-        long endNanos = System.nanoTime() + duration.toNanos();
-        return new FailingSeedSearch(first, Long.MAX_VALUE, runKind, () -> System.nanoTime() < endNanos)
-                .search(threads);
+    /** Asserts that this many of the {@link RandomTestSeeds} pass, and prints which they were. */
+    static void assertNewSeedsPass(int count, RunKind runKind) throws InterruptedException {
+        long[] seeds = RandomTestSeeds.of(count).toArray();
+        Result result = ofSeeds(seeds[0], seeds.length, runKind, 1);
+        System.out.println(runKind + ", " + result.summary());
+        assertThat(result.failures()).isEmpty();
     }
 
     static Scenario scenario(long seed, RunKind runKind) {
@@ -133,7 +135,7 @@ final class FailingSeedSearch {
     }
 
     private void runSeeds() {
-        while (goesOn.getAsBoolean() && failures.size() < MOST_FAILURES) {
+        while (failures.size() < MOST_FAILURES) {
             long index = taken.getAndIncrement();
             if (index >= limit) {
                 return;

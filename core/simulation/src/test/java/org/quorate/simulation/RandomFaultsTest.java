@@ -2,7 +2,6 @@ package org.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,12 +18,7 @@ class RandomFaultsTest {
     /** Uses new seeds each time, and prints them. {@code -Dquorate.seed=N} runs just that seed. */
     @Test
     void promisesHoldUnderRandomFaultsAndTheRingIsWholeAgain() throws InterruptedException {
-        long[] seeds = RandomTestSeeds.of(FRESH_SEEDS).toArray();
-
-        FailingSeedSearch.Result result = FailingSeedSearch.ofSeeds(seeds[0], seeds.length, RunKind.SHORT, 1);
-
-        System.out.println(result.summary());
-        assertThat(result.failures()).isEmpty();
+        FailingSeedSearch.assertNewSeedsPass(FRESH_SEEDS, RunKind.SHORT);
     }
 
     @Test
@@ -34,18 +28,11 @@ class RandomFaultsTest {
         }
     }
 
-    /** Runs under {@code ./check --soak DURATION}. */
     @Test
     @Tag("soak")
-    void promisesHoldForAsLongAsAskedFor() throws InterruptedException {
-        String asked = System.getProperty("quorate.soak", "10m").toUpperCase(Locale.ROOT);
-        int lanes = Integer.getInteger("quorate.threads", 1);
-
-        FailingSeedSearch.Result result =
-                FailingSeedSearch.forDuration(System.nanoTime(), Duration.parse("PT" + asked), RunKind.SHORT, lanes);
-
-        System.out.println(result.summary());
-        assertThat(result.failures()).isEmpty();
+    void promisesHoldInManyRuns() throws InterruptedException {
+        FailingSeedSearch.assertNewSeedsPass(600, RunKind.SHORT);
+        FailingSeedSearch.assertNewSeedsPass(300, RunKind.DEVICE);
     }
 
     /**
@@ -104,10 +91,7 @@ class RandomFaultsTest {
 
     @Test
     void aQuorumDeviceNeverMakesTwoPartitionsQuorate() throws InterruptedException {
-        long[] seeds = RandomTestSeeds.of(FRESH_SEEDS).toArray();
-        FailingSeedSearch.Result result = FailingSeedSearch.ofSeeds(seeds[0], seeds.length, RunKind.DEVICE, 1);
-        System.out.println(result.summary());
-        assertThat(result.failures()).isEmpty();
+        FailingSeedSearch.assertNewSeedsPass(FRESH_SEEDS, RunKind.DEVICE);
     }
 
     @Test

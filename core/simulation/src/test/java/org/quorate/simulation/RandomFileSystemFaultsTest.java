@@ -3,9 +3,7 @@ package org.quorate.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,17 +115,9 @@ class RandomFileSystemFaultsTest {
         }
     }
 
-    /** Runs under {@code ./check --soak DURATION}. */
     @Test
     @Tag("soak")
-    void promisesHoldForAsLongAsAskedFor() throws InterruptedException {
-        String asked = System.getProperty("quorate.soak", "10m").toUpperCase(Locale.ROOT);
-        int lanes = Integer.getInteger("quorate.threads", 1);
-
-        FailingSeedSearch.Result result =
-                FailingSeedSearch.forDuration(System.nanoTime(), Duration.parse("PT" + asked), RunKind.FILES, lanes);
-
-        System.out.println("file systems, " + result.summary());
-        assertThat(result.failures()).isEmpty();
+    void promisesHoldInManyRuns() throws InterruptedException {
+        FailingSeedSearch.assertNewSeedsPass(300, RunKind.FILES);
     }
 }

@@ -15,33 +15,24 @@ final class RandomHaFaultsTest {
     /** Uses new seeds each time, and prints them. {@code -Dquorate.seed=N} runs just that seed. */
     @Test
     void noServiceRunsTwiceAndEachComesBack() throws InterruptedException {
-        runSeeds(8, RunKind.HA);
+        FailingSeedSearch.assertNewSeedsPass(8, RunKind.HA);
     }
 
     @Test
     @Tag("soak")
     void noServiceRunsTwiceAndEachComesBackInManyRuns() throws InterruptedException {
-        runSeeds(600, RunKind.HA);
+        FailingSeedSearch.assertNewSeedsPass(600, RunKind.HA);
     }
 
     @Test
     void theDefaultsDoNoMoreHarmThanProxmox() throws InterruptedException {
-        runSeeds(4, RunKind.DIFFERENTIAL);
+        FailingSeedSearch.assertNewSeedsPass(4, RunKind.DIFFERENTIAL);
     }
 
     @Test
     @Tag("soak")
     void theDefaultsDoNoMoreHarmThanProxmoxInManyRuns() throws InterruptedException {
-        runSeeds(200, RunKind.DIFFERENTIAL);
-    }
-
-    private static void runSeeds(int count, RunKind kind) throws InterruptedException {
-        long[] seeds = RandomTestSeeds.of(count).toArray();
-
-        FailingSeedSearch.Result result = FailingSeedSearch.ofSeeds(seeds[0], seeds.length, kind, 1);
-
-        System.out.println(result.summary());
-        assertThat(result.failures()).isEmpty();
+        FailingSeedSearch.assertNewSeedsPass(200, RunKind.DIFFERENTIAL);
     }
 
     @Test

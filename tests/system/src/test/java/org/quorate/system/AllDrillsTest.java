@@ -55,8 +55,8 @@ class AllDrillsTest extends DoctorDrillTestBase {
 
     private Stream<DynamicTest> allDrills(ClusterKind kind, Ring ring) throws IOException {
         boolean runsAll = kind == ClusterKind.THREE && !DrillRecording.IS_ON;
-        List<FaultInjectionDrill> drills = FaultInjectionDrill.all().stream()
-                .filter(drill -> drill.cluster() == kind && (runsAll || drill.isRecordedOn(ring)))
+        List<FaultInjectionDrill> drills = ShardPart.of(FaultInjectionDrill.all().stream()
+                        .filter(drill -> drill.cluster() == kind && (runsAll || drill.isRecordedOn(ring))))
                 .toList();
         String healthy = kind == ClusterKind.THREE ? "healthy" : "healthy-" + kind;
         boolean checksHealth =

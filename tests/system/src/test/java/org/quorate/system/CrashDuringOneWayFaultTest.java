@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * the majority forms a new one.
  */
 @Tag("soak")
-@Tag("timed")
 class CrashDuringOneWayFaultTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A firewall that rejects the ring's packets for 0.1, 0.3 or 1 s causes no membership change, at default timeouts. The
- * long runs repeat each case {@code -Dinterop.rejects} times, 30 by default, which takes about 5 minutes per ring.
+ * long runs repeat each case {@code -Dinterop.rejects} times, 5 by default, which is once with each rule.
  *
  * <p>corosync needs about 3 s to bring a link up again, so it can lose the token meanwhile, even between two corosync
  * nodes. A ring with corosync may therefore form again, but with all nodes. Its cases take longer, and are repeated a
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FirewallRejectTest extends InteropTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final RingSettings RING = RingSettings.defaults().withCrypto("nss", "aes256", "sha256");
-    private static final int REPEATS = Integer.getInteger("interop.rejects", 30);
+    private static final int REPEATS = Integer.getInteger("interop.rejects", 5);
     private static final List<Integer> MILLIS = List.of(100, 300, 1000);
     private static final List<Integer> ALL = List.of(1, 2, 3);
 

@@ -7,12 +7,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the guard of the package in qemu, against Linux's watchdog drivers, which really reset the guest. {@code GuardStory} acts in the
@@ -69,6 +70,10 @@ class GuardInQemuTest {
     private String kernel = "";
     private String initramfs = "";
 
+    static Stream<Driver> drivers() {
+        return ShardPart.of(Stream.of(Driver.values()));
+    }
+
     @BeforeAll
     void makeGuest(@TempDir Path directory) {
         assumeTrue(
@@ -91,7 +96,7 @@ class GuardInQemuTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Driver.class)
+    @MethodSource("drivers")
     void anUpgradeDoesNotResetTheMachineButALostLeaseDoes(Driver driver) {
         Console console = boot(driver, "isolation");
 
@@ -106,7 +111,7 @@ class GuardInQemuTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Driver.class)
+    @MethodSource("drivers")
     void aCleanStopDisarmsButAStalledGuardResetsTheMachine(Driver driver) {
         Console console = boot(driver, "stall");
 

@@ -7,17 +7,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs lintian on the Debian package. What is by design has an override, with its reason, in the package. */
+@Tag("soak")
 class LintianTest extends InteropTest {
     private static final int LIMIT_SECONDS = 900;
 
     @Test
-    @Tag("soak")
     void lintianFindsNoErrorAndNoWarning() {
         assertClean(MachinePool.debianPackage());
     }
 
     @Test
-    @Tag("soak")
     void norInThePackageForProxmox() {
         assertClean(MachinePool.proxmoxPackage());
     }

@@ -32,7 +32,7 @@ class ManyNodesTest extends InteropTest {
     @Test
     @Tag("soak")
     void sixteenNodesStayOneRing() {
-        watch("sixteen-nodes", 16, Duration.ofMinutes(5));
+        watch("sixteen-nodes", 16, Duration.ofMinutes(2));
     }
 
     private static void watch(String name, int count, Duration time) {

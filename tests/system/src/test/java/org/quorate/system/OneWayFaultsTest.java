@@ -73,7 +73,6 @@ class OneWayFaultsTest extends InteropTest {
     /** corosync neither grants nor holds leases, so no node in a ring with corosync is evicted early. */
     @Test
     @Tag("soak")
-    @Tag("timed")
     void aRingWithCorosyncGoesByTheTimeouts() {
         try (Ring ring = new Ring("one-way-mixed", LEASES, QUORATE, QUORATE, REAL)) {
             // If the links are less than about 10 s old, a corosync node 3 can keep its quorum for one more token
@@ -96,7 +95,6 @@ class OneWayFaultsTest extends InteropTest {
     @ParameterizedTest
     @EnumSource
     @Tag("soak")
-    @Tag("timed")
     void twoSidesAreQuorateTogetherNoLongerThanWithCorosync(Fault fault) {
         // The three clusters run at the same time, so that the host treats them alike.
         CompletableFuture<Long> corosync =
@@ -117,7 +115,6 @@ class OneWayFaultsTest extends InteropTest {
      */
     @Test
     @Tag("soak")
-    @Tag("timed")
     void onYoungLinksAMuteNodeWaitsForOneCommitTokenAtMost() {
         int tokenMs = 1000;
         RingSettings settings = TIMEOUTS.with("token", Integer.toString(tokenMs))

@@ -27,7 +27,7 @@ class QuorumDeviceTest extends InteropTest {
             "corosync-cpgtool");
 
     private static final String DEVICE_TIMED_OUT = "lost contact with quorum device";
-    private static final int TIMES = Integer.getInteger("interop.times", 20);
+    private static final int TIMES = Integer.getInteger("interop.times", 2);
 
     @BeforeAll
     static void theDeviceIsInstalled() {

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 /** A cluster that an early release has created is upgraded one node at a time, while the other two write. */
 @Tag("soak")
 class RollingUpgradeTest extends BootedMachinesTestBase {
-    private static final String FIRST_PACKAGE = "e3458d7";
+    private static final String OLD_RELEASE = "e3458d7";
     private static final String LOSSES = "journalctl -u corosync | grep -c non-primary; true";
 
     void earlyCluster() throws IOException {
-        Files.copy(MachinePool.packageOf(FIRST_PACKAGE), room.media().resolve("old.deb"));
+        Files.copy(MachinePool.packageOf(OLD_RELEASE), room.media().resolve("old.deb"));
         MachinePool.inParallel(
                 room.all(),
                 machine -> machine.output(

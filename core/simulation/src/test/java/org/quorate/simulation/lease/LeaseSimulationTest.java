@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.simulation.RandomTestSeeds;
 
 /** Runs real guards under random faults. {@code -Dquorate.seed=N} repeats one run. */
 class LeaseSimulationTest {
@@ -23,13 +24,11 @@ class LeaseSimulationTest {
         assertThat(LeaseRun.run(7)).isEqualTo(LeaseRun.run(7));
     }
 
-    private static void search(int seeds) {
-        Long given = Long.getLong("quorate.seed");
-        long first = given != null ? given : System.nanoTime();
-        int count = given != null ? 1 : seeds;
-        System.out.println("lease simulation: " + count + " seeds from " + first);
+    private static void search(int count) {
+        long[] seeds = RandomTestSeeds.of(count).toArray();
+        System.out.println("lease simulation: " + seeds.length + " seeds from " + seeds[0]);
         int takeovers = 0;
-        for (long seed = first; seed < first + count; seed++) {
+        for (long seed : seeds) {
             LeaseRun.Result result = LeaseRun.run(seed);
             assertThat(result.violation())
                     .as("-Dquorate.seed=%d%n%s", seed, result.history())
@@ -37,6 +36,6 @@ class LeaseSimulationTest {
             takeovers += result.takeovers();
         }
         System.out.println("lease simulation: " + takeovers + " takeovers");
-        assertThat(takeovers).as("runs without a takeover prove nothing").isGreaterThanOrEqualTo(count / 2);
+        assertThat(takeovers).as("runs without a takeover prove nothing").isGreaterThanOrEqualTo(seeds.length / 2);
     }
 }

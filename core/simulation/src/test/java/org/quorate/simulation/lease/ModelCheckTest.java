@@ -12,8 +12,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.simulation.ShardPart;
 
 /** Has Spin search all states of the Promela models. */
 @Tag("soak")
@@ -27,8 +28,12 @@ class ModelCheckTest {
                 "the packages spin and gcc are needed");
     }
 
+    static Stream<String> models() {
+        return ShardPart.of(Stream.of("lease.pml", "status-version.pml", "guard-memory.pml", "master-term.pml"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"lease.pml", "status-version.pml", "guard-memory.pml", "master-term.pml"})
+    @MethodSource("models")
     void noStateViolatesTheModel(String model, @TempDir Path work) throws Exception {
         String report = search(model, "UNBROKEN", work);
         assertThat(report).contains("errors: 0").doesNotContain("Search not completed", "depth too small");
@@ -37,42 +42,45 @@ class ModelCheckTest {
                 .forEach(line -> System.out.println(model + line));
     }
 
+    static Stream<Arguments> switches() {
+        return ShardPart.of(Stream.of(
+                Arguments.of("lease.pml", "SHOW_TAKEOVER"),
+                Arguments.of("lease.pml", "BREAK_DRIFT"),
+                Arguments.of("lease.pml", "BREAK_THREE_TIMEOUTS"),
+                Arguments.of("lease.pml", "BREAK_BARRIER"),
+                Arguments.of("lease.pml", "BREAK_CONTINUITY"),
+                Arguments.of("lease.pml", "BREAK_REQUEST_FIRST"),
+                Arguments.of("lease.pml", "BREAK_ROUND_TRIP"),
+                Arguments.of("lease.pml", "BREAK_ASSUMPTION"),
+                Arguments.of("lease.pml", "BREAK_ASKED_UNTIL"),
+                Arguments.of("lease.pml", "BREAK_DROP_FIRST"),
+                Arguments.of("lease.pml", "BREAK_LATE_REPLY"),
+                Arguments.of("lease.pml", "BREAK_GIVE_BACK"),
+                Arguments.of("lease.pml", "BREAK_RESUMPTION"),
+                Arguments.of("status-version.pml", "BREAK_ALL_ANSWERS"),
+                Arguments.of("status-version.pml", "BREAK_EVERY_ROUND"),
+                Arguments.of("status-version.pml", "BREAK_EXTENSION"),
+                Arguments.of("status-version.pml", "BREAK_FRESH_REPORTS"),
+                Arguments.of("status-version.pml", "BREAK_GAP"),
+                Arguments.of("status-version.pml", "BREAK_GATE"),
+                Arguments.of("status-version.pml", "BREAK_HOLDER"),
+                Arguments.of("status-version.pml", "BREAK_INVENTORY"),
+                Arguments.of("status-version.pml", "BREAK_OUTDATED"),
+                Arguments.of("status-version.pml", "BREAK_REBUILD"),
+                Arguments.of("status-version.pml", "BREAK_WAIT"),
+                Arguments.of("status-version.pml", "SHOW_REBUILD"),
+                Arguments.of("guard-memory.pml", "BREAK_BLOCKING_SET"),
+                Arguments.of("guard-memory.pml", "BREAK_HEARING"),
+                Arguments.of("guard-memory.pml", "BREAK_MEMORY"),
+                Arguments.of("guard-memory.pml", "BREAK_MUTUAL_NEWS"),
+                Arguments.of("guard-memory.pml", "SHOW_START"),
+                Arguments.of("master-term.pml", "BREAK_DELETE_DRAFTS"),
+                Arguments.of("master-term.pml", "BREAK_DRAFT_FIRST")));
+    }
+
     /** A {@code SHOW_} switch breaks no rule. It shows that the model is not safe merely because nothing ever happens. */
     @ParameterizedTest
-    @CsvSource({
-        "lease.pml, SHOW_TAKEOVER",
-        "lease.pml, BREAK_DRIFT",
-        "lease.pml, BREAK_THREE_TIMEOUTS",
-        "lease.pml, BREAK_BARRIER",
-        "lease.pml, BREAK_CONTINUITY",
-        "lease.pml, BREAK_REQUEST_FIRST",
-        "lease.pml, BREAK_ROUND_TRIP",
-        "lease.pml, BREAK_ASSUMPTION",
-        "lease.pml, BREAK_ASKED_UNTIL",
-        "lease.pml, BREAK_DROP_FIRST",
-        "lease.pml, BREAK_LATE_REPLY",
-        "lease.pml, BREAK_GIVE_BACK",
-        "lease.pml, BREAK_RESUMPTION",
-        "status-version.pml, BREAK_ALL_ANSWERS",
-        "status-version.pml, BREAK_EVERY_ROUND",
-        "status-version.pml, BREAK_EXTENSION",
-        "status-version.pml, BREAK_FRESH_REPORTS",
-        "status-version.pml, BREAK_GAP",
-        "status-version.pml, BREAK_GATE",
-        "status-version.pml, BREAK_HOLDER",
-        "status-version.pml, BREAK_INVENTORY",
-        "status-version.pml, BREAK_OUTDATED",
-        "status-version.pml, BREAK_REBUILD",
-        "status-version.pml, BREAK_WAIT",
-        "status-version.pml, SHOW_REBUILD",
-        "guard-memory.pml, BREAK_BLOCKING_SET",
-        "guard-memory.pml, BREAK_HEARING",
-        "guard-memory.pml, BREAK_MEMORY",
-        "guard-memory.pml, BREAK_MUTUAL_NEWS",
-        "guard-memory.pml, SHOW_START",
-        "master-term.pml, BREAK_DELETE_DRAFTS",
-        "master-term.pml, BREAK_DRAFT_FIRST"
-    })
+    @MethodSource("switches")
     void aSwitchGivesACounterexample(String model, String name, @TempDir Path work) throws Exception {
         assertThat(search(model, name, work)).contains("assertion violated", "errors: 1");
     }
@@ -92,7 +100,7 @@ class ModelCheckTest {
                 .redirectOutput(log.toFile())
                 .start();
         try {
-            assertThat(process.waitFor(5, TimeUnit.MINUTES))
+            assertThat(process.waitFor(15, TimeUnit.MINUTES))
                     .as("%s ends", command[0])
                     .isTrue();
         } finally {

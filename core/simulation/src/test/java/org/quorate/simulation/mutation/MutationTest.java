@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.simulation.ShardPart;
 
 /**
  * Tests that the invariants detect bugs. Each mutation puts a protocol bug into the core, which random faults must find
@@ -41,6 +42,10 @@ class MutationTest {
         return mutations().filter(each -> isChosen || !each.source().startsWith("core/ha"));
     }
 
+    static Stream<Mutation> ofThisShard() throws IOException {
+        return ShardPart.of(mutations());
+    }
+
     static Stream<Mutation> sample() throws IOException {
         return MutantSample.of(quickOnes(), "quorate.mutation");
     }
@@ -60,7 +65,7 @@ class MutationTest {
 
     @Tag("soak")
     @ParameterizedTest(name = "{0}")
-    @MethodSource("mutations")
+    @MethodSource("ofThisShard")
     void allAreFound(Mutation mutation, @TempDir Path work) throws Exception {
         assertCorePassesScenario(mutation);
         assertFound(mutation, work);

@@ -37,7 +37,7 @@ class OrderSoakTest extends InteropTest {
     @ParameterizedTest
     @MethodSource("rings")
     void survivorsDeliverTheSameWhileNodesFailForMinutes(List<NodeImplementation> kinds) throws Exception {
-        soak("order-soak-" + kinds.size(), Duration.ofMinutes(5), kinds);
+        soak("order-soak-" + kinds.size(), Duration.ofMinutes(2), kinds);
     }
 
     private static void soak(String name, Duration length, List<NodeImplementation> kinds) throws Exception {

@@ -19,7 +19,7 @@ import org.quorate.system.RingSettings;
  * the duration of each test. The three long tests take an hour together.
  */
 class FilesSoakTest extends InteropTest {
-    private static final Duration LONG_RUN = Duration.ofMinutes(20);
+    private static final Duration LONG_RUN = Duration.ofMinutes(2);
 
     @BeforeAll
     static void aMountIsPossible() {

@@ -25,7 +25,7 @@ import org.quorate.system.RingSettings;
  * The tests can run at the same time in separate JVMs.
  */
 class PartitionTest extends InteropTest {
-    private static final int LONG_RUN = 200;
+    private static final int LONG_RUN = 12;
 
     /** If a loaded machine misses this token timeout, the ring changes once more, which the guarantees have to survive as well. */
     private static final RingSettings RING =

@@ -1,0 +1,92 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # check and its parts share their variables
+# Sourced by check: reads the table of the soak's shards, and finds the files on which the result of each depends.
+
+SHARD_TABLE=tests/soak/shards
+
+# The names of all shards, in the order of the table.
+shards=()
+declare -A shard_load=() shard_module=() shard_sources=() shard_patterns=() shard_options=()
+
+# Reads the table, and refuses it unless every long test is in a shard.
+read_shards() {
+    local name load tests test source
+    local -A taken_methods=() rest_taker=()
+    local long_tests table
+    long_tests=$(grep -rlE '^ *@Tag\("soak"\)' --include='*.java' -- */*/src/test/java)
+    table=$(sed -E '/^(#|$)/d' $SHARD_TABLE)
+    for test in $(set -f && grep -oE '[^ ]+#[^ ]+' <<<"$table"); do
+        taken_methods[${test%%#*}]+="+${test#*#}"
+    done
+    while read -r name load tests; do
+        [[ $name =~ ^[a-z][a-z0-9-]*(/[1-9][0-9]*)?$ && $load =~ ^(compute|light|heavy|alone)$ && -n $tests ]] ||
+            die "$SHARD_TABLE: the line '$name $load $tests' is not NAME[/PARTS] compute|light|heavy|alone TEST..." 65
+        read_shard "$name" "$load" "$tests"
+    done <<<"$table"
+    for source in $long_tests; do
+        [ -n "${rest_taker[$source]:-}" ] || die "$source has long tests; add its class, without methods, to a shard in $SHARD_TABLE" 65
+    done
+}
+
+# Adds the shards of one line of the table. It uses the variables of read_shards.
+read_shard() {
+    local name=${1%/*} parts=${1#*/} words test class source path module='' sources='' patterns='' part shard
+    read -ra words <<<"$3"
+    for test in "${words[@]}"; do
+        class=${test%%#*}
+        source=$(grep -F "/${class//.//}.java" <<<"$long_tests")
+        [ -f "$source" ] || die "$SHARD_TABLE: $class in the shard $name must name exactly one class with long tests" 65
+        [ "${module:=${source%%/src/*}}" = "${source%%/src/*}" ] || die "$SHARD_TABLE: the shard $name has tests of two modules" 65
+        path=${source#*/src/test/java/}
+        sources+=$source$'\n'
+        patterns+=,${path%.java}${test#"$class"}
+        if [ "$test" = "$class" ]; then
+            rest_taker[$source]=$name
+            [ -z "${taken_methods[$class]:-}" ] || patterns+=",!${path%.java}#${taken_methods[$class]#+}"
+        fi
+    done
+    [[ $1 == */* ]] || parts=1
+    for ((part = 1; part <= parts; part++)); do
+        shard=$name
+        [ "$parts" -eq 1 ] || shard+=-$part
+        [ -z "${shard_load[$shard]:-}" ] || die "$SHARD_TABLE: two shards have the name $shard" 65
+        shards+=("$shard")
+        shard_load[$shard]=$2 shard_module[$shard]=$module shard_sources[$shard]=$sources shard_patterns[$shard]=${patterns#,}
+        shard_options[$shard]="-Dquorate.part=$part -Dquorate.parts=$parts"
+    done
+}
+
+# Prints the module $1 and all that it depends on, directly or not, as alternatives of a regular expression.
+with_dependencies() {
+    awk -v start="$1" '
+        function visit(module,    names, i) {
+            if (module == "" || seen[module]++) return
+            printf "%s%s", module == start ? "" : "|", module
+            for (i = split(needs[module], names); i > 0; i--) visit(directory[names[i]])
+        }
+        FNR == 1 { split(FILENAME, path, "/"); directory[path[2]] = path[1] "/" path[2] }
+        match($0, /<artifactId>quorate-[a-z-]+/) { needs[directory[path[2]]] = needs[directory[path[2]]] " " substr($0, RSTART + 20, RLENGTH - 20) }
+        END { visit(start) }' "${modules[@]/%//pom.xml}"
+}
+
+# Passes those lines through that end with the path of a file on which the result of the shard $1 depends.
+inputs_of() {
+    local module=${shard_module[$1]} used
+    used="pom.xml|.mvn|$(with_dependencies "$module")"
+    [ "$module" != tests/system ] || used+='|packaging|quorate|docs/java/examples'
+    sources=$(with_used_sources <<<"${shard_sources[$1]}") awk -v used="^($used)(/|\$)" -v module="$module/" '
+        BEGIN { for (i = split(ENVIRON["sources"], list); i > 0; i--) sources[list[i]] }
+        { path = $0; sub(/^[0-9a-f]+  /, "", path) }
+        path in sources || (path ~ used && (path !~ /\/src\/test\/java\// || (index(path, module) == 1 && path !~ /Test\.java$/)))'
+}
+
+# Prints the checksum and the path of each file of the working tree, whether it is committed or not.
+file_checksums() {
+    local listed
+    git ls-files -z --cached --others --exclude-standard | LC_ALL=C sort -zu | while IFS= read -rd '' listed; do
+        [ ! -f "$listed" ] || printf '%s\0' "$listed"
+    done | xargs -0 sha1sum --
+}
+
+digest() {
+    sha1sum | cut -c 1-12
+}

@@ -1,0 +1,195 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # check and its parts share their variables
+# Sourced by check: runs shards of the long tests side by side, as far as they do not overload each other.
+#
+# Shards of real processes miss their timeouts on a busy machine. They share a number of slots, and one starts only while the others leave
+# CPU time unused. Shards that only compute run beside them at a lower priority, and use that time up.
+
+CORES=$(nproc)
+# A light shard needs about a third of a core, and its three machines up to 3 GiB of memory.
+SLOTS=$(awk -v cores="$CORES" '/^MemTotal:/ { slots = $2 / 3 / 2 ^ 20; print int(slots < 2.5 * cores ? slots : 2.5 * cores) }' /proc/meminfo)
+declare -A SLOTS_BY_LOAD=([compute]=0 [light]=1 [heavy]=2 [alone]=$SLOTS)
+
+# A shard is busiest while it sets up. So the next one starts after an interval in which the CPUs were at most this busy.
+CALM_SECONDS=15
+CALM_PERCENT=55
+
+# A shard that takes this long hangs, and is ended as failed.
+HUNG_SECONDS=$((2 * SHARD_SECONDS))
+
+# This matches the lines of file_checksums for what goes into the package.
+PACKAGE_SOURCES='  ((core|platform|api|daemons|ops)/[^/]+/(src/main/|pom)|pom|packaging/|docs/|CHANGELOG|SECURITY)'
+
+real_queue=()
+compute_queue=()
+declare -A pid_of=() seed_of=() start_of=()
+used_slots=0
+computing=0
+passed_shards=()
+failed_shards=()
+
+# Succeeds if the options choose the shard $1, whose index in the table is $2.
+is_chosen() {
+    local pattern patterns
+    case $shard_choice in
+    '') [ -n "$soak_seconds" ] || ! is_current "$1" ;;
+    */*) [ $(($2 % ${shard_choice#*/} + 1)) -eq "${shard_choice%/*}" ] ;;
+    *)
+        IFS=, read -ra patterns <<<"$shard_choice"
+        for pattern in "${patterns[@]}"; do
+            # shellcheck disable=SC2053 # the pattern may have wildcards
+            [[ $1 != $pattern ]] || return 0
+        done
+        return 1
+        ;;
+    esac
+}
+
+# Prints the chosen shards: those that failed, then those without a pass, and then those that passed longest ago.
+chosen_shards() {
+    local index name
+    for index in "${!shards[@]}"; do
+        name=${shards[index]}
+        is_chosen "$name" "$index" || continue
+        case ${last_result[$name]:-} in
+        failed) echo "1 $name" ;;
+        passed) echo "3${last_end[$name]} $name" ;;
+        *) echo "2 $name" ;;
+        esac
+    done | LC_ALL=C sort -s -k 1,1 | cut -d ' ' -f 2
+}
+
+select_shards() {
+    local name source chosen
+    tags=soak
+    chosen=$(chosen_shards)
+    [[ -n $chosen || -z $shard_choice ]] || die "--shard $shard_choice chooses no shard; ./check --soak --status lists them" 64
+    for name in $chosen; do
+        if [ "${shard_module[$name]}" = tests/system ] && ! is_privileged; then
+            left_out=("the shards of the system tests, because they need root")
+            continue
+        elif [ "${shard_load[$name]}" = compute ]; then
+            compute_queue+=("$name")
+        else
+            real_queue+=("$name")
+        fi
+        for source in ${shard_sources[$name]}; do
+            select_class "$source"
+        done
+    done
+}
+
+start_shard() {
+    local name=$1 seed=$((RANDOM * 32768 + RANDOM)) niceness=1 wrapper=() options command
+    [ "${last_result[$name]:-}" != failed ] || seed=${last_seed[$name]}
+    [ "${shard_module[$name]}" != tests/system ] || wrapper=("${around[@]}")
+    if [ "${shard_load[$name]}" = compute ]; then
+        computing=$((computing + 1))
+    else
+        niceness=-5
+        used_slots=$((used_slots + SLOTS_BY_LOAD[${shard_load[$name]}]))
+        begin_interval
+    fi
+    read -ra options <<<"${shard_options[$name]}"
+    set_test_command "$name" "${shard_module[$name]}" "${shard_patterns[$name]}" soak
+    say "$name: started with the seed $seed"
+    # However this script ends, timeout gets a signal, and passes it on to the shard's processes.
+    setpriv --pdeathsig TERM setsid timeout --verbose --kill-after 30 $HUNG_SECONDS "${wrapper[@]}" nice -n $niceness \
+        env --default-signal=INT "${command[@]}" "${options[@]}" "-Dquorate.from=$seed" "-Dinterop.seed=$seed" \
+        "-Dsurefire.reportNameSuffix=$name" </dev/null >"$logs/soak/$name.log" 2>&1 &
+    pid_of[$name]=$! seed_of[$name]=$seed start_of[$name]=$SECONDS
+}
+
+finish_shard() {
+    local name=$1 log=$logs/soak/$1.log seconds=$((SECONDS - start_of[$1])) result=passed run skipped
+    wait "${pid_of[$name]}" || result=failed
+    unset "pid_of[$name]"
+    used_slots=$((used_slots - SLOTS_BY_LOAD[${shard_load[$name]}]))
+    [ "${shard_load[$name]}" != compute ] || computing=$((computing - 1))
+    read -r run skipped < <(awk '/^\[[A-Z]+\] Tests run: .*Skipped: [0-9]+$/ { run += $4; skipped += $10 } END { print run + 0, skipped + 0 }' "$log")
+    # A test that skips itself has shown nothing. If a whole class does, surefire may count none of its tests.
+    if [ $result = passed ] && { [ "$run" -eq 0 ] || [ "$skipped" -gt 0 ] || grep -q 'Tests run: 0, .* -- in ' "$log"; }; then
+        result=skipped
+    fi
+    record "$name" $result "${seed_of[$name]}" $seconds
+    if [ $result = passed ]; then
+        passed_shards+=("$name")
+        say "$name: passed, $run tests in $seconds s"
+    else
+        failed_shards+=("$name")
+        say "$name: $result after $seconds s; the log is ${log#"$root"/}"
+        grep -m 10 -E '^\[ERROR\]   |^timeout: |skipped: ' "$log" | cut -c 1-400
+    fi
+}
+
+# Prints the ticks that the CPUs have spent on anything but work of a low priority, and all their ticks.
+cpu_ticks() {
+    local user nice system idle iowait irq softirq steal
+    read -r _ user nice system idle iowait irq softirq steal _ </proc/stat
+    echo $((user + system + irq + softirq + steal)) $((user + nice + system + idle + iowait + irq + softirq + steal))
+}
+
+begin_interval() {
+    interval_start=$SECONDS
+    read -r interval_busy interval_all < <(cpu_ticks)
+}
+
+has_room_for() {
+    local busy all
+    [ $used_slots -gt 0 ] || return 0
+    [ $((SECONDS - interval_start)) -ge $CALM_SECONDS ] || return 1
+    read -r busy all < <(cpu_ticks)
+    busy=$((busy - interval_busy)) all=$((all - interval_all))
+    begin_interval
+    [ $((used_slots + SLOTS_BY_LOAD[${shard_load[$1]}])) -le "$SLOTS" ] && [ $((100 * busy)) -le $((CALM_PERCENT * all)) ]
+}
+
+start_what_fits() {
+    local compute_limit=$CORES
+    if [ ${#real_queue[@]} -gt 0 ] && has_room_for "${real_queue[0]}"; then
+        start_shard "${real_queue[0]}"
+        real_queue=("${real_queue[@]:1}")
+    fi
+    [ $used_slots -eq 0 ] || compute_limit=$((CORES / 2))
+    if [ ${#compute_queue[@]} -gt 0 ] && [ $computing -lt "$compute_limit" ]; then
+        start_shard "${compute_queue[0]}"
+        compute_queue=("${compute_queue[@]:1}")
+    fi
+}
+
+run_shards() {
+    local name began
+    mkdir -p "$logs/soak"
+    if [ -n "${selected[tests/system]:-}" ]; then
+        # A soak that is resumed keeps its package, and with that the disks of the machines that were set up from it.
+        use_package "$({ echo "$JAVA_HOME" && grep -E "$PACKAGE_SOURCES" <<<"$checksums"; } | digest)" || {
+            failed_steps+=(package)
+            return
+        }
+    fi
+    say "$((${#real_queue[@]} + ${#compute_queue[@]})) of ${#shards[@]} shards are to run"
+    began=$SECONDS
+    while
+        if [ -z "$soak_seconds" ] || [ $((SECONDS - began)) -le "$soak_seconds" ]; then
+            start_what_fits
+        fi
+        [ ${#pid_of[@]} -gt 0 ]
+    do
+        sleep 0.5
+        for name in "${!pid_of[@]}"; do
+            kill -0 "${pid_of[$name]}" 2>/dev/null || finish_shard "$name"
+        done
+    done
+}
+
+# Prints a summary line. It fails unless every shard that was started has passed.
+report_shards() {
+    local name current=0 last="${#passed_shards[@]} shards passed in $((SECONDS / 60)) min $((SECONDS % 60)) s"
+    show_failures ''
+    for name in "${shards[@]}"; do
+        ! is_current "$name" || current=$((current + 1))
+    done
+    [ ${#failed_shards[@]} -eq 0 ] || last+="; not passed: ${failed_shards[*]}"
+    [ ${#left_out[@]} -eq 0 ] || last+="; not run: ${left_out[*]}"
+    echo "$last; $current of ${#shards[@]} have a current pass"
+    [ $((${#failed_shards[@]} + ${#failed_steps[@]})) -eq 0 ] && { [ ${#passed_shards[@]} -gt 0 ] || [ ${#left_out[@]} -eq 0 ]; }
+}
