@@ -66,13 +66,18 @@ provide_packages() {
     jdk_require || exit 1
 }
 
+make_cached() {
+    say "images: $*"
+    env --default-signal=INT "tests/system/src/main/sh/$1" "${@:2}" </dev/null >>"$logs/images.log" 2>&1
+}
+
 # Builds the images and old packages that are not in the cache yet. A test would do so too, but would starve the tests beside it.
 provide_images() {
-    local scripts=tests/system/src/main/sh commit
-    ! tests_use 'MachinePool\.plainImage' || logged images $scripts/make-image || return
-    ! tests_use '"trixie"' || logged images $scripts/make-image trixie || return
-    ! tests_use 'MachinePool\.serviceImage' || logged images $scripts/make-service-image || return
+    local commit
+    ! tests_use 'MachinePool\.plainImage' || make_cached make-image || return
+    ! tests_use '"trixie"' || make_cached make-image trixie || return
+    ! tests_use 'MachinePool\.serviceImage' || make_cached make-service-image || return
     while read -r commit; do
-        logged images $scripts/make-old-package "$commit" || return
+        make_cached make-old-package "$commit" || return
     done < <(sed -n 's/.* OLD_RELEASE = "\(.*\)";/\1/p' /dev/null "${test_sources[@]}")
 }

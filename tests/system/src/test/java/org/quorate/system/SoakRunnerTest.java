@@ -1,0 +1,114 @@
+package org.quorate.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests how {@code ./check --soak} chooses shards and keeps their results, with the shards a, b and c. The module of b depends on that of a. */
+class SoakRunnerTest {
+    private final ScriptedProject project;
+
+    SoakRunnerTest(@TempDir Path directory) throws IOException {
+        project = new ScriptedProject(directory);
+    }
+
+    private static List<String> started(String output) {
+        return Pattern.compile("(\\S+): started")
+                .matcher(output)
+                .results()
+                .map(line -> line.group(1))
+                .toList();
+    }
+
+    @Test
+    void aKilledSoakEndsItsShardAndContinuesWithIt() {
+        project.output(
+                "touch ../b.hangs; ./check --soak & until [ -s ../b.pid ]; do sleep 0.1; done; kill -KILL $!; rm ../b.hangs");
+        Deadline.seconds(10)
+                .await(
+                        "the shard to end",
+                        () -> !project.run("grep -a sleep /proc/$(cat ../b.pid)/cmdline")
+                                .succeeded());
+
+        assertThat(project.output("./check --soak --status", 1))
+                .containsPattern("a +passed .*\nb +never run\nc +never run");
+        assertThat(started(project.output("./check --soak"))).containsExactly("b", "c");
+        assertThat(started(project.output("./check --soak"))).isEmpty();
+    }
+
+    @Test
+    void aFailureRunsFirstAndOnlyAPassWithItsSeedClearsIt() {
+        project.output("./check --soak --shard b; sleep 1; touch ../c.fails; ./check --soak", 1);
+        String arguments = project.output("cat ../c.arguments");
+
+        project.output("echo 'c passed 1a2b3c4d  seed 99999999999 5 s  2099-01-01T00:00:00Z  abc' >>tests/soak/ledger");
+        project.output("mv ../c.fails ../c.skips; ./check --soak", 1);
+        assertThat(project.output("./check --soak --status", 1)).containsPattern("c +failed");
+
+        assertThat(started(project.output("rm ../c.skips; ./check --soak --for 1h")))
+                .containsExactly("c", "b", "a");
+        assertThat(project.output("cat ../c.arguments")).isEqualTo(arguments);
+        assertThat(project.output("grep -v '^#' tests/soak/ledger").lines())
+                .hasSize(3)
+                .allMatch(line -> line.contains(" passed "));
+    }
+
+    @Test
+    void aShardIsStaleOnlyIfSomethingThatItUsesHasChanged() {
+        project.output(
+                "./check --soak; touch README.md core/c/src/test/java/OtherTest.java core/a/src/main/java/New.java");
+
+        assertThat(project.output("./check --soak --status"))
+                .containsPattern("a .* s  stale: core/a changed\nb .* s  stale: core/a changed\nc .* s\n");
+        assertThat(started(project.output("./check --soak"))).containsExactly("a", "b");
+    }
+
+    @Test
+    void partsAndMethodsAreEachTakenOnce() {
+        project.output("echo 'slow/2 light ATest#slow*' >>tests/soak/shards");
+
+        assertThat(started(project.output("./check --soak --shard 1/2; ./check --soak --shard 2/2")))
+                .containsExactlyInAnyOrder("a", "b", "c", "slow-1", "slow-2");
+        assertThat(project.output("cat ../a.arguments")).contains(" -Dtest=ATest,!ATest#slow* ");
+        assertThat(project.output("cat ../slow-2.arguments"))
+                .contains(" -Dtest=ATest#slow* ", "-Dquorate.part=2 -Dquorate.parts=2");
+    }
+
+    @Test
+    void noShardStartsAfterTheDuration() {
+        assertThat(started(project.output("sed -i '/^shard=/a sleep 3' ../bin/mvn; ./check --soak --for 1s")))
+                .containsExactly("a");
+    }
+
+    @Test
+    void aShardThatRunsAloneWaitsForTheOneBeforeIt() {
+        String output =
+                project.output("sed -i 's/compute/light/; s/b light/b alone/' tests/soak/shards; ./check --soak");
+
+        assertThat(output).containsSubsequence("a: passed", "b: started", "b: passed", "c: started");
+    }
+
+    @Test
+    void badInputIsRefusedWithItsCause() {
+        assertThat(project.output("./check --soak --shard 3/2", 64)).contains("a part like 2/6");
+        assertThat(project.output("./check --soak --shard d", 64)).contains("chooses no shard");
+        assertThat(project.output("./check --soak -Dquorate.seed=1", 64)).contains("takes no properties");
+        assertThat(project.output("echo '=======' >tests/soak/ledger; ./check --soak", 65))
+                .contains("damaged line");
+        assertThat(project.output("sed -i /^c/d tests/soak/shards; ./check --soak", 65))
+                .contains("CTest.java has long tests");
+    }
+
+    @Test
+    void everyLongTestOfThisRepositoryIsInAShard() {
+        String script =
+                "cd \"$SOURCES\"; die() { echo \"$1\"; exit 1; }; . tests/runner/shards.sh; read_shards; echo \"${shards[@]}\"";
+
+        assertThat(project.output(script)).contains("ha-lease-failover");
+    }
+}
