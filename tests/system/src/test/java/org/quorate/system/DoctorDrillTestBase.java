@@ -51,7 +51,7 @@ abstract class DoctorDrillTestBase extends BootedMachinesTestBase {
             machine.output("dpkg-deb -x /var/cache/apt/archives/corosync_*.deb /opt/real");
             // The watchdog would kill a paused corosync before a slow drill has finished.
             machine.output(
-                    "mkdir -p /run/systemd/system/corosync.service.d; printf '[Service]\\nWatchdogSec=0\\n' >/run/systemd/system/corosync.service.d/drills.conf; systemctl daemon-reload");
+                    "mkdir -p /etc/systemd/system/corosync.service.d; printf '[Service]\\nWatchdogSec=0\\n' >/etc/systemd/system/corosync.service.d/drills.conf; systemctl daemon-reload");
         });
     }
 
@@ -73,12 +73,15 @@ abstract class DoctorDrillTestBase extends BootedMachinesTestBase {
     }
 
     private void createCluster(ClusterKind wanted) throws IOException {
-        installed();
-        prepareForDrills();
-        one.output("pvecm create drills" + links(one));
         kind = wanted;
         BootedMachine[] nodes = nodes().toArray(BootedMachine[]::new);
-        nodes().stream().skip(1).forEach(joiner -> joiner.output(add(joiner)));
+        new DiskSnapshot(image(), "drills-" + wanted.nodes).boot(room, () -> {
+            installed();
+            prepareForDrills();
+            one.output("pvecm create drills" + links(one));
+            nodes().stream().skip(1).forEach(joiner -> joiner.output(add(joiner)));
+            assertOneCluster(nodes);
+        });
         assertOneCluster(nodes);
         if (wanted == ClusterKind.QDEVICE) {
             three.output("systemctl enable --now corosync-qnetd");
@@ -123,7 +126,7 @@ abstract class DoctorDrillTestBase extends BootedMachinesTestBase {
     void changeBackToQuorate() {
         for (BootedMachine machine : room.all()) {
             machine.output(
-                    "rm -r /run/systemd/system/corosync.service{,.d};"
+                    "rm -r /run/systemd/system/corosync.service /etc/systemd/system/corosync.service.d;"
                             + " systemctl daemon-reload; systemctl restart corosync; readlink /proc/$(pidof corosync)/exe | grep quorate");
         }
         runningRing = Ring.QUORATE;

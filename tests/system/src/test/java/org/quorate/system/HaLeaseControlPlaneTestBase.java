@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The base class of the tests in which corosync, pmxcfs or the manager is down for five minutes while the guards run. Each such test has
+ * The base class of the tests in which corosync, pmxcfs or the manager is down for minutes while the guards run. Each such test has
  * a class of its own, so that they can run at the same time.
  */
 abstract class HaLeaseControlPlaneTestBase extends HaLeaseTestBase {
@@ -16,7 +16,8 @@ abstract class HaLeaseControlPlaneTestBase extends HaLeaseTestBase {
     static final String PMXCFS = "pve-cluster";
     static final String MANAGER = "quorate-ha";
 
-    private static final Duration OUTAGE = Duration.ofMinutes(5);
+    /** This outlasts a lock, a lease and a watchdog. */
+    private static final Duration OUTAGE = Duration.ofSeconds(150);
 
     /** A service writes five times a second. A host that is too busy for that during this long would also end the leases. */
     private static final Duration INTERRUPTION = Duration.ofSeconds(6);
