@@ -57,9 +57,7 @@ jobs:
           key: ledger-${{ matrix.part }}-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: ledger-${{ matrix.part }}-
       - if: matrix.part != 0
-        run: |
-          git show HEAD:tests/soak/ledger >>tests/soak/ledger
-          ./check --soak --shard ${{ matrix.part }}/6
+        run: ./check --soak --shard ${{ matrix.part }}/6
       - if: always() && matrix.part != 0
         uses: actions/cache/save@v4
         with:

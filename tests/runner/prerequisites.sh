@@ -16,6 +16,8 @@ class.TrustProbeTest          openssh-client
 class.EverydayProgramsTest    vim git rsync perl python3
 class.RrdFileWriterTest       rrdcached rrdtool
 class.FaultyDisksTest         e2fsprogs
+Builder\("kill"               procps
+class.(BrokenNode|CertificateIssuer)Test openssl
 FuseMount\.obstacle           fuse3
 /usr/bin/certutil             libnss3-tools
 "qemu-x86_64"                 qemu-user

@@ -7,16 +7,23 @@ SHARD_TABLE=tests/soak/shards
 shards=()
 declare -A shard_load=() shard_module=() shard_sources=() shard_patterns=() shard_options=()
 
+# Prints the sources of the classes that have long tests, of their own or inherited.
+long_test_sources() {
+    local tag='@Tag\("soak"\)' tagged
+    tagged=$(grep -rlE "$tag" --include='*.java' -- */*/src/test/java | sed 's|.*/||; s|\.java$||' | paste -s -d '|')
+    grep -rlE "$tag| extends ($tagged)\b" --include='*Test.java' -- */*/src/test/java
+}
+
 # Reads the table, and refuses it unless every long test is in a shard.
 read_shards() {
     local name load tests test source
     local -A taken_methods=() rest_taker=()
     local long_tests table
-    long_tests=$(grep -rlE '^ *@Tag\("soak"\)' --include='*.java' -- */*/src/test/java)
+    long_tests=$(long_test_sources)
     table=$(sed -E '/^(#|$)/d' $SHARD_TABLE)
-    for test in $(set -f && grep -oE '[^ ]+#[^ ]+' <<<"$table"); do
+    while read -r test; do
         taken_methods[${test%%#*}]+="+${test#*#}"
-    done
+    done < <(grep -oE '[^ ]+#[^ ]+' <<<"$table")
     while read -r name load tests; do
         [[ $name =~ ^[a-z][a-z0-9-]*(/[1-9][0-9]*)?$ && $load =~ ^(compute|light|heavy|alone)$ && -n $tests ]] ||
             die "$SHARD_TABLE: the line '$name $load $tests' is not NAME[/PARTS] compute|light|heavy|alone TEST..." 65
@@ -72,7 +79,7 @@ with_dependencies() {
 inputs_of() {
     local module=${shard_module[$1]} used
     used="pom.xml|.mvn|$(with_dependencies "$module")"
-    [ "$module" != tests/system ] || used+='|packaging|quorate|docs/java/examples'
+    [ "$module" != tests/system ] || used+='|api|packaging|quorate|docs/java/examples'
     sources=$(with_used_sources <<<"${shard_sources[$1]}") awk -v used="^($used)(/|\$)" -v module="$module/" '
         BEGIN { for (i = split(ENVIRON["sources"], list); i > 0; i--) sources[list[i]] }
         { path = $0; sub(/^[0-9a-f]+  /, "", path) }
@@ -89,4 +96,9 @@ file_checksums() {
 
 digest() {
     sha1sum | cut -c 1-12
+}
+
+# Reads the output of file_checksums, and prints a digest of the shard $1 and its files.
+digest_inputs() {
+    { echo "${shard_patterns[$1]} ${shard_options[$1]}" && inputs_of "$1"; } | digest
 }

@@ -16,8 +16,8 @@ CALM_PERCENT=55
 # A shard that takes this long hangs, and is ended as failed.
 HUNG_SECONDS=$((2 * SHARD_SECONDS))
 
-# This matches the lines of file_checksums for what goes into the package.
-PACKAGE_SOURCES='  ((core|platform|api|daemons|ops)/[^/]+/(src/main/|pom)|pom|packaging/|docs/|CHANGELOG|SECURITY)'
+# This matches the lines of file_checksums for what goes into the package, apart from the manual.
+PACKAGE_SOURCES='  ((core|platform|api|daemons|ops)/[^/]+/(src/main/|pom)|pom|packaging/)'
 
 real_queue=()
 compute_queue=()
@@ -29,18 +29,10 @@ failed_shards=()
 
 # Succeeds if the options choose the shard $1, whose index in the table is $2.
 is_chosen() {
-    local pattern patterns
     case $shard_choice in
     '') [ -n "$soak_seconds" ] || ! is_current "$1" ;;
     */*) [ $(($2 % ${shard_choice#*/} + 1)) -eq "${shard_choice%/*}" ] ;;
-    *)
-        IFS=, read -ra patterns <<<"$shard_choice"
-        for pattern in "${patterns[@]}"; do
-            # shellcheck disable=SC2053 # the pattern may have wildcards
-            [[ $1 != $pattern ]] || return 0
-        done
-        return 1
-        ;;
+    *) [[ $1 == @(${shard_choice//,/|}) ]] ;;
     esac
 }
 
@@ -59,11 +51,12 @@ chosen_shards() {
 }
 
 select_shards() {
-    local name source chosen
-    tags=soak
-    chosen=$(chosen_shards)
-    [[ -n $chosen || -z $shard_choice ]] || die "--shard $shard_choice chooses no shard; ./check --soak --status lists them" 64
-    for name in $chosen; do
+    local name source pattern patterns=()
+    [[ $shard_choice == */* ]] || IFS=, read -ra patterns <<<"$shard_choice"
+    for pattern in "${patterns[@]}"; do
+        printf '%s\n' "${shards[@]}" | grep -qx -- "${pattern//\*/.*}" || die "'$pattern' chooses no shard; ./check --soak --status lists them" 64
+    done
+    for name in $(chosen_shards); do
         if [ "${shard_module[$name]}" = tests/system ] && ! is_privileged; then
             left_out=("the shards of the system tests, because they need root")
             continue
@@ -91,6 +84,7 @@ start_shard() {
     fi
     read -ra options <<<"${shard_options[$name]}"
     set_test_command "$name" "${shard_module[$name]}" "${shard_patterns[$name]}" soak
+    rm -f "$logs/soak/$name.log"
     say "$name: started with the seed $seed"
     # However this script ends, timeout gets a signal, and passes it on to the shard's processes.
     setpriv --pdeathsig TERM setsid timeout --verbose --kill-after 30 $HUNG_SECONDS "${wrapper[@]}" nice -n $niceness \
@@ -118,6 +112,15 @@ finish_shard() {
         failed_shards+=("$name")
         say "$name: $result after $seconds s; the log is ${log#"$root"/}"
         grep -m 10 -E '^\[ERROR\]   |^timeout: |skipped: ' "$log" | cut -c 1-400
+    fi
+}
+
+watch_shard() {
+    if ! kill -0 "${pid_of[$1]}" 2>/dev/null; then
+        finish_shard "$1"
+    elif [ "${last_result[$1]:-}" != failed ] && grep -qsE '<<< (FAILURE|ERROR)!' "$logs/soak/$1.log"; then
+        # The soak may be stopped before the shard's other classes have ended, and the seed must not get lost.
+        record "$1" failed "${seed_of[$1]}" $((SECONDS - start_of[$1]))
     fi
 }
 
@@ -174,9 +177,9 @@ run_shards() {
         fi
         [ ${#pid_of[@]} -gt 0 ]
     do
-        sleep 0.5
+        sleep 1
         for name in "${!pid_of[@]}"; do
-            kill -0 "${pid_of[$name]}" 2>/dev/null || finish_shard "$name"
+            watch_shard "$name"
         done
     done
 }

@@ -107,17 +107,12 @@ class ApplicationBuildTest {
         }
         Path applications = directory.resolve("applications");
         copy(Path.of("src/test/applications"), Files.createDirectory(applications));
-        Path clone = applications.resolve("quorate");
-        ExternalCommand.Outcome cloned = ExternalCommand.of(
-                        "git",
-                        "-c",
-                        "safe.directory=*",
-                        "clone",
-                        "-q",
-                        SOURCES.toUri().toString(),
-                        clone.toString())
-                .run(LIMIT_SECONDS);
-        assertThat(cloned.exit()).as(cloned.stderr()).isZero();
+        Path clone = Files.createDirectory(applications.resolve("quorate"));
+        // Unlike a real clone, this copy has the changes that are not committed yet.
+        String copy =
+                "git -c 'safe.directory=*' ls-files -zco --exclude-standard | tar -c --ignore-failed-read --null -T - | tar -xC \"$0\"";
+        ExternalCommand.of("env", "-C", SOURCES.toString(), "bash", "-o", "pipefail", "-c", copy, clone.toString())
+                .output();
         maven(applications, "package", "-pl", "modular,plain", "-am");
         assertThat(applications.resolve("plain/target/surefire-reports/TEST-org.example.plain.GreeterTest.xml"))
                 .content()

@@ -32,14 +32,6 @@ public abstract class InteropTest {
         }
     }
 
-    /** Skips the test unless the given program is installed. */
-    protected static void requireProgram(String name) {
-        if (!ExternalCommand.of("sh", "-c", "command -v " + name).run().succeeded()) {
-            note("skipped: it needs " + name);
-            Assumptions.abort("it needs " + name);
-        }
-    }
-
     /** Waits for a condition, and shows the logs of these pmxcfs instances if it times out. */
     protected static void await(String what, Duration limit, List<PmxcfsNode> files, BooleanSupplier condition) {
         Deadline.in(limit)

@@ -1,6 +1,7 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.system.RequiredPrograms.requireProgram;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

@@ -3,6 +3,7 @@ package org.quorate.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.quorate.system.RequiredPrograms.requireProgram;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,7 @@
 package org.quorate.system;
 
+import static org.quorate.system.RequiredPrograms.requireProgram;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

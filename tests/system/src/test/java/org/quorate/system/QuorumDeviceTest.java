@@ -2,6 +2,7 @@ package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.system.NodeImplementation.QUORATE;
+import static org.quorate.system.RequiredPrograms.requireProgram;
 
 import java.time.Duration;
 import java.util.List;

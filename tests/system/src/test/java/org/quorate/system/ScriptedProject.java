@@ -1,6 +1,7 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.system.RequiredPrograms.requireProgram;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +12,7 @@ final class ScriptedProject {
     private final Path directory;
 
     ScriptedProject(Path directory) throws IOException {
-        InteropTest.requireProgram("git");
+        requireProgram("git");
         this.directory = directory;
         Files.createDirectory(directory.resolve("project"));
         output("\"$SOURCES/tests/system/src/test/resources/runner/make-project.sh\" \"$SOURCES\"");

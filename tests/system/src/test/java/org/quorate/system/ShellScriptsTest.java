@@ -1,6 +1,7 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.system.RequiredPrograms.requireProgram;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +25,7 @@ class ShellScriptsTest {
 
     @Test
     void shellcheckFindsNothing() throws IOException {
-        InteropTest.requireProgram("shellcheck");
+        requireProgram("shellcheck");
         List<String> scripts = new ArrayList<>();
         collect(SOURCES, scripts);
         assertThat(scripts).contains("quorate", "check", "packaging/jdk.sh", "packaging/debian/postinst");

@@ -69,6 +69,25 @@ class SoakRunnerTest {
     }
 
     @Test
+    void aFailureIsRecordedBeforeItsShardEnds() {
+        project.output("sed -i '/^shard=/a echo \"<<< FAILURE!\"' ../bin/mvn; touch ../a.hangs");
+
+        project.output("./check --soak & until [ -e tests/soak/ledger ]; do sleep 0.1; done; kill $!");
+
+        assertThat(project.output("./check --soak --status", 1)).containsPattern("a +failed");
+    }
+
+    @Test
+    void changesDuringAShardMakeItStaleAndStayInTheLedger() {
+        String line = "c failed 1a2b3c4d  seed 17 5 s  2026-01-01T00:00:00Z  abc";
+        project.output("echo 'touch core/a/new; echo \"" + line + "\" >>tests/soak/ledger' >>../bin/mvn");
+
+        project.output("./check --soak --shard a; rm core/a/new");
+
+        assertThat(project.output("./check --soak --status", 1)).containsPattern("a +passed .* stale.*\n.*\nc +failed");
+    }
+
+    @Test
     void partsAndMethodsAreEachTakenOnce() {
         project.output("echo 'slow/2 light ATest#slow*' >>tests/soak/shards");
 
@@ -96,12 +115,13 @@ class SoakRunnerTest {
     @Test
     void badInputIsRefusedWithItsCause() {
         assertThat(project.output("./check --soak --shard 3/2", 64)).contains("a part like 2/6");
-        assertThat(project.output("./check --soak --shard d", 64)).contains("chooses no shard");
+        assertThat(project.output("./check --soak --shard a,d", 64)).contains("chooses no shard");
         assertThat(project.output("./check --soak -Dquorate.seed=1", 64)).contains("takes no properties");
         assertThat(project.output("echo '=======' >tests/soak/ledger; ./check --soak", 65))
                 .contains("damaged line");
-        assertThat(project.output("sed -i /^c/d tests/soak/shards; ./check --soak", 65))
-                .contains("CTest.java has long tests");
+        assertThat(project.output(
+                        "echo 'class DTest extends CTest' >core/c/src/test/java/DTest.java; ./check --soak", 65))
+                .contains("DTest.java has long tests");
     }
 
     @Test

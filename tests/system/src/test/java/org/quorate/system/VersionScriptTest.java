@@ -1,6 +1,7 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.system.RequiredPrograms.requireProgram;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ class VersionScriptTest {
 
     @BeforeEach
     void makeRepository() throws IOException {
-        InteropTest.requireProgram("git");
+        requireProgram("git");
         Path tree = directory.resolve("tree");
         Files.createDirectories(tree.resolve("packaging"));
         for (String file : List.of(".gitattributes", "packaging/version")) {
@@ -88,7 +89,7 @@ class VersionScriptTest {
 
     @Test
     void dpkgSortsEachCommitAboveTheOneBefore() throws IOException {
-        InteropTest.requireProgram("dpkg");
+        requireProgram("dpkg");
         // This is how packages were numbered before the version had a commit.
         String before = "0.1.0~20270131120000";
         int second = 0;
