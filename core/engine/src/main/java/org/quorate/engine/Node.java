@@ -33,6 +33,7 @@ import org.quorate.services.votequorum.QuorumDevice;
 import org.quorate.totem.RingObserver;
 import org.quorate.totem.SendQueueLevel;
 import org.quorate.totem.Totem;
+import org.quorate.totem.TotemState;
 
 /**
  * One cluster node as a deterministic state machine. Its inputs are datagrams, timer expirations and client requests.
@@ -709,6 +710,11 @@ public final class Node {
     /** Returns the network status of every host, including this one. */
     public List<HostStatus> hosts() {
         return network.hostStatus();
+    }
+
+    /** Returns whether the membership protocol runs, during which the ring orders no new message. */
+    public boolean isFormingRing() {
+        return totem.state() != TotemState.OPERATIONAL;
     }
 
     /** Returns how full the ring's send queue is, which determines how fast clients may send. */

@@ -53,7 +53,9 @@ final class Contact {
                 && machine.canWork()
                 && machine.areManagersRunning()
                 && WorkingGroup.mayAct(writers, all);
-        extensions.sample(commits, now);
+        // A ring that has lost its token keeps its members until the next one has formed, even if the network is sound
+        // again.
+        extensions.sample(commits && !machine.node().node().isFormingRing(), now);
         rounds.sample(commits, now);
         presence.sample(2 * writers.size() > all.members().size(), now);
         SimulatedMultiplexer multiplexer = machine.multiplexer();
