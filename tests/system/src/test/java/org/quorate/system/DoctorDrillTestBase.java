@@ -226,8 +226,7 @@ abstract class DoctorDrillTestBase extends BootedMachinesTestBase {
         if (isShownInBrowser && !isPortBroken && nodes().contains(asked)) {
             lookAtDashboard(drill.namesAskedMachine() ? asked : one, drill);
         }
-        String command =
-                drill.needsManualAction() ? "" : finding.path("command").asText("");
+        String command = drill.needsManualAction() ? "" : diagnosis.firstCommand();
         fix(drill, command);
         record(ring, drill.name(), diagnosis, command);
         note("%-22s %-6s %-48s %s (%d s)"
@@ -242,11 +241,13 @@ abstract class DoctorDrillTestBase extends BootedMachinesTestBase {
     private DoctorRunResult awaitDiagnosis(BootedMachine asked, FaultInjectionDrill drill) {
         DoctorRunResult diagnosis = awaitDoctor(
                 asked,
-                drill.finding() + " first"
+                drill.finding() + " first" + (drill.needsCommand() ? ", with a command," : "")
                         + (drill.furtherFindings().isEmpty() ? "" : " and " + drill.furtherFindings()),
                 visit -> visit.namesFirst(drill.finding())
                         && visit.codes().containsAll(drill.furtherFindings())
-                        && (drill.needsManualAction() || visit.hasSeenAll()));
+                        && (drill.needsManualAction() || visit.hasSeenAll())
+                        // One end of a link notices a fault before the other, and only the other may know the command.
+                        && (!drill.needsCommand() || !visit.firstCommand().isEmpty()));
         for (Pattern forbidden : drill.forbiddenAdvice()) {
             assertThat(diagnosis.advice())
                     .as("advice that matches %s", forbidden)
@@ -258,9 +259,7 @@ abstract class DoctorDrillTestBase extends BootedMachinesTestBase {
     private void fix(FaultInjectionDrill drill, String command) throws IOException {
         BootedMachine broken = room.machine(drill.machine());
         BootedMachine asked = room.machine(drill.askedMachine());
-        if (!drill.needsManualAction() && drill.unpluggedLinks().isEmpty()) {
-            assertThat(command).as("the command of %s", drill.finding()).isNotEmpty();
-        }
+
         if (!command.isEmpty()) {
             runWithoutTerminal(asked, command);
         }

@@ -96,6 +96,11 @@ record DoctorRunResult(JsonNode report, @Nullable Path archive) {
         return finding.path("code").asText();
     }
 
+    /** Returns the command of the first finding, which is empty if it has none. */
+    String firstCommand() {
+        return findings().getFirst().path("command").asText("");
+    }
+
     boolean namesFirst(String code) {
         return codes().indexOf(code) == 0;
     }

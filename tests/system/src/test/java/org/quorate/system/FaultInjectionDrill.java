@@ -152,6 +152,11 @@ record FaultInjectionDrill(String name, String script) {
         return script.contains("by_hand() {");
     }
 
+    /** Returns whether only a command of the doctor can end the fault. */
+    boolean needsCommand() {
+        return !needsManualAction() && unpluggedLinks().isEmpty();
+    }
+
     boolean needsTidying() {
         return script.contains("tidy() {");
     }
