@@ -7,7 +7,7 @@
 CORES=$(nproc)
 # A light shard needs about a third of a core, and its three machines up to 3 GiB of memory.
 SLOTS=$(awk -v cores="$CORES" '/^MemTotal:/ { slots = $2 / 3 / 2 ^ 20; print int(slots < 2.5 * cores ? slots : 2.5 * cores) }' /proc/meminfo)
-declare -A SLOTS_BY_LOAD=([compute]=0 [light]=1 [heavy]=2 [alone]=$SLOTS)
+declare -A SLOTS_BY_LOAD=([compute]=0 [light]=1 [heavy]=3 [alone]=$SLOTS)
 
 # A shard is busiest while it sets up. So the next one starts after an interval in which the CPUs were at most this busy.
 CALM_SECONDS=15

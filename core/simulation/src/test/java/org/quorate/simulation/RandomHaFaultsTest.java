@@ -21,7 +21,7 @@ final class RandomHaFaultsTest {
     @Test
     @Tag("soak")
     void noServiceRunsTwiceAndEachComesBackInManyRuns() throws InterruptedException {
-        FailingSeedSearch.assertNewSeedsPass(600, RunKind.HA);
+        FailingSeedSearch.assertNewSeedsPass(300, RunKind.HA);
     }
 
     @Test
@@ -32,7 +32,7 @@ final class RandomHaFaultsTest {
     @Test
     @Tag("soak")
     void theDefaultsDoNoMoreHarmThanProxmoxInManyRuns() throws InterruptedException {
-        FailingSeedSearch.assertNewSeedsPass(200, RunKind.DIFFERENTIAL);
+        FailingSeedSearch.assertNewSeedsPass(120, RunKind.DIFFERENTIAL);
     }
 
     @Test

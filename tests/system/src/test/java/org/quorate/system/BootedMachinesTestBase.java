@@ -149,7 +149,17 @@ abstract class BootedMachinesTestBase extends InteropTest {
         assertOneCluster(one, two);
     }
 
-    void threeNodes() {
+    /** Boots a cluster from the disks that all tests of this package share. */
+    void threeNodes() throws IOException {
+        // A subclass that installs the machines in its own way needs its own snapshot.
+        Class<?> installer = ReflectionSupport.findMethod(getClass(), "installed")
+                .orElseThrow()
+                .getDeclaringClass();
+        new DiskSnapshot(image(), installer.getSimpleName()).boot(room, this::createThreeNodes);
+        assertOneCluster(one, two, three);
+    }
+
+    void createThreeNodes() {
         twoNodes();
         three.output(add(three));
         assertOneCluster(one, two, three);

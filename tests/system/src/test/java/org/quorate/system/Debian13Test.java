@@ -20,7 +20,7 @@ class Debian13Test extends BootedMachinesTestBase {
     void threeMachinesCreateAndJoinAClusterAndOneOfThemHadDebiansCorosync() {
         three.output(
                 "apt-get -y install corosync corosync-qdevice && systemctl stop corosync && rm /etc/corosync/corosync.conf");
-        threeNodes();
+        createThreeNodes();
         three.output("ssh -o BatchMode=yes 10.77.1.2 grep -q trixie /etc/os-release && dpkg --verify quorate");
         one.await("quorate doctor --cluster | grep 'on 3 of 3 nodes'");
     }

@@ -69,7 +69,9 @@ class EmulatedWatchdogTest extends BootedMachinesTestBase {
 
         assertHasVanished(three);
         three.bootAgain();
-        assertThat(three.output("cat /sys/class/net/eth[01]/carrier")).isEqualTo("1\n0\n");
+        assertThat(three.output("ip -o link | grep NO-CARRIER"))
+                .contains("eth1")
+                .doesNotContain("eth0");
     }
 
     private void connectTo(BootedMachine server) {

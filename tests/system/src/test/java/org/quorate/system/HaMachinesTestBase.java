@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * The base class of the tests of the HA manager on three machines with five services. All timeouts are those of
@@ -35,12 +34,7 @@ abstract class HaMachinesTestBase extends BootedMachinesTestBase {
 
     /** Creates a cluster whose machines have the units, of which none is managed or running. */
     void fiveUnits() throws IOException {
-        // A subclass that installs the machines in its own way needs its own snapshot.
-        Class<?> installer = ReflectionSupport.findMethod(getClass(), "installed")
-                .orElseThrow()
-                .getDeclaringClass();
-        new DiskSnapshot(image(), installer.getSimpleName()).boot(room, this::threeNodes);
-        assertOneCluster(one, two, three);
+        threeNodes();
         installUnits();
     }
 

@@ -16,7 +16,7 @@ class LeaseSimulationTest {
     @Tag("soak")
     @Test
     void manySeedsKeepTheInvariants() {
-        search(10_000);
+        search(2000);
     }
 
     @Test

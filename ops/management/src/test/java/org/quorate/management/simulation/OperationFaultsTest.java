@@ -32,7 +32,10 @@ class OperationFaultsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("scenarios")
     void survivesEveryFaultAtEveryCall(OperationScenario scenario) {
-        assertSurvives(scenario, EnumSet.allOf(InjectedFault.class), _ -> true);
+        // The parts of the soak's shard divide the calls among them.
+        int parts = Integer.getInteger("quorate.parts", 1);
+        int part = Integer.getInteger("quorate.part", 1);
+        assertSurvives(scenario, EnumSet.allOf(InjectedFault.class), index -> index % parts == part - 1);
     }
 
     static void assertSurvives(OperationScenario scenario, Set<InjectedFault> faults, IntPredicate isChosen) {
