@@ -81,35 +81,40 @@ class RecordedMountTest {
             }
             // A directory that only root may enter would cause the errors instead of the mount.
             SystemCalls.chmod(directory.toString(), 0755);
-            as(GROUP, GROUP, () -> replay("unprivileged-www-data", mounted, "pxn1"));
-            as(65534, 65534, () -> replay("unprivileged-nobody", mounted, "pxn1"));
+            replayAs(GROUP, "unprivileged-www-data", mounted);
+            replayAs(65534, "unprivileged-nobody", mounted);
             assertThat(steps).isEqualTo(20);
         }
     }
 
-    private interface Work {
-        void run() throws Exception;
-    }
-
-    /** Runs work in a thread that has the rights of another user. */
-    private static void as(int uid, int gid, Work work) throws InterruptedException {
+    /** Replays a table in a thread that has the rights of the user and the group with this id. */
+    private void replayAs(int id, String table, MountedTree mounted) throws IOException, InterruptedException {
+        // That user cannot read the table or load a class if the sources lie in root's home.
+        JsonNode recording = recorded(table);
+        for (Class<?> used : List.of(RecordedSyscallStep.class, SystemCalls.class)) {
+            Class<?>[] _ = used.getNestMembers();
+        }
         AtomicReference<Throwable> failure = new AtomicReference<>();
         Thread thread = Thread.ofPlatform().start(() -> {
             try {
-                SystemCalls.actAs(uid, gid);
-                work.run();
+                SystemCalls.actAs(id, id);
+                replay(table, recording, mounted, "pxn1");
             } catch (Throwable thrown) {
                 failure.set(thrown);
             }
         });
         thread.join();
         if (failure.get() != null) {
-            throw new AssertionError("as " + uid + ":" + gid, failure.get());
+            throw new AssertionError("as " + id, failure.get());
         }
     }
 
     private void replay(String table, MountedTree mounted, String node) throws IOException {
-        for (JsonNode step : recorded(table)) {
+        replay(table, recorded(table), mounted, node);
+    }
+
+    private void replay(String table, JsonNode recording, MountedTree mounted, String node) throws IOException {
+        for (JsonNode step : recording) {
             steps++;
             String where = "%s.json, step %d: %s".formatted(table, steps, step);
             JsonNode expected = step.get("value");
