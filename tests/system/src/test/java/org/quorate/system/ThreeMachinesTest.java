@@ -353,7 +353,7 @@ class ThreeMachinesTest extends BootedMachinesTestBase {
     @MachineTestStep(from = "twoNodesAndAServer")
     @Order(15)
     void anHaServiceIsRelocatedAndThenRecoveredFromANodeThatIsCutOff() throws IOException {
-        three.output("systemctl disable --now corosync-qnetd && " + add(three));
+        three.output("rm -f /etc/pve/lxc/200.conf; systemctl disable --now corosync-qnetd && " + add(three));
         assertOneCluster(one, two, three);
         ServiceLog log = HaTestService.install(room, List.of("app.service"));
         assertThat(room.all()).allMatch(machine -> !machine.watchdogEvents().contains("armed"));
