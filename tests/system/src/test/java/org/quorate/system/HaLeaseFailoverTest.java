@@ -3,8 +3,6 @@ package org.quorate.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,18 +58,7 @@ class HaLeaseFailoverTest extends HaLeaseTestBase {
     @Order(6)
     void anIsolatedMachineIsResetIfAServiceAsksForThat() throws IOException {
         BootedMachine victim = withAService(busiestFollower());
-        victim.output("ha-manager set systemd:" + unitsOn(victim).getFirst() + " --on-isolation reset");
-        // Nothing shows when the guard has the new value. The LRM passes it on in its next round.
-        assertUndisturbed(instances());
+        askForAReset(victim);
         assertResetBeforeRecovery("isolation with on-isolation reset", victim, victim::unplug);
-    }
-
-    private void assertResetBeforeRecovery(String fault, BootedMachine victim, Runnable cause) throws IOException {
-        List<String> units = unitsOn(victim);
-        assertResetAndRecovered(fault, victim, cause);
-        Instant reset = victim.lastWatchdogEvent();
-        assertThat(units)
-                .allSatisfy(unit ->
-                        assertThat(log.latest(unit).orElseThrow().first()).isAfter(reset));
     }
 }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 @Tag("soak")
 class HaLeaseOutageTest extends HaLeaseTestBase {
     private static final List<String> FREEZING = UNITS.subList(0, 2);
+    private static final String KILLED = UNITS.getLast();
     private static final Duration OUTAGE = Duration.ofMinutes(2);
 
     @Override
@@ -88,7 +89,7 @@ class HaLeaseOutageTest extends HaLeaseTestBase {
     }
 
     @Test
-    @MachineTestStep(from = "fiveServices")
+    @MachineTestStep(from = "fiveServices", to = "fiveServices")
     @Order(4)
     void aFrozenServiceThatWasTakenOverNeverWritesAgain() throws IOException {
         String unit = FREEZING.getFirst();
@@ -105,6 +106,48 @@ class HaLeaseOutageTest extends HaLeaseTestBase {
         assertThat(HaTestService.fencingToken(room, log.latest(unit).orElseThrow()))
                 .isGreaterThan(HaTestService.fencingToken(room, frozen));
         assertNoReset();
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveServices", to = "fiveServices")
+    @Order(5)
+    void aFrozenServiceIsNotThawedJustBeforeItsSickNodeGivesItUp() {
+        BootedMachine victim = nodeOf(FREEZING.getFirst());
+        if (!nodeOf(KILLED).equals(victim)) {
+            victim.output("ha-manager relocate systemd:" + KILLED + ' ' + victim);
+            awaitHa(KILLED + " to move", () -> nodeOf(KILLED).equals(victim));
+            awaitAllServices();
+        }
+        awaitLeases();
+        victim.output("journalctl -q -n 1 --cursor-file /root/cursor && systemctl stop corosync");
+        // For this long, the guard believes that its manager works.
+        Deadline.seconds(30).elapse();
+        cutOffUntilContained(victim);
+
+        awaitHa("the services to move", () -> unitsOn(victim).isEmpty());
+        assertThat(victim.output("journalctl --cursor-file /root/cursor -u watchdog-mux"))
+                .containsSubsequence("cannot renew its lease", "are contained", "gives them up")
+                .doesNotContain("The containment has ended");
+        victim.output("systemctl start corosync");
+        awaitAllServices();
+        assertNoReset();
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveServices")
+    @Order(6)
+    void aMachineWhoseNetworkReturnsTooLateIsResetBeforeItsServicesMove() throws IOException {
+        BootedMachine victim = withAService(busiestFollower());
+        askForAReset(victim);
+        assertResetBeforeRecovery(
+                "short isolation with on-isolation reset", victim, () -> cutOffUntilContained(victim));
+    }
+
+    /** The guard contains its services after 6 s, and its lease lasts for 17 s. */
+    private static void cutOffUntilContained(BootedMachine machine) {
+        machine.unplug();
+        Deadline.seconds(8).elapse();
+        machine.plug();
     }
 
     private List<String> pidsOfFreezingServices() {

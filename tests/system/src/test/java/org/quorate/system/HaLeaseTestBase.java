@@ -71,6 +71,22 @@ abstract class HaLeaseTestBase extends HaMachinesTestBase {
         assertNoReset();
     }
 
+    /** Gives one of the machine's services {@code on-isolation reset}. */
+    void askForAReset(BootedMachine victim) {
+        victim.output("ha-manager set systemd:" + unitsOn(victim).getFirst() + " --on-isolation reset");
+        // Nothing shows when the guard has the new value. The LRM passes it on in its next round.
+        assertUndisturbed(instances());
+    }
+
+    void assertResetBeforeRecovery(String fault, BootedMachine victim, Runnable cause) throws IOException {
+        List<String> units = unitsOn(victim);
+        assertResetAndRecovered(fault, victim, cause);
+        Instant reset = victim.lastWatchdogEvent();
+        assertThat(units)
+                .allSatisfy(unit ->
+                        assertThat(log.latest(unit).orElseThrow().first()).isAfter(reset));
+    }
+
     /** Cuts machines off for a while, and waits until all services run. */
     void cutOff(List<BootedMachine> machines, Duration outage) {
         machines.forEach(BootedMachine::unplug);

@@ -26,6 +26,9 @@ public final class Guard {
     /** The peers may be upgraded at the same moment, so a new process keeps the longer lease for this long. */
     private static final long AFTER_HANDOVER_MILLIS = 20_000;
 
+    private static final String SURRENDER =
+            "The services need a manager, and this node's has made no progress for a minute, so the guard gives them up.";
+
     /** What the guard does to its node. No method may block. The work on services is done in the order of the calls. */
     public interface Host {
         /** Sends a heartbeat on all links. */
@@ -77,6 +80,9 @@ public final class Guard {
 
     /** Whether the lease has lasted since the services ran, so that nobody can have taken them over. */
     private boolean mayResume;
+
+    /** The services that the last containment has paused. It has killed the others. */
+    private Set<String> paused = Set.of();
 
     /**
      * Creates a guard without services.
@@ -154,13 +160,17 @@ public final class Guard {
         host.contain(services);
     }
 
-    /** Reports that the last {@link Host#contain} or {@link Host#kill} is verified. */
-    public void workDone() {
+    /**
+     * Reports that the last {@link Host#contain} or {@link Host#kill} is verified.
+     *
+     * @param leftFrozen the ids of those of its services that a thaw would continue
+     */
+    public void workDone(Set<String> leftFrozen) {
         isWorking = false;
         if (phase == Phase.CONTAINING) {
             phase = Phase.CONTAINED;
+            paused = Set.copyOf(leftFrozen);
             hasStoppedFeeding = false;
-
             host.report(Event.CONTAINED, "The services are contained, so the node needs no reset.");
         }
     }
@@ -189,8 +199,7 @@ public final class Guard {
     public long tick(long now) {
         checkLease(now);
         if (phase == Phase.CONTAINED && mayResume && heldSince <= now) {
-            thaw();
-            phase = Phase.RUNNING;
+            resume(now);
         } else if (phase == Phase.RUNNING) {
             watchManager(now);
         }
@@ -205,19 +214,31 @@ public final class Guard {
                 : nextHeartbeat;
     }
 
-    private void watchManager(long now) {
-        managers.dueInspection(services, now).ifPresent(host::inspect);
-        if (managers.mustSurrender(now)) {
-            contain(
-                    Math.min(leaseUntil(), now + LeaseTimes.reserve(timeouts.present())),
-                    "The services need a manager, and this node's has made no progress for a minute, so the guard gives them up.");
+    /** A thaw shortly before a surrender would interrupt the paused services twice, so it waits until the manager is back. */
+    private void resume(long now) {
+        if (paused.isEmpty() || !managers.isSurrenderPending(paused, heldSince, now)) {
+            thaw();
+            phase = Phase.RUNNING;
+        } else if (managers.mustSurrender(now)) {
+            mayResume = false;
+            host.report(Event.CONTAINED, SURRENDER);
         }
     }
 
-    /** What the node no longer needs of its lease is given back, so that nobody waits for it. */
+    private void watchManager(long now) {
+        managers.dueInspection(services, now).ifPresent(host::inspect);
+        if (managers.mustSurrender(now)) {
+            contain(Math.min(leaseUntil(), now + LeaseTimes.reserve(timeouts.present())), SURRENDER);
+        }
+    }
+
+    /**
+     * What the node no longer needs of its lease is given back, so that nobody waits for it. That includes what it has asked for in
+     * vain while it was cut off, which the peers would grant if the network returned before the reset.
+     */
     private void sendRequests(LeaseExchange peers, long now) {
         long length = wantsLease(now) ? leaseMillis(peers, now) : 0;
-        if (length == 0 && !mayResume) {
+        if (length == 0) {
             peers.holder.end(phase == Phase.CONTAINING ? containBy : now, now);
         } else if (length > 0 && timeouts.present() <= leasedTimeout(peers.config(), now)) {
             peers.holder.shorten(now + length, now);

@@ -100,6 +100,20 @@ final class ManagerWatch {
                 .toList());
     }
 
+    /**
+     * Returns whether a surrender follows unless the manager makes progress first.
+     *
+     * @param alive the services that have processes
+     * @param since when the peers began to answer again
+     */
+    boolean isSurrenderPending(Set<String> alive, long since, long now) {
+        return progress != null
+                && progress.maySurrender()
+                && !isWorking(now)
+                && aloneAt <= since
+                && !alive.containsAll(progress.expected());
+    }
+
     boolean mustSurrender(long now) {
         boolean needsManager = now - servicesRanAt > 4 * INSPECTION_MILLIS || now - unawaitedAt >= WORKING_MILLIS;
         return progress != null

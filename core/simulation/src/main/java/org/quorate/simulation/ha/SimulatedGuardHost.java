@@ -1,6 +1,8 @@
 package org.quorate.simulation.ha;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.lease.Guard;
 import org.quorate.ha.lease.GuardedService;
@@ -56,11 +58,15 @@ final class SimulatedGuardHost implements Guard.Host {
 
     private void finish(List<GuardedService> services) {
         boolean isVerified = true;
+        Set<String> leftFrozen = new HashSet<>();
         for (GuardedService guarded : services) {
             ModelService service = all.service(guarded.sid());
             if (guarded.onIsolation() == OnIsolation.FREEZE
                     || (guarded.onIsolation() == OnIsolation.AUTO && service.isPausable())) {
                 service.freezeOn(machine);
+                if (service.existsOn(machine)) {
+                    leftFrozen.add(guarded.sid());
+                }
             } else if (guarded.onIsolation() != OnIsolation.RESET) {
                 service.endOn(machine, "was killed by the guard");
             } else {
@@ -68,7 +74,7 @@ final class SimulatedGuardHost implements Guard.Host {
             }
         }
         if (isVerified) {
-            process.workDone();
+            process.workDone(leftFrozen);
         } else {
             process.later(LOOK_AGAIN_NANOS, () -> finish(services));
         }

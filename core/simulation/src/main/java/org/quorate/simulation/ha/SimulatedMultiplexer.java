@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.ha.lease.Guard;
@@ -140,9 +141,9 @@ final class SimulatedMultiplexer {
         return status;
     }
 
-    void workDone() {
+    void workDone(Set<String> leftFrozen) {
         Guard running = requireNonNull(guard);
-        running.workDone();
+        running.workDone(leftFrozen);
         turn(running);
     }
 

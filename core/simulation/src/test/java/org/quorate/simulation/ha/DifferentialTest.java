@@ -50,6 +50,19 @@ final class DifferentialTest {
         assertThat(HaScripts.run(script).hazards().seen()).isEmpty();
     }
 
+    @Test
+    void aPausedGuestIsNotThawedJustBeforeItsSickNodeGivesItUp() {
+        assertThat(HaScripts.compare("""
+                        ha leases
+                        service vm:100 on 3 on-isolation freeze
+                        service vm:101 on 3 on-isolation kill
+                        at 58s leave 3
+                        at 60s partition 1,2 | 3
+                        at 123s heal
+                        duration 180s
+                        """).exception()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"cut, heal, vm:100 is interrupted", "mux 3 paused, mux 3 resumed, node 3 is reset"})
     void thePriceOfAShortFailoverTimeIsNoticed(String fault, String cure, String harm) {

@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.quorate.ha.lease.Guard;
 import org.quorate.ha.lease.GuardHandover;
 import org.quorate.ha.lease.GuardRequest;
@@ -280,13 +282,16 @@ final class GuardProcess implements Guard.Host {
                 () -> submit(() -> {
                     node.restartLrm(time.between(100, 2_000));
                     services.forEach(each -> node.cluster.services.stop(each.sid(), node.id));
-                    guard.workDone();
+                    guard.workDone(services.stream()
+                            .filter(each -> each.onIsolation().mayFreeze())
+                            .map(GuardedService::sid)
+                            .collect(Collectors.toSet()));
                 }));
     }
 
     @Override
     public void kill(List<GuardedService> services) {
-        time.after(time.between(1, 300), () -> submit(guard::workDone));
+        time.after(time.between(1, 300), () -> submit(() -> guard.workDone(Set.of())));
     }
 
     @Override

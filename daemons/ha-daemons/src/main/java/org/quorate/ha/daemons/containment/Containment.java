@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.address.FloatingAddresses;
@@ -42,6 +44,7 @@ final class Containment {
     /** Whether each service with {@code on-isolation auto} stays frozen. A later attempt must not spare one that is half killed. */
     private final Map<String, Boolean> staysFrozen = new HashMap<>();
 
+    private List<ServiceProcesses> frozen = List.of();
     private boolean mustKillManager;
     private String needsReset = "";
 
@@ -95,12 +98,12 @@ final class Containment {
             group.freeze();
         }
         decide(running);
-        List<ServiceProcesses> frozen = running.stream().filter(this::isSpared).toList();
+        frozen = running.stream().filter(this::isSpared).toList();
         List<ServiceProcesses> doomed =
                 running.stream().filter(each -> !isSpared(each)).toList();
         doomed.forEach(each -> noteKilled(each.service()));
         disconnect(doomed);
-        park(frozen);
+        park();
         stop(doomed);
         verify(doomed);
         // A service that is paused, or has just died by itself, may have left mounts and writes behind as well.
@@ -115,6 +118,11 @@ final class Containment {
             progress.accept("writes to shared storage have not ended");
             storage.settle();
         }
+    }
+
+    /** Returns the ids of the services that the last attempt has left frozen. */
+    Set<String> leftFrozen() {
+        return frozen.stream().map(each -> each.service().sid()).collect(Collectors.toSet());
     }
 
     private void decide(List<ServiceProcesses> running) {
@@ -192,7 +200,7 @@ final class Containment {
         Connections.abort(all);
     }
 
-    private void park(List<ServiceProcesses> frozen) throws IOException {
+    private void park() throws IOException {
         if (!awaitFrozen(groupsOf(frozen))) {
             throw new IOException("a process that is to be frozen hangs in the kernel");
         }

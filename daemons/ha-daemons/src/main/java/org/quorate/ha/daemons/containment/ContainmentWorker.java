@@ -3,6 +3,7 @@ package org.quorate.ha.daemons.containment;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -52,11 +53,12 @@ public final class ContainmentWorker {
      * Contains services.
      *
      * @param isIsolation whether the lease is running out; otherwise frozen services are killed after the node has returned
-     * @param verified runs on the worker's thread, and never if the containment cannot be verified
+     * @param verified gets the ids of the services that stay frozen. It runs on the worker's thread, and never if the containment cannot
+     *     be verified.
      */
-    public void contain(List<GuardedService> services, boolean isIsolation, Runnable verified) {
+    public void contain(List<GuardedService> services, boolean isIsolation, Consumer<Set<String>> verified) {
         Containment containment = new Containment(services, isIsolation, canReset, text -> obstacle = text, log);
-        submit(containment::attempt, verified);
+        submit(containment::attempt, () -> verified.accept(containment.leftFrozen()));
     }
 
     public void thaw(List<GuardedService> services) {

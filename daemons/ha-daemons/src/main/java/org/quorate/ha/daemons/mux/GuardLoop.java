@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -262,12 +263,16 @@ final class GuardLoop implements Guard.Host {
 
     @Override
     public void contain(List<GuardedService> services) {
-        worker.contain(services, true, () -> post(guard::workDone));
+        worker.contain(services, true, this::workDone);
     }
 
     @Override
     public void kill(List<GuardedService> services) {
-        worker.contain(services, false, () -> post(guard::workDone));
+        worker.contain(services, false, this::workDone);
+    }
+
+    private void workDone(Set<String> leftFrozen) {
+        post(() -> guard.workDone(leftFrozen));
     }
 
     @Override
