@@ -159,15 +159,22 @@ start_what_fits() {
     fi
 }
 
+# Sets up the disks from which the HA tests boot, once for each package.
+make_shared_disks() {
+    local command stamp=$logs/package/files/disks-are-made
+    [ ! -e "$stamp" ] && tests_use 'class.HaMachinesTestBase' || return 0
+    set_test_command disks tests/system org/quorate/system/SharedDisksSetUp machines
+    logged disks "${around[@]}" "${command[@]}" && : >"$stamp"
+}
+
 run_shards() {
     local name began
     mkdir -p "$logs/soak"
     if [ -n "${selected[tests/system]:-}" ]; then
         # A soak that is resumed keeps its package, and with that the disks of the machines that were set up from it.
-        use_package "$({ echo "$JAVA_HOME" && grep -E "$PACKAGE_SOURCES" <<<"$checksums"; } | digest)" || {
-            failed_steps+=(package)
-            return
-        }
+        use_package "$({ echo "$JAVA_HOME" && grep -E "$PACKAGE_SOURCES" <<<"$checksums"; } | digest)" || failed_steps+=(package)
+        [ ${#failed_steps[@]} -gt 0 ] || make_shared_disks || failed_steps+=(disks)
+        [ ${#failed_steps[@]} -eq 0 ] || return
     fi
     say "$((${#real_queue[@]} + ${#compute_queue[@]})) of ${#shards[@]} shards are to run"
     began=$SECONDS

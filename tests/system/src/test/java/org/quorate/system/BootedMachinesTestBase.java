@@ -151,11 +151,7 @@ abstract class BootedMachinesTestBase extends InteropTest {
 
     /** Boots a cluster from the disks that all tests of this package share. */
     void threeNodes() throws IOException {
-        // A subclass that installs the machines in its own way needs its own snapshot.
-        Class<?> installer = ReflectionSupport.findMethod(getClass(), "installed")
-                .orElseThrow()
-                .getDeclaringClass();
-        new DiskSnapshot(image(), installer.getSimpleName()).boot(room, this::createThreeNodes);
+        new DiskSnapshot(image(), "three-nodes").boot(room, this::createThreeNodes);
         assertOneCluster(one, two, three);
     }
 

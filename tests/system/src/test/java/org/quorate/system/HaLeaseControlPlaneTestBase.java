@@ -2,6 +2,7 @@ package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -31,11 +32,13 @@ abstract class HaLeaseControlPlaneTestBase extends HaLeaseTestBase {
 
     /** systemd would replace a stopped daemon, and applies a change of {@code WatchdogSec} only at the next start. */
     @Override
-    void installed() {
+    void threeNodes() throws IOException {
+        super.threeNodes();
         for (BootedMachine machine : room.all()) {
             Stream.of(COROSYNC, PMXCFS, MANAGER).forEach(unit -> addDropIn(machine, unit, "stall", "WatchdogSec=0"));
+            machine.output("systemctl restart " + PMXCFS + ' ' + COROSYNC);
         }
-        super.installed();
+        assertOneCluster(one, two, three);
     }
 
     private static void addDropIn(BootedMachine machine, String unit, String name, String lines) {
