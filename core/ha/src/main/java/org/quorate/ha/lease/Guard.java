@@ -198,8 +198,8 @@ public final class Guard {
     /** Sends the heartbeats that are due, and returns the time of the next call. {@link #dueFeed} follows each call. */
     public long tick(long now) {
         checkLease(now);
-        if (phase == Phase.CONTAINED && mayResume && heldSince <= now) {
-            resume(now);
+        if (canResume(now)) {
+            resumeOrSurrender(now);
         } else if (phase == Phase.RUNNING) {
             watchManager(now);
         }
@@ -214,15 +214,23 @@ public final class Guard {
                 : nextHeartbeat;
     }
 
+    private boolean canResume(long now) {
+        return phase == Phase.CONTAINED && mayResume && heldSince <= now;
+    }
+
     /** A thaw shortly before a surrender would interrupt the paused services twice, so it waits until the manager is back. */
-    private void resume(long now) {
+    private void resumeOrSurrender(long now) {
         if (paused.isEmpty() || !managers.isSurrenderPending(paused, heldSince, now)) {
-            thaw();
-            phase = Phase.RUNNING;
+            resume();
         } else if (managers.mustSurrender(now)) {
             mayResume = false;
             host.report(Event.CONTAINED, SURRENDER);
         }
+    }
+
+    private void resume() {
+        thaw();
+        phase = Phase.RUNNING;
     }
 
     private void watchManager(long now) {
@@ -243,7 +251,7 @@ public final class Guard {
         } else if (length > 0 && timeouts.present() <= leasedTimeout(peers.config(), now)) {
             peers.holder.shorten(now + length, now);
         }
-        peers.request(length, phase == Phase.RUNNING, now);
+        peers.request(length, phase == Phase.RUNNING || canResume(now), now);
     }
 
     private boolean wantsLease(long now) {
@@ -473,6 +481,10 @@ public final class Guard {
     public Optional<GuardHandover> handOver(long now) {
         checkLease(now);
         upgradingUntil = Long.MAX_VALUE;
+        if (canResume(now)) {
+            // The successor would not know that it may thaw the services.
+            resume();
+        }
         boolean isReady = phase != Phase.RUNNING
                 || exchange == null
                 || (timeouts.present() == leasedTimeout(exchange.config(), now)

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,6 +47,23 @@ final class HaSchedulesTest {
     @Tag("soak")
     void aRareScheduleHasItsRightResult(Path file) throws IOException {
         enforce(file);
+    }
+
+    /** The master would power off a node that cannot reset itself, if it took the wait for a surrender. */
+    @Test
+    void aNodeWhoseThawWaitsForItsManagerIsNotFenced() {
+        assertThat(HaScripts.notes("""
+                        ha leases
+                        service systemd:web.service on 3
+                        service vm:101 on 3 unpausable
+                        at 40s partition 1,2 | 3
+                        at 104s crash 3
+                        at 105s heal
+                        at 125s start 3
+                        duration 150s
+                        """))
+                .contains("thaws systemd:web.service")
+                .noneMatch(note -> note.contains("'fence'"));
     }
 
     private static void enforce(Path file) throws IOException {

@@ -1,15 +1,19 @@
 package org.quorate.simulation.ha;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.simulation.InvariantViolation;
+import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.VirtualCoroutineThreads;
 import org.quorate.simulation.scenario.DifferentialRun;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.ScenarioParser;
 import org.quorate.simulation.scenario.ScenarioRun;
+import org.quorate.simulation.scenario.ScenarioStep;
 import org.quorate.simulation.scenario.ScenarioSyntaxException;
 
 /** Runs scripts that have an HA stack. */
@@ -43,6 +47,27 @@ final class HaScripts {
         ScenarioRun run = new ScenarioRun(scenario, new VirtualCoroutineThreads());
         onVirtualThread(run::run);
         return run.ha().orElseThrow();
+    }
+
+    /** Runs a script, and returns the lines of its timeline that are about nodes. */
+    static List<String> notes(String script) {
+        Scenario scenario = parse(script);
+        List<String> notes = new ArrayList<>();
+        ScenarioRun.StepListener listener = new ScenarioRun.StepListener() {
+            @Override
+            public void onCluster(SimulatedCluster started) {}
+
+            @Override
+            public void onStep(ScenarioStep step) {}
+
+            @Override
+            public void onNote(int nodeId, String text) {
+                notes.add(text);
+            }
+        };
+        onVirtualThread(new ScenarioRun(
+                scenario, scenario.setup().plan()::build, listener, new VirtualCoroutineThreads())::run);
+        return notes;
     }
 
     /** Compares a script with its run under Proxmox's policy. */
