@@ -47,6 +47,7 @@ read_shard() {
         sources+=$source$'\n'
         patterns+=,${path%.java}${test#"$class"}
         if [ "$test" = "$class" ]; then
+            [ -z "${rest_taker[$source]:-}" ] || die "$SHARD_TABLE: the shards ${rest_taker[$source]} and $name both have all of $class" 65
             rest_taker[$source]=$name
             [ -z "${taken_methods[$class]:-}" ] || patterns+=",!${path%.java}#${taken_methods[$class]#+}"
         fi

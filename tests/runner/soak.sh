@@ -167,15 +167,29 @@ make_shared_disks() {
     logged disks "${around[@]}" "${command[@]}" && : >"$stamp"
 }
 
+package_digest() {
+    { echo "$JAVA_HOME" && grep -E "$PACKAGE_SOURCES"; } | digest
+}
+
+# A soak that is resumed keeps its package, and with that the disks of the machines that were set up from it.
+provide_package() {
+    local sources
+    sources=$(package_digest <<<"$checksums")
+    if ! use_package "$sources"; then
+        failed_steps+=(package)
+    elif [ "$(file_checksums | package_digest)" != "$sources" ]; then
+        rm "$logs/package/sources"
+        die "the sources have changed while the package was built; start the soak again"
+    else
+        make_shared_disks || failed_steps+=(disks)
+    fi
+    [ ${#failed_steps[@]} -eq 0 ]
+}
+
 run_shards() {
     local name began
     mkdir -p "$logs/soak"
-    if [ -n "${selected[tests/system]:-}" ]; then
-        # A soak that is resumed keeps its package, and with that the disks of the machines that were set up from it.
-        use_package "$({ echo "$JAVA_HOME" && grep -E "$PACKAGE_SOURCES" <<<"$checksums"; } | digest)" || failed_steps+=(package)
-        [ ${#failed_steps[@]} -gt 0 ] || make_shared_disks || failed_steps+=(disks)
-        [ ${#failed_steps[@]} -eq 0 ] || return
-    fi
+    [ -z "${selected[tests/system]:-}" ] || provide_package || return
     say "$((${#real_queue[@]} + ${#compute_queue[@]})) of ${#shards[@]} shards are to run"
     began=$SECONDS
     while

@@ -59,6 +59,32 @@ class SoakRunnerTest {
     }
 
     @Test
+    void splittingAShardDoesNotClearItsFailure() {
+        project.output("touch ../b.fails; ./check --soak", 1);
+        String seed =
+                project.output("grep -o 'quorate.from=[0-9]*' ../b.arguments").strip();
+
+        project.output("sed -i 's|^b |b/2 |' tests/soak/shards; ./check --soak");
+        assertThat(project.output("./check --soak --status", 1)).containsPattern("b +failed .* not in the table");
+
+        project.output("sed -i '/^b-2 /d; s/^b /b-2 /' tests/soak/ledger; ./check --soak && ./check --soak --status");
+        assertThat(project.output("cat ../b-2.arguments")).contains(seed + ' ');
+    }
+
+    @Test
+    void aPackageWhoseSourcesHaveChangedDuringItsBuildIsNotUsed() {
+        String script = """
+                . tests/runner/shards.sh; . tests/runner/soak.sh
+                logs=target; failed_steps=(); checksums=$(file_checksums)
+                die() { echo "$1"; exit 1; }
+                use_package() { mkdir -p target/package; echo "$1" >target/package/sources; touch core/a/src/main/java/New.java; }
+                provide_package""";
+
+        assertThat(project.output(script, 1)).contains("the sources have changed");
+        project.output("test ! -e target/package/sources");
+    }
+
+    @Test
     void aShardIsStaleOnlyIfSomethingThatItUsesHasChanged() {
         project.output(
                 "./check --soak; touch README.md core/c/src/test/java/OtherTest.java core/a/src/main/java/New.java");
@@ -122,6 +148,8 @@ class SoakRunnerTest {
         assertThat(project.output(
                         "echo 'class DTest extends CTest' >core/c/src/test/java/DTest.java; ./check --soak", 65))
                 .contains("DTest.java has long tests");
+        assertThat(project.output("echo 'again compute ATest' >>tests/soak/shards; ./check --soak", 65))
+                .contains("both have all of ATest");
     }
 
     @Test
