@@ -13,6 +13,9 @@ declare -A SLOTS_BY_LOAD=([compute]=0 [light]=1 [heavy]=3 [alone]=$SLOTS)
 CALM_SECONDS=15
 CALM_PERCENT=55
 
+# Maven and the test's JVM start on one core, which looks calm. After this time, the set-up has begun.
+LAUNCH_SECONDS=45
+
 # A shard that takes this long hangs, and is ended as failed.
 HUNG_SECONDS=$((2 * SHARD_SECONDS))
 
@@ -24,6 +27,7 @@ compute_queue=()
 declare -A pid_of=() seed_of=() start_of=()
 used_slots=0
 computing=0
+launched=0
 passed_shards=()
 failed_shards=()
 
@@ -80,6 +84,7 @@ start_shard() {
     else
         niceness=-5
         used_slots=$((used_slots + SLOTS_BY_LOAD[${shard_load[$name]}]))
+        launched=$((SECONDS + LAUNCH_SECONDS))
         begin_interval
     fi
     read -ra options <<<"${shard_options[$name]}"
@@ -143,6 +148,7 @@ has_room_for() {
     read -r busy all < <(cpu_ticks)
     busy=$((busy - interval_busy)) all=$((all - interval_all))
     begin_interval
+    [ $SECONDS -ge $launched ] || return 1
     [ $((used_slots + SLOTS_BY_LOAD[${shard_load[$1]}])) -le "$SLOTS" ] && [ $((100 * busy)) -le $((CALM_PERCENT * all)) ]
 }
 

@@ -139,6 +139,18 @@ class SoakRunnerTest {
     }
 
     @Test
+    void noShardStartsBesideOneThatIsStillLaunching() {
+        String script = """
+                . tests/runner/ledger.sh; . tests/runner/soak.sh
+                cpu_ticks() { echo 0 $SECONDS; }
+                declare -A shard_load=([a]=light); SLOTS=2 used_slots=1 launched=$LAUNCH_SECONDS
+                begin_interval
+                for SECONDS in 16 32 48; do has_room_for a && echo starts || echo waits; done""";
+
+        assertThat(project.output(script).lines()).containsExactly("waits", "waits", "starts");
+    }
+
+    @Test
     void badInputIsRefusedWithItsCause() {
         assertThat(project.output("./check --soak --shard 3/2", 64)).contains("a part like 2/6");
         assertThat(project.output("./check --soak --shard a,d", 64)).contains("chooses no shard");
