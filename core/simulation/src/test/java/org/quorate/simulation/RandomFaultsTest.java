@@ -31,8 +31,9 @@ class RandomFaultsTest {
     @Test
     @Tag("soak")
     void promisesHoldInManyRuns() throws InterruptedException {
-        FailingSeedSearch.assertNewSeedsPass(600, RunKind.SHORT);
-        FailingSeedSearch.assertNewSeedsPass(300, RunKind.DEVICE);
+        // Each part of a shard has its own seeds.
+        FailingSeedSearch.assertNewSeedsPass(600 / ShardPart.PARTS, RunKind.SHORT);
+        FailingSeedSearch.assertNewSeedsPass(300 / ShardPart.PARTS, RunKind.DEVICE);
     }
 
     /**
