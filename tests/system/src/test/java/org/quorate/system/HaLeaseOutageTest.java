@@ -119,13 +119,14 @@ class HaLeaseOutageTest extends HaLeaseTestBase {
             awaitAllServices();
         }
         awaitLeases();
-        victim.output("journalctl -q -n 1 --cursor-file /root/cursor && systemctl stop corosync");
+        int logged = guardLog(victim).length();
+        victim.output("systemctl stop corosync");
         // For this long, the guard believes that its manager works.
         Deadline.seconds(30).elapse();
         cutOffUntilContained(victim);
 
         awaitHa("the services to move", () -> unitsOn(victim).isEmpty());
-        assertThat(victim.output("journalctl --cursor-file /root/cursor -u watchdog-mux"))
+        assertThat(guardLog(victim).substring(logged))
                 .containsSubsequence("cannot renew its lease", "are contained", "gives them up")
                 .doesNotContain("The containment has ended");
         victim.output("systemctl start corosync");
