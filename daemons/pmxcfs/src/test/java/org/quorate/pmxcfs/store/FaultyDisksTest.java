@@ -144,8 +144,11 @@ class FaultyDisksTest {
         assertThat(lines).hasSize(2).last().asString().contains("config.db: ").contains("no data is lost");
         assertThat(catchThrowable(database::close)).isInstanceOf(DatabaseException.class);
         assertThat(run("umount", disk().toString())).isTrue();
-        boolean _ = run("fsck.ext4", "-y", image.toString());
-        mount("mount", "-o", "loop", image.toString(), disk().toString());
+        // A mount namespace that another test created meanwhile keeps the image mounted, and a second mount would be
+        // read-only too.
+        Path repaired = Files.copy(image, directory.resolve("repaired"));
+        boolean _ = run("fsck.ext4", "-y", repaired.toString());
+        mount("mount", "-o", "loop", repaired.toString(), disk().toString());
         try (WalBackedDatabase again = open()) {
             assertThat(again.loadTree(STAMP).checksum()).isEqualTo(sum);
         }
