@@ -39,6 +39,9 @@ final class PowerFencing {
 
     private static final long RETRY_MILLIS = 15_000;
 
+    /** A node's guard answers at once after an outage, but its daemons must first join the ring and synchronize. */
+    private static final long REJOIN_MILLIS = 2 * HaTimes.ROUND;
+
     private static final class Attempt {
         long notBefore;
 
@@ -201,7 +204,8 @@ final class PowerFencing {
         boolean hasSurrendered = guard != null
                 && guard.state() == GuardState.LEASED_WITHOUT_RESET
                 && !leases.isRenewing(node)
-                && authority.isAbsentFor(node, HaTimes.FENCE_DELAY);
+                && authority.isAbsentFor(node, HaTimes.FENCE_DELAY)
+                && !leases.wasUnheardWithin(node, REJOIN_MILLIS);
         return leases.isHeard(node) && !hasSurrendered;
     }
 

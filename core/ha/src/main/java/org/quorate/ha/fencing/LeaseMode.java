@@ -51,6 +51,9 @@ public final class LeaseMode {
     /** For each node whose guard does not answer, the time of the last read of its report before that was noticed. */
     private final Map<String, Long> unheardSince = new HashMap<>();
 
+    /** For each node, the time of the last update in which its guard did not answer. */
+    private final Map<String, Long> lastUnheard = new HashMap<>();
+
     /** The nodes whose leases a master awaits. They may have been removed from the cluster. */
     private final Set<String> watched = new HashSet<>();
 
@@ -92,6 +95,10 @@ public final class LeaseMode {
         after.ifPresent(status -> read.forEach(node -> noteExtension(node, status.now())));
         read.forEach(node -> unheardSince.putIfAbsent(node, lastReport(node).readAt()));
         unheardSince.keySet().removeIf(node -> isHeard(node) || !nodes.contains(node));
+        lastUnheard.keySet().retainAll(nodes);
+        nodes.stream()
+                .filter(node -> !isHeard(node))
+                .forEach(node -> lastUnheard.put(node, env.clock().monotonicMillis()));
     }
 
     /** Has the next updates read these nodes' reports, also if they are no members. */
@@ -241,6 +248,11 @@ public final class LeaseMode {
     /** Returns whether the node's guard answers this node's. */
     public boolean isHeard(String node) {
         return isAmong(node, GuardStatus::heard);
+    }
+
+    /** Returns whether an update within the last milliseconds has found that the node's guard does not answer. */
+    public boolean wasUnheardWithin(String node, long millis) {
+        return lastUnheard.getOrDefault(node, Long.MIN_VALUE) > env.clock().monotonicMillis() - millis;
     }
 
     /** Returns whether the node's LRM has written while its guard did not answer, so that the silence is no sign of a failure. */

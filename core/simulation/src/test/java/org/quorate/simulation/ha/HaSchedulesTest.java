@@ -66,6 +66,22 @@ final class HaSchedulesTest {
                 .noneMatch(note -> note.contains("'fence'"));
     }
 
+    /** Its guard answers and gives the service up at once, and the master's next round comes before the ring has merged. */
+    @Test
+    void aNodeThatWakesUpIsNotSwitchedOffBeforeItCanRejoin() {
+        assertThat(HaScripts.notes("""
+                        nodes 2
+                        quorum two_node: 1
+                        ha leases
+                        ha fence-devices
+                        service vm:100 on 1 unpausable
+                        at 45s suspend 1 for 75500ms
+                        duration 150s
+                        """))
+                .anyMatch(note -> note.contains("is back before it could be fenced"))
+                .noneMatch(note -> note.contains("switched off"));
+    }
+
     private static void enforce(Path file) throws IOException {
         String script = Files.readString(file);
         HaSimulation ha = HaScripts.runTimed(script);
