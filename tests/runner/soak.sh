@@ -152,11 +152,27 @@ has_room_for() {
     [ $((used_slots + SLOTS_BY_LOAD[${shard_load[$1]}])) -le "$SLOTS" ] && [ $((100 * busy)) -le $((CALM_PERCENT * all)) ]
 }
 
+# Sets next to an index of real_queue. While its first shard lacks slots, a light one may go ahead if that cannot make the first wait for them.
+choose_next() {
+    local name index spare=$((SLOTS - SLOTS_BY_LOAD[${shard_load[${real_queue[0]}]}]))
+    next=0
+    [ $used_slots -gt 0 ] && [ $used_slots -gt $spare ] || return 0
+    for name in "${!pid_of[@]}"; do
+        [ "${shard_load[$name]}" != light ] || spare=$((spare - 1))
+    done
+    for index in "${!real_queue[@]}"; do
+        if [ $spare -gt 0 ] && [ "${shard_load[${real_queue[index]}]}" = light ]; then
+            next=$index
+            return
+        fi
+    done
+}
+
 start_what_fits() {
-    local compute_limit=$CORES
-    if [ ${#real_queue[@]} -gt 0 ] && has_room_for "${real_queue[0]}"; then
-        start_shard "${real_queue[0]}"
-        real_queue=("${real_queue[@]:1}")
+    local next compute_limit=$CORES
+    if [ ${#real_queue[@]} -gt 0 ] && choose_next && has_room_for "${real_queue[next]}"; then
+        start_shard "${real_queue[next]}"
+        real_queue=("${real_queue[@]:0:next}" "${real_queue[@]:next+1}")
     fi
     [ $used_slots -eq 0 ] || compute_limit=$((CORES / 2))
     if [ ${#compute_queue[@]} -gt 0 ] && [ $computing -lt "$compute_limit" ]; then

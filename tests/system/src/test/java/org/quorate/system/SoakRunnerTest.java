@@ -151,6 +151,19 @@ class SoakRunnerTest {
     }
 
     @Test
+    void aLightShardGoesAheadOnlyIfItLeavesSlotsForTheFirstOne() {
+        String script = """
+                . tests/runner/ledger.sh; . tests/runner/soak.sh
+                declare -A shard_load=([h]=heavy [i]=heavy [a]=alone [k]=light [l]=light [m]=light); SLOTS=5; SLOTS_BY_LOAD[alone]=5
+                choose() { real_queue=("$@"); choose_next; echo "${real_queue[next]}"; }
+                choose i k
+                pid_of[h]=1 used_slots=3; choose i a k; choose a k
+                pid_of[l]=1 pid_of[m]=1 used_slots=5; choose i k""";
+
+        assertThat(project.output(script).lines()).containsExactly("i", "k", "a", "i");
+    }
+
+    @Test
     void badInputIsRefusedWithItsCause() {
         assertThat(project.output("./check --soak --shard 3/2", 64)).contains("a part like 2/6");
         assertThat(project.output("./check --soak --shard a,d", 64)).contains("chooses no shard");
