@@ -152,7 +152,7 @@ has_room_for() {
     [ $((used_slots + SLOTS_BY_LOAD[${shard_load[$1]}])) -le "$SLOTS" ] && [ $((100 * busy)) -le $((CALM_PERCENT * all)) ]
 }
 
-# Sets next to an index of real_queue. While its first shard lacks slots, a light one may go ahead if that cannot make the first wait for them.
+# Sets next to an index of real_queue. While its first shard lacks slots, a light one may go ahead if the light ones still leave it enough.
 choose_next() {
     local name index spare=$((SLOTS - SLOTS_BY_LOAD[${shard_load[${real_queue[0]}]}]))
     next=0

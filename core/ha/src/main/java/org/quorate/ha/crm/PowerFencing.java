@@ -205,7 +205,7 @@ final class PowerFencing {
                 && guard.state() == GuardState.LEASED_WITHOUT_RESET
                 && !leases.isRenewing(node)
                 && authority.isAbsentFor(node, HaTimes.FENCE_DELAY)
-                && !leases.wasUnheardWithin(node, REJOIN_MILLIS);
+                && !leases.hasReturnedWithin(node, REJOIN_MILLIS);
         return leases.isHeard(node) && !hasSurrendered;
     }
 

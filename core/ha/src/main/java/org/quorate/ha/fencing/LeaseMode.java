@@ -31,6 +31,8 @@ public final class LeaseMode {
     /** Expiries of this age overlap if they are reported within this time. */
     private static final long LONG_EXPIRY_MILLIS = 3 * HaTimes.ROUND;
 
+    private static final long NOT_YET = Long.MAX_VALUE;
+
     /** The last extension of a node's lease that was seen, and a time on the guard's clock by which all of them have ended. */
     private record Extension(long extendedAt, long millis, long end) {}
 
@@ -51,8 +53,8 @@ public final class LeaseMode {
     /** For each node whose guard does not answer, the time of the last read of its report before that was noticed. */
     private final Map<String, Long> unheardSince = new HashMap<>();
 
-    /** For each node, the time of the last update in which its guard did not answer. */
-    private final Map<String, Long> lastUnheard = new HashMap<>();
+    /** For each absent node whose guard has been silent, when it first answered again, or {@link #NOT_YET}. */
+    private final Map<String, Long> heardAgainAt = new HashMap<>();
 
     /** The nodes whose leases a master awaits. They may have been removed from the cluster. */
     private final Set<String> watched = new HashSet<>();
@@ -95,10 +97,18 @@ public final class LeaseMode {
         after.ifPresent(status -> read.forEach(node -> noteExtension(node, status.now())));
         read.forEach(node -> unheardSince.putIfAbsent(node, lastReport(node).readAt()));
         unheardSince.keySet().removeIf(node -> isHeard(node) || !nodes.contains(node));
-        lastUnheard.keySet().retainAll(nodes);
-        nodes.stream()
-                .filter(node -> !isHeard(node))
-                .forEach(node -> lastUnheard.put(node, env.clock().monotonicMillis()));
+        heardAgainAt.keySet().retainAll(nodes);
+        nodes.forEach(this::noteReturn);
+    }
+
+    private void noteReturn(String node) {
+        if (env.view().isPresent(node)) {
+            heardAgainAt.remove(node);
+        } else if (isHeard(node)) {
+            heardAgainAt.replace(node, NOT_YET, env.clock().monotonicMillis());
+        } else {
+            heardAgainAt.putIfAbsent(node, NOT_YET);
+        }
     }
 
     /** Has the next updates read these nodes' reports, also if they are no members. */
@@ -250,9 +260,10 @@ public final class LeaseMode {
         return isAmong(node, GuardStatus::heard);
     }
 
-    /** Returns whether an update within the last milliseconds has found that the node's guard does not answer. */
-    public boolean wasUnheardWithin(String node, long millis) {
-        return lastUnheard.getOrDefault(node, Long.MIN_VALUE) > env.clock().monotonicMillis() - millis;
+    /** Returns whether the absent node's guard has ended its silence within this time. Only the first silence of an absence counts. */
+    public boolean hasReturnedWithin(String node, long millis) {
+        return isHeard(node)
+                && heardAgainAt.getOrDefault(node, Long.MIN_VALUE) > env.clock().monotonicMillis() - millis;
     }
 
     /** Returns whether the node's LRM has written while its guard did not answer, so that the silence is no sign of a failure. */
