@@ -19,6 +19,9 @@ LAUNCH_SECONDS=45
 # A shard that takes this long hangs, and is ended as failed.
 HUNG_SECONDS=$((2 * SHARD_SECONDS))
 
+# A shard that computes gets only the CPU time that the others leave.
+COMPUTE_HUNG_SECONDS=$((3 * HUNG_SECONDS))
+
 # This matches the lines of file_checksums for what goes into the package, apart from the manual.
 PACKAGE_SOURCES='  ((core|platform|api|daemons|ops)/[^/]+/(src/main/|pom)|pom|packaging/)'
 
@@ -76,13 +79,13 @@ select_shards() {
 }
 
 start_shard() {
-    local name=$1 seed=$((RANDOM * 32768 + RANDOM)) niceness=1 wrapper=() options command
+    local name=$1 seed=$((RANDOM * 32768 + RANDOM)) niceness=1 limit=$COMPUTE_HUNG_SECONDS wrapper=() options command
     [ "${last_result[$name]:-}" != failed ] || seed=${last_seed[$name]}
     [ "${shard_module[$name]}" != tests/system ] || wrapper=("${around[@]}")
     if [ "${shard_load[$name]}" = compute ]; then
         computing=$((computing + 1))
     else
-        niceness=-5
+        niceness=-5 limit=$HUNG_SECONDS
         used_slots=$((used_slots + SLOTS_BY_LOAD[${shard_load[$name]}]))
         launched=$((SECONDS + LAUNCH_SECONDS))
         begin_interval
@@ -92,7 +95,7 @@ start_shard() {
     rm -f "$logs/soak/$name.log"
     say "$name: started with the seed $seed"
     # However this script ends, timeout gets a signal, and passes it on to the shard's processes.
-    setpriv --pdeathsig TERM setsid timeout --verbose --kill-after 30 $HUNG_SECONDS "${wrapper[@]}" nice -n $niceness \
+    setpriv --pdeathsig TERM setsid timeout --verbose --kill-after 30 $limit "${wrapper[@]}" nice -n $niceness \
         env --default-signal=INT "${command[@]}" "${options[@]}" "-Dquorate.from=$seed" "-Dinterop.seed=$seed" \
         "-Dsurefire.reportNameSuffix=$name" </dev/null >"$logs/soak/$name.log" 2>&1 &
     pid_of[$name]=$! seed_of[$name]=$seed start_of[$name]=$SECONDS
@@ -181,11 +184,11 @@ start_what_fits() {
     fi
 }
 
-# Sets up the disks from which the HA tests boot, once for each package.
+# Runs the class $1, which sets up disks from which HA tests boot, if a selected test uses $2. It does so once for each package.
 make_shared_disks() {
-    local command stamp=$logs/package/files/disks-are-made
-    [ ! -e "$stamp" ] && tests_use 'class.HaMachinesTestBase' || return 0
-    set_test_command disks tests/system org/quorate/system/SharedDisksSetUp machines
+    local command stamp=$logs/package/files/$1-is-done
+    [ ! -e "$stamp" ] && tests_use "$2" || return 0
+    set_test_command disks tests/system "org/quorate/system/$1" machines
     logged disks "${around[@]}" "${command[@]}" && : >"$stamp"
 }
 
@@ -203,7 +206,8 @@ provide_package() {
         rm "$logs/package/sources"
         die "the sources have changed while the package was built; start the soak again"
     else
-        make_shared_disks || failed_steps+=(disks)
+        make_shared_disks SharedDisksSetUp 'class.HaMachinesTestBase' &&
+            make_shared_disks SharedServiceDisksSetUp 'MachinePool\.serviceImage' || failed_steps+=(disks)
     fi
     [ ${#failed_steps[@]} -eq 0 ]
 }
