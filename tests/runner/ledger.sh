@@ -14,13 +14,14 @@ read_ledger() {
     local format='^([a-z0-9-]+) +(passed|failed|skipped) +([0-9a-f]+)  seed ([0-9]+) +([0-9]+) s  ([0-9TZ:-]+)  ([0-9a-f]+)$'
     [ -e $LEDGER ] || return 0
     while IFS= read -r line; do
+        [ -n "$line" ] || continue
         [[ $line =~ $format ]] || die "$LEDGER has a damaged line; delete it, or restore the file with git: $line" 65
         name=${BASH_REMATCH[1]}
         # After a merge of two ledgers, a shard has several lines.
         ! keeps_failure "$name" "${BASH_REMATCH[2]}" "${BASH_REMATCH[4]}" || continue
         last_result[$name]=${BASH_REMATCH[2]} last_commit[$name]=${BASH_REMATCH[3]} last_seed[$name]=${BASH_REMATCH[4]}
         last_seconds[$name]=${BASH_REMATCH[5]} last_end[$name]=${BASH_REMATCH[6]} last_inputs[$name]=${BASH_REMATCH[7]}
-    done < <(grep -vE '^(#|$)' $LEDGER | LC_ALL=C sort -s -b -k 8,8)
+    done <<<"$(grep -v '^#' $LEDGER | LC_ALL=C sort -s -b -k 8,8)"
 }
 
 # Succeeds if the shard $1 has a failure that a later result $2 with the seed $3 does not clear.

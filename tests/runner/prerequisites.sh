@@ -52,9 +52,9 @@ missing_test_packages() {
 # Installs what the build and the selected tests lack. As root, it fails if apt does, because the tests would skip themselves.
 provide_packages() {
     local needed for_tests consent=ask
-    mapfile -t test_sources < <(selected_sources | with_used_sources)
-    mapfile -t needed < <(missing_build_packages)
-    mapfile -t for_tests < <(missing_test_packages)
+    read -rd '' -a test_sources <<<"$(selected_sources | with_used_sources)"
+    read -rd '' -a needed <<<"$(missing_build_packages)"
+    read -rd '' -a for_tests <<<"$(missing_test_packages)"
     if is_privileged && command -v apt-get >/dev/null; then
         consent=yes
         needed+=("${for_tests[@]}")
@@ -79,7 +79,7 @@ provide_images() {
     ! tests_use 'MachinePool\.plainImage' || make_cached make-image || return
     ! tests_use '"trixie"' || make_cached make-image trixie || return
     ! tests_use 'MachinePool\.serviceImage' || make_cached make-service-image || return
-    while read -r commit; do
+    sed -n 's/.* OLD_RELEASE = "\(.*\)";/\1/p' /dev/null "${test_sources[@]}" | while read -r commit; do
         make_cached make-old-package "$commit" || return
-    done < <(sed -n 's/.* OLD_RELEASE = "\(.*\)";/\1/p' /dev/null "${test_sources[@]}")
+    done
 }

@@ -49,7 +49,7 @@ report() {
         sort -rn <<<"$results" | head -n $SLOWEST_CLASSES | awk '{ sub(/^org\.quorate\./, "", $5); printf "%7.0f s  %s\n", $1, $5 }'
     fi
     summarize_failures "$results"
-    read -r passed failed skipped < <(awk '{ all += $2; failed += $3; skipped += $4 } END { print all - failed - skipped, failed + 0, skipped + 0 }' <<<"$results")
+    read -r passed failed skipped <<<"$(awk '{ all += $2; failed += $3; skipped += $4 } END { print all - failed - skipped, failed + 0, skipped + 0 }' <<<"$results")"
 
     last="$passed passed, $failed failed, $skipped skipped in $((SECONDS / 60)) min $((SECONDS % 60)) s"
     [ "$skipped" -eq 0 ] || last+="; skipped in $(awk '$4 > 0 { sub(/.*\./, "", $5); print $5 }' <<<"$results" | sort | paste -s -d ' ')"

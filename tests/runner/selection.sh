@@ -2,7 +2,7 @@
 # Sourced by check: decides which tests run.
 
 # The directories of all modules, in build order.
-mapfile -t modules < <(sed -n 's|.*<module>\(.*\)</module>.*|\1|p' pom.xml)
+mapfile -t modules <<<"$(sed -n 's|.*<module>\(.*\)</module>.*|\1|p' pom.xml)"
 
 # For each module that has tests to run, surefire's patterns for them.
 declare -A selected=()
@@ -40,13 +40,13 @@ select_class() {
 select_test() {
     local class=${1%%#*} source
     local method=${1#"$class"}
-    while read -r source; do
+    for source in $(find ./*/*/src/test/java -path "*/${class//.//}.java" -printf '%p\n' | cut -c 3-); do
         select_class "$source" "$method"
         # A long test runs if it is selected by name.
         if [ -n "$method$soak" ] || grep -q '^@Tag("soak")' "$source"; then
             tags='soak|!soak'
         fi
-    done < <(find ./*/*/src/test/java -path "*/${class//.//}.java" -printf '%p\n' | cut -c 3-)
+    done
     [ ${#selected[@]} -gt 0 ] || die "there is no test class $class" 64
 }
 
@@ -66,9 +66,9 @@ select_dependents() {
 select_readers() {
     local path=$1 reader
     while [[ $path == */* ]]; do
-        while read -r reader; do
+        for reader in $(git grep -lE "${path}[\"<]" -- '*/*/pom.xml' '*/src/test/*.java'); do
             select_modules "$(cut -d / -f 1,2 <<<"$reader")"
-        done < <(git grep -lE "${path}[\"<]" -- '*/*/pom.xml' '*/src/test/*.java')
+        done
         path=${path%/*}
     done
 }

@@ -22,8 +22,8 @@ read_shards() {
     long_tests=$(long_test_sources)
     table=$(sed -E '/^(#|$)/d' $SHARD_TABLE)
     while read -r test; do
-        taken_methods[${test%%#*}]+="+${test#*#}"
-    done < <(grep -oE '[^ ]+#[^ ]+' <<<"$table")
+        [ -z "$test" ] || taken_methods[${test%%#*}]+="+${test#*#}"
+    done <<<"$(grep -oE '[^ ]+#[^ ]+' <<<"$table")"
     while read -r name load tests; do
         [[ $name =~ ^[a-z][a-z0-9-]*(/[1-9][0-9]*)?$ && $load =~ ^(compute|light|heavy|alone)$ && -n $tests ]] ||
             die "$SHARD_TABLE: the line '$name $load $tests' is not NAME[/PARTS] compute|light|heavy|alone TEST..." 65

@@ -107,7 +107,7 @@ finish_shard() {
     unset "pid_of[$name]"
     used_slots=$((used_slots - SLOTS_BY_LOAD[${shard_load[$name]}]))
     [ "${shard_load[$name]}" != compute ] || computing=$((computing - 1))
-    read -r run skipped < <(awk '/^\[[A-Z]+\] Tests run: .*Skipped: [0-9]+$/ { run += $4; skipped += $10 } END { print run + 0, skipped + 0 }' "$log")
+    read -r run skipped <<<"$(awk '/^\[[A-Z]+\] Tests run: .*Skipped: [0-9]+$/ { run += $4; skipped += $10 } END { print run + 0, skipped + 0 }' "$log")"
     # A test that skips itself has shown nothing. If a whole class does, surefire may count none of its tests.
     if [ $result = passed ] && { [ "$run" -eq 0 ] || [ "$skipped" -gt 0 ] || grep -q 'Tests run: 0, .* -- in ' "$log"; }; then
         result=skipped
@@ -141,14 +141,14 @@ cpu_ticks() {
 
 begin_interval() {
     interval_start=$SECONDS
-    read -r interval_busy interval_all < <(cpu_ticks)
+    read -r interval_busy interval_all <<<"$(cpu_ticks)"
 }
 
 has_room_for() {
     local busy all
     [ $used_slots -gt 0 ] || return 0
     [ $((SECONDS - interval_start)) -ge $CALM_SECONDS ] || return 1
-    read -r busy all < <(cpu_ticks)
+    read -r busy all <<<"$(cpu_ticks)"
     busy=$((busy - interval_busy)) all=$((all - interval_all))
     begin_interval
     [ $SECONDS -ge $launched ] || return 1

@@ -163,6 +163,12 @@ class SoakRunnerTest {
         assertThat(project.output(script).lines()).containsExactly("i", "k", "a", "i");
     }
 
+    /** After one, bash 5.2 can miss the end of a child that has the same id. Ids repeat within minutes in a soak. */
+    @Test
+    void theRunnerUsesNoProcessSubstitution() {
+        assertThat(project.output("grep -n '[<>](' check tests/runner/*", 1)).isEmpty();
+    }
+
     @Test
     void badInputIsRefusedWithItsCause() {
         assertThat(project.output("./check --soak --shard 3/2", 64)).contains("a part like 2/6");
