@@ -50,6 +50,8 @@ class ApplicationBuildTest {
     private void maven(Path where, String... arguments) throws IOException {
         List<String> words = new ArrayList<>(List.of(
                 "env",
+                // The Maven that runs this test passes on its .mvn/jvm.config, which would turn Quorate's own tests on.
+                "--unset=MAVEN_OPTS",
                 "-C",
                 where.toString(),
                 "JAVA_HOME=" + System.getProperty("java.home"),
