@@ -129,8 +129,9 @@ class ConfigurationChangeTest extends InteropTest {
                 cluster.faults().partition(List.of(List.of(1, 3), List.of(2)));
                 cluster.awaitRing(LIMIT, 1, 3);
                 await("node 1 to be writable", LIMIT, files, files.getFirst()::isWritable);
-                change(files.getFirst(), shared(cluster, ring, 2));
+                // The reload takes quorum away until both nodes count the new votes, so a write after it could fail.
                 Files.writeString(files.getFirst().path("word"), "kept");
+                change(files.getFirst(), shared(cluster, ring, 2));
 
                 cluster.faults().partition(List.of(List.of(1, 2), List.of(3)));
                 cluster.awaitRing(LIMIT, 1, 2);
