@@ -1,12 +1,16 @@
 package org.quorate.system;
 
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLSocket;
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
 import org.quorate.base.log.Level;
@@ -29,6 +33,9 @@ import org.quorate.qdevice.wire.HeuristicsResult;
 final class DeviceCrowd implements QdeviceOutputs {
     static final int CLUSTERS = 1000;
     private static final List<Integer> NODES = List.of(1, 2, 3);
+
+    /** Real QDevices have their own CPUs. With all handshakes at once, this process would finish none within the timeout. */
+    private static final Semaphore HANDSHAKES = new Semaphore(64);
 
     private final QdeviceEventLoop loop;
     private final QdeviceSettings settings;
@@ -74,9 +81,20 @@ final class DeviceCrowd implements QdeviceOutputs {
 
     @Override
     public QnetConnection connect(int server, QnetConnection.Receiver receiver) {
-        QnetTcpConnection connection = new QnetTcpConnection(loop, plain -> tls.asClient(plain, "Qnetd Server"), 32768);
+        QnetTcpConnection connection = new QnetTcpConnection(loop, this::secure, 32768);
         connection.start(() -> QnetSocketIo.connect(settings.servers.getFirst(), 0, settings.connectMillis), receiver);
         return connection;
+    }
+
+    private SSLSocket secure(Socket plain) throws IOException {
+        if (!HANDSHAKES.tryAcquire()) {
+            throw new IOException("the load generator is busy");
+        }
+        try {
+            return tls.asClient(plain, "Qnetd Server");
+        } finally {
+            HANDSHAKES.release();
+        }
     }
 
     @Override
