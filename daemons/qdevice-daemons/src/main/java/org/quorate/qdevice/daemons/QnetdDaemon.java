@@ -1,6 +1,7 @@
 package org.quorate.qdevice.daemons;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -9,10 +10,12 @@ import java.net.StandardProtocolFamily;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.base.log.Level;
@@ -33,6 +36,12 @@ import org.quorate.qdevice.wire.TlsMode;
 
 /** The corosync-qnetd daemon, which runs a {@link QnetdServer} on a TCP port. */
 public final class QnetdDaemon implements QdeviceDaemonRunner.RunningDaemon {
+    /** A signature takes a few milliseconds, and some tens on a small ARM board. */
+    private static final Duration LONGEST_TURN = Duration.ofMillis(100);
+
+    /** By default, a QDevice has given up after this time. */
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(8);
+
     private final QnetdSettings settings;
     private final QdeviceEventLoop loop;
     private final QdeviceLog log;
@@ -41,6 +50,7 @@ public final class QnetdDaemon implements QdeviceDaemonRunner.RunningDaemon {
     private final @Nullable AutoRenewingTlsContext tls;
     private final ServerSocketChannel listener;
     private final boolean isV6;
+    private final HandshakeQueue handshakes;
 
     /**
      * Starts listening.
@@ -74,8 +84,9 @@ public final class QnetdDaemon implements QdeviceDaemonRunner.RunningDaemon {
                     e);
         }
         isV6 = listener.socket().getInetAddress() instanceof Inet6Address;
-        // A virtual thread is scheduled behind the TLS handshakes, so no more handshakes start than can be finished.
-        Thread.startVirtualThread(this::acceptAll);
+        handshakes = new HandshakeQueue(Runtime.getRuntime().availableProcessors(), LONGEST_TURN, LONGEST_WAIT);
+        // A virtual thread would wait behind the handshakes, and the clients would use up their timeout in the backlog.
+        Thread.ofPlatform().daemon().name("acceptor").start(this::acceptAll);
     }
 
     /** Returns the listening port, which is useful if the system chose it. */
@@ -106,10 +117,8 @@ public final class QnetdDaemon implements QdeviceDaemonRunner.RunningDaemon {
         }
         IpAddress peer = IpAddress.of(socket.getInetAddress().getHostAddress().split("%")[0]);
         String address = (isV6 && !peer.isV6() ? "::ffff:" : "") + peer + ':' + socket.getPort();
-        QnetTcpConnection connection = new QnetTcpConnection(
-                loop,
-                plain -> Objects.requireNonNull(tls).current().asServer(plain, settings.requiresCertificate()),
-                settings.advanced().number("max_client_receive_size"));
+        QnetTcpConnection connection =
+                new QnetTcpConnection(loop, this::secure, settings.advanced().number("max_client_receive_size"));
         connection.start(
                 () -> socket,
                 new CertificateEnrollmentHandler(
@@ -118,6 +127,12 @@ public final class QnetdDaemon implements QdeviceDaemonRunner.RunningDaemon {
                         authority,
                         (level, text) -> log.log(level, text + ". Client: " + address)));
         return true;
+    }
+
+    private SSLSocket secure(Socket plain) throws IOException {
+        try (InputStream hello = handshakes.awaitTurn(plain.getInputStream())) {
+            return Objects.requireNonNull(tls).current().asServer(plain, hello, settings.requiresCertificate());
+        }
     }
 
     @Override
@@ -135,6 +150,7 @@ public final class QnetdDaemon implements QdeviceDaemonRunner.RunningDaemon {
      */
     @Override
     public void close() throws IOException {
+        handshakes.close();
         listener.close();
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.qdevice.daemons.certificates;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -73,9 +74,11 @@ public final class QnetTlsContext {
     /**
      * Performs the server's handshake. A client without a certificate may complete it, so that it can send an
      * {@link CertificateEnrollment}.
+     *
+     * @param consumed what has already been read of the handshake
      */
-    public SSLSocket asServer(Socket socket, boolean asksForCertificate) throws IOException {
-        SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(socket, null, true);
+    public SSLSocket asServer(Socket socket, InputStream consumed, boolean asksForCertificate) throws IOException {
+        SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(socket, consumed, true);
         tls.setWantClientAuth(asksForCertificate);
         tls.startHandshake();
         return tls;
