@@ -32,5 +32,15 @@ class AptInstallTest extends BootedMachinesTestBase {
 
         one.output("apt-get install -y --reinstall" + PACKAGES);
         assertThat(one.run(STATES).stdout()).isEqualTo(OFF);
+
+        refused(three, interruptedWhileUnpacking("/media/apt-install" + PACKAGES));
+        three.output("dpkg --configure -a");
+        assertThat(three.run(STATES).stdout()).as("after Ctrl-C").isEqualTo(OFF);
+    }
+
+    /** Wraps a command line so that all its processes get SIGINT, as from a terminal, while dpkg unpacks. */
+    private static String interruptedWhileUnpacking(String line) {
+        return "set -m; " + line + " >/tmp/apt 2>&1 & until grep -q 'Unpacking corosync ' /tmp/apt || ! kill -0 $!;"
+                + " do sleep 0.02; done; kill -INT -- -$!; wait $!";
     }
 }
