@@ -144,7 +144,7 @@ with_used_sources() {
             if (!seen[file]++) queue[count++] = file
         }
         function index_classes(module,    find, file, name) {
-            find = "find " module (module ~ /^tests/ ? "/src" : "/src/test") " -name \"*.java\""
+            find = "find " module (module ~ /^tests/ ? "/src" : "/src/test") " -name \"*.java\" ! -path \"*/applications/*\""
             while ((find | getline file) > 0) {
                 name = file
                 gsub(/.*\/|\.java$/, "", name)
@@ -160,7 +160,7 @@ with_used_sources() {
                 if (!indexed[module]++) index_classes(module)
                 while ((getline line <source) > 0) {
                     if (line ~ /^ *[\/*]/) continue
-                    for (; match(line, /[A-Z][A-Za-z0-9]*/); line = substr(line, RSTART + RLENGTH)) {
+                    for (; match(line, /[A-Za-z0-9_]+/); line = substr(line, RSTART + RLENGTH)) {
                         for (i = split(classes[module, substr(line, RSTART, RLENGTH)], files); i > 0; i--) add(files[i])
                     }
                 }

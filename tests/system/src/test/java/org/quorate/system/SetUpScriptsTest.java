@@ -51,7 +51,7 @@ class SetUpScriptsTest {
     @Test
     void checkNamesAndInstallsOnlyWhatTheSelectedTestUses() {
         project.output(
-                "cd core/a/src/test/java; touch PlainTest.java; echo Promtool >MetricsTest.java; printf 'class %s' Promtool >Promtool.java");
+                "cd core/a/src/test/java; echo lacksPromtool >PlainTest.java; echo Promtool >MetricsTest.java; printf 'class %s' Promtool >Promtool.java");
 
         assertThat(project.run("./check --test PlainTest").stdout())
                 .contains("building")
