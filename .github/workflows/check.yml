@@ -54,15 +54,10 @@ jobs:
         uses: actions/cache/restore@v4
         with:
           path: tests/soak/ledger
-          key: ledger-${{ matrix.part }}-${{ github.run_id }}-${{ github.run_attempt }}
-          restore-keys: ledger-${{ matrix.part }}-
+          key: ledger-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: ledger-
       - if: matrix.part != 0
         run: ./check --soak --shard ${{ matrix.part }}/6
-      - if: always() && matrix.part != 0
-        uses: actions/cache/save@v4
-        with:
-          path: tests/soak/ledger
-          key: ledger-${{ matrix.part }}-${{ github.run_id }}-${{ github.run_attempt }}
 
       - if: always()
         uses: actions/upload-artifact@v4
@@ -72,3 +67,20 @@ jobs:
             target/check/*.log
             target/check/soak
             tests/soak/ledger
+
+  # The parts share one ledger, because a new line in the table moves shards to other parts.
+  ledger:
+    needs: check
+    if: always() && github.event_name != 'push' && github.event_name != 'pull_request'
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: results-*
+      - run: |
+          mkdir -p tests/soak
+          sort -u results-*/tests/soak/ledger >tests/soak/ledger
+      - uses: actions/cache/save@v4
+        with:
+          path: tests/soak/ledger
+          key: ledger-${{ github.run_id }}-${{ github.run_attempt }}
