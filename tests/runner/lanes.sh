@@ -123,6 +123,10 @@ lock_tree() {
     mkdir -p "$logs"
     exec 8>"$logs/lock"
     flock -n 8 || die "another ./check is running in this tree"
+    if ! flock -n "$logs/shards.lock" true; then
+        say "waiting until the shards of a soak that was stopped have ended"
+        flock "$logs/shards.lock" true
+    fi
 }
 
 # Builds the selected modules, and then runs their tests with the function $1.

@@ -9,9 +9,12 @@ declare -A shard_load=() shard_module=() shard_sources=() shard_patterns=() shar
 
 # Prints the sources of the classes that have long tests, of their own or inherited.
 long_test_sources() {
-    local tag='@Tag\("soak"\)' tagged
-    tagged=$(grep -rlE "$tag" --include='*.java' -- */*/src/test/java | sed 's|.*/||; s|\.java$||' | paste -s -d '|')
-    grep -rlE "$tag| extends ($tagged)\b" --include='*Test.java' -- */*/src/test/java
+    local tag='@Tag\("soak"\)' heirs='' known='' found
+    while found=$(grep -rlE "$tag$heirs" --include='*.java' -- */*/src/test/java) && [ "$found" != "$known" ]; do
+        known=$found
+        heirs="| extends ($(xargs basename -s .java <<<"$known" | paste -s -d '|'))\b"
+    done
+    xargs -r grep -LE '^(public )?abstract class' <<<"$known"
 }
 
 # Reads the table, and refuses it unless every long test is in a shard.
@@ -97,6 +100,11 @@ file_checksums() {
 
 digest() {
     sha1sum | cut -c 1-12
+}
+
+# Prints a digest of which tests the shard $1 has.
+digest_tests() {
+    digest_inputs "$1" </dev/null
 }
 
 # Reads the output of file_checksums, and prints a digest of the shard $1 and its files.

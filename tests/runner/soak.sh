@@ -25,6 +25,10 @@ COMPUTE_HUNG_SECONDS=$((3 * HUNG_SECONDS))
 # This matches the lines of file_checksums for what goes into the package, apart from the manual.
 PACKAGE_SOURCES='  ((core|platform|api|daemons|ops)/[^/]+/(src/main/|pom)|pom|packaging/)'
 
+# Between sessions, a kernel with autogroups considers only the niceness of the group. A daemon that a test leaks must not keep the lock.
+# shellcheck disable=SC2016 # sh expands it
+RUN_WITH_NICENESS='[ ! -e /proc/self/autogroup ] || echo "$0" >/proc/self/autogroup; exec nice -n "$0" "$@" 9>&-'
+
 real_queue=()
 compute_queue=()
 declare -A pid_of=() seed_of=() start_of=()
@@ -95,15 +99,20 @@ start_shard() {
     rm -f "$logs/soak/$name.log"
     say "$name: started with the seed $seed"
     # However this script ends, timeout gets a signal, and passes it on to the shard's processes.
-    setpriv --pdeathsig TERM setsid timeout --verbose --kill-after 30 $limit "${wrapper[@]}" nice -n $niceness \
-        env --default-signal=INT "${command[@]}" "${options[@]}" "-Dquorate.from=$seed" "-Dinterop.seed=$seed" \
+    setpriv --pdeathsig TERM setsid timeout --verbose --kill-after 30 $limit sh -c "$RUN_WITH_NICENESS" $niceness \
+        "${wrapper[@]}" env --default-signal=INT "${command[@]}" "${options[@]}" "-Dquorate.from=$seed" "-Dinterop.seed=$seed" \
         "-Dsurefire.reportNameSuffix=$name" </dev/null >"$logs/soak/$name.log" 2>&1 &
     pid_of[$name]=$! seed_of[$name]=$seed start_of[$name]=$SECONDS
 }
 
+has_failed_test() {
+    grep -qsE '<<< (FAILURE|ERROR)!' "$logs/soak/$1.log"
+}
+
 finish_shard() {
     local name=$1 log=$logs/soak/$1.log seconds=$((SECONDS - start_of[$1])) result=passed run skipped
-    wait "${pid_of[$name]}" || result=failed
+    # The user's settings can tell Maven to ignore failures.
+    wait "${pid_of[$name]}" && ! has_failed_test "$name" || result=failed
     unset "pid_of[$name]"
     used_slots=$((used_slots - SLOTS_BY_LOAD[${shard_load[$name]}]))
     [ "${shard_load[$name]}" != compute ] || computing=$((computing - 1))
@@ -126,7 +135,7 @@ finish_shard() {
 watch_shard() {
     if ! kill -0 "${pid_of[$1]}" 2>/dev/null; then
         finish_shard "$1"
-    elif [ "${last_result[$1]:-}" != failed ] && grep -qsE '<<< (FAILURE|ERROR)!' "$logs/soak/$1.log"; then
+    elif [ "${last_result[$1]:-}" != failed ] && has_failed_test "$1"; then
         # The soak may be stopped before the shard's other classes have ended, and the seed must not get lost.
         record "$1" failed "${seed_of[$1]}" $((SECONDS - start_of[$1]))
     fi
@@ -212,12 +221,21 @@ provide_package() {
     [ ${#failed_steps[@]} -eq 0 ]
 }
 
+java_digest() {
+    grep -E '/src/|pom\.xml$' | digest
+}
+
 run_shards() {
     local name began
+    [ "$(file_checksums | java_digest)" = "$(java_digest <<<"$checksums")" ] ||
+        die "the sources have changed during the build; start the soak again"
     mkdir -p "$logs/soak"
     [ -z "${selected[tests/system]:-}" ] || provide_package || return
     say "$((${#real_queue[@]} + ${#compute_queue[@]})) of ${#shards[@]} shards are to run"
     began=$SECONDS
+    # The timeout of each shard inherits this lock, for which lock_tree waits.
+    exec 9>"$logs/shards.lock"
+    flock 9
     while
         if [ -z "$soak_seconds" ] || [ $((SECONDS - began)) -le "$soak_seconds" ]; then
             start_what_fits

@@ -67,8 +67,52 @@ class SoakRunnerTest {
         project.output("sed -i 's|^b |b/2 |' tests/soak/shards; ./check --soak");
         assertThat(project.output("./check --soak --status", 1)).containsPattern("b +failed .* not in the table");
 
-        project.output("sed -i '/^b-2 /d; s/^b /b-2 /' tests/soak/ledger; ./check --soak && ./check --soak --status");
+        project.output(
+                "sed -i '/^b-2 /d; /^b /{s/^b/b-2/; s/[^ ]*$/0/}' tests/soak/ledger; ./check --soak && ./check --soak --status");
         assertThat(project.output("cat ../b-2.arguments")).contains(seed + ' ');
+    }
+
+    @Test
+    void movingATestOutOfAShardDoesNotClearItsFailure() {
+        project.output("touch ../a.fails; ./check --soak --shard a", 1);
+
+        project.output("rm ../a.fails; echo 'slow compute ATest#slow*' >>tests/soak/shards; ./check --soak");
+
+        assertThat(project.output("./check --soak --status", 1)).containsPattern("former-a +failed");
+    }
+
+    @Test
+    void mergedLedgersKeepTheFailureWhoseSeedHasNotPassed() {
+        project.output("printf 'a %s 1a2b3c4d  seed %s 5 s  2026-01-0%sT00:00:00Z  0\\n'"
+                + " failed 11 1 passed 11 3 failed 22 2 >tests/soak/ledger");
+
+        assertThat(project.output("./check --soak --status", 1)).containsPattern("a +failed .* seed 22 ");
+    }
+
+    @Test
+    void aFailureThatMavenIgnoresIsNoPass() {
+        project.output("sed -i '/^shard=/a echo \"<<< FAILURE!\"' ../bin/mvn");
+
+        assertThat(project.output("./check --soak --shard a", 1)).contains("a: failed");
+    }
+
+    @Test
+    void noShardStartsIfTheSourcesHaveChangedDuringTheBuild() {
+        project.output("sed -i '1a touch core/a/src/main/java/New.java' ../bin/mvn");
+
+        assertThat(project.output("./check --soak", 1))
+                .contains("changed during the build")
+                .doesNotContain("started");
+    }
+
+    @Test
+    void aSoakWaitsForTheShardsOfAKilledOne() {
+        String script = """
+                sed -i '/^shard=/a trap "" TERM; touch ../began; until grep -qs -e waiting -e building ../second; do sleep 0.1; done' ../bin/mvn
+                ./check --soak >../first & until [ -e ../began ]; do sleep 0.1; done; kill -KILL $!; wait
+                ./check --soak --shard a | tee ../second""";
+
+        assertThat(project.output(script)).containsSubsequence("waiting until the shards", "building", "a: passed");
     }
 
     @Test
@@ -105,7 +149,7 @@ class SoakRunnerTest {
 
     @Test
     void changesDuringAShardMakeItStaleAndStayInTheLedger() {
-        String line = "c failed 1a2b3c4d  seed 17 5 s  2026-01-01T00:00:00Z  abc";
+        String line = "c failed 1a2b3c4d  seed 17 5 s  2026-01-01T00:00:00Z  0";
         project.output("echo 'touch core/a/new; echo \"" + line + "\" >>tests/soak/ledger' >>../bin/mvn");
 
         project.output("./check --soak --shard a; rm core/a/new");
@@ -176,8 +220,9 @@ class SoakRunnerTest {
         assertThat(project.output("./check --soak -Dquorate.seed=1", 64)).contains("takes no properties");
         assertThat(project.output("echo '=======' >tests/soak/ledger; ./check --soak", 65))
                 .contains("damaged line");
+        project.output("echo 'abstract class Base extends CTest' >core/c/src/test/java/Base.java");
         assertThat(project.output(
-                        "echo 'class DTest extends CTest' >core/c/src/test/java/DTest.java; ./check --soak", 65))
+                        "echo 'class DTest extends Base' >core/c/src/test/java/DTest.java; ./check --soak", 65))
                 .contains("DTest.java has long tests");
         assertThat(project.output("echo 'again compute ATest' >>tests/soak/shards; ./check --soak", 65))
                 .contains("both have all of ATest");
