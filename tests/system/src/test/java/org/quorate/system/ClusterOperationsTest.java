@@ -332,7 +332,8 @@ class ClusterOperationsTest extends LiveDoctorDrillSteps {
     void aJoinerThatLosesItsPowerIsForgottenAndJoinsLaterAsTheGuiWould() throws IOException {
         three.await("test -e /etc/pve/local/pve-ssl.pem");
         three.output("systemctl stop quorate-api");
-        refused(three, signalled(add(three), "link 1 to pvhp1", "KILL"));
+        three.output("rm -f /tmp/join; " + add(three) + " >/tmp/join 2>&1 & until grep -qs 'link 1 to pvhp1' /tmp/join;"
+                + " do kill -0 $! || exit; sleep 0.02; done; kill -STOP $!");
         three.pullThePlug();
         one.output("grep pvhp3 /etc/pve/corosync.conf && while grep -q pvhp3 /etc/pve/corosync.conf; do sleep 2; done");
         three.powerOn();

@@ -15,6 +15,19 @@ enum MachineFault {
             machines.parts(id).forEach(MachineService::start);
         }
     },
+    POWER_LOSS("loses its power") {
+        @Override
+        void strike(TwoNodeQdeviceFixture machines, int id) {
+            CUT_OFF.strike(machines, id);
+            KILLED.strike(machines, id);
+        }
+
+        @Override
+        void repair(TwoNodeQdeviceFixture machines, int id) {
+            CUT_OFF.repair(machines, id);
+            KILLED.repair(machines, id);
+        }
+    },
     SHUT_DOWN("is shut down") {
         @Override
         void strike(TwoNodeQdeviceFixture machines, int id) {

@@ -5,7 +5,7 @@ interface MachineService {
     /** Starts the service after a boot or a clean stop. The services before it in the list are already running. */
     void start();
 
-    /** Kills the service, as a power failure does. */
+    /** Kills the service. The kernel still closes its connections. */
     void kill();
 
     /** Stops the service cleanly. The services after it in the list have already been stopped. */
