@@ -3,15 +3,18 @@ package org.quorate.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.simulation.ShardPart;
 
 /** The authkey changes under full load and packet loss. No node leaves the ring, and the old key is discarded. */
 class RekeyTest {
-    static LongStream moreSeeds() {
-        return LongStream.rangeClosed(5, Long.getLong("quorate.rekeys", 40));
+    static Stream<Long> moreSeeds() {
+        return ShardPart.of(
+                LongStream.rangeClosed(5, Long.getLong("quorate.rekeys", 40)).boxed());
     }
 
     @Tag("soak")
