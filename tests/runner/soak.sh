@@ -2,7 +2,8 @@
 # Sourced by check: runs shards of the long tests side by side, as far as they do not overload each other.
 #
 # Shards of real processes miss their timeouts on a busy machine. They share a number of slots, and one starts only while the others leave
-# CPU time unused. Shards that only compute run beside them at a lower priority, and use that time up.
+# CPU time unused. Shards that only compute run beside them at a lower priority, and use that time up. With autogroups, the kernel
+# gives each session the same share instead. Raising the share of a shard would starve the daemons of machines, which have their own sessions.
 
 CORES=$(nproc)
 # A light shard needs about a third of a core, and its three machines up to 3 GiB of memory.
@@ -24,10 +25,6 @@ COMPUTE_HUNG_SECONDS=$((3 * HUNG_SECONDS))
 
 # This matches the lines of file_checksums for what goes into the package, apart from the manual.
 PACKAGE_SOURCES='  ((core|platform|api|daemons|ops)/[^/]+/(src/main/|pom)|pom|packaging/)'
-
-# Between sessions, a kernel with autogroups considers only the niceness of the group. A daemon that a test leaks must not keep the lock.
-# shellcheck disable=SC2016 # sh expands it
-RUN_WITH_NICENESS='[ ! -e /proc/self/autogroup ] || echo "$0" >/proc/self/autogroup; exec nice -n "$0" "$@" 9>&-'
 
 real_queue=()
 compute_queue=()
@@ -98,9 +95,10 @@ start_shard() {
     set_test_command "$name" "${shard_module[$name]}" "${shard_patterns[$name]}" soak
     rm -f "$logs/soak/$name.log"
     say "$name: started with the seed $seed"
-    # However this script ends, timeout gets a signal, and passes it on to the shard's processes.
-    setpriv --pdeathsig TERM setsid timeout --verbose --kill-after 30 $limit sh -c "$RUN_WITH_NICENESS" $niceness \
-        "${wrapper[@]}" env --default-signal=INT "${command[@]}" "${options[@]}" "-Dquorate.from=$seed" "-Dinterop.seed=$seed" \
+    # However this script ends, timeout gets a signal, and passes it on to the shard's processes. Only timeout keeps the lock,
+    # because a daemon that a test leaks would never release it.
+    setpriv --pdeathsig TERM setsid timeout --verbose --kill-after 30 $limit sh -c 'exec "$@" 9>&-' - "${wrapper[@]}" nice -n $niceness \
+        env --default-signal=INT "${command[@]}" "${options[@]}" "-Dquorate.from=$seed" "-Dinterop.seed=$seed" \
         "-Dsurefire.reportNameSuffix=$name" </dev/null >"$logs/soak/$name.log" 2>&1 &
     pid_of[$name]=$! seed_of[$name]=$seed start_of[$name]=$SECONDS
 }
