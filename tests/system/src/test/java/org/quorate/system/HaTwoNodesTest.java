@@ -69,8 +69,9 @@ class HaTwoNodesTest extends HaLeaseTestBase {
         // With this timeout, the ring blocks the survivor's writes for longer than a handover of the vote takes.
         editCorosyncConf("s/^totem \\{/$&\\n  token: 15000/");
         nodes().forEach(node -> node.await("corosync-cmapctl -g runtime.config.totem.token | grep 15000"));
-        // The side that has lost the cut has only just got the vote back.
-        Deadline.seconds(30).elapse();
+        // The side that has lost the cut has only just got the vote back. It must have held it for two stalls of 33 s
+        // when its own ring forms, which is up to one stall after the power loss.
+        Deadline.seconds(50).elapse();
         BootedMachine victim = withAService(master());
         Instant began = Instant.now();
         assertRecovered("power loss with a QDevice", victim, victim::pullThePlug);
