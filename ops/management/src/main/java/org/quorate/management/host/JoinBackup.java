@@ -109,9 +109,13 @@ public final class JoinBackup {
         unmark(ASIDE);
     }
 
-    /** Starts pmxcfs and corosync. systemd skips corosync if there is no corosync.conf. */
+    /** Starts pmxcfs, and corosync if there is a corosync.conf. Without that file, Debian's unit of corosync fails. */
     public void startServices() throws IOException {
-        managedHost.programs().must("systemctl", "start", "pve-cluster", "corosync");
+        if (files.exists(StandardPaths.COROSYNC_CONF)) {
+            managedHost.programs().must("systemctl", "start", "pve-cluster", "corosync");
+        } else {
+            managedHost.programs().must("systemctl", "start", "pve-cluster");
+        }
     }
 
     private void stopServices() throws IOException {
