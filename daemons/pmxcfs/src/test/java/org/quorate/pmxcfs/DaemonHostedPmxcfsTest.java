@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.pmxcfs.control.FileSystemClient;
+import org.quorate.pmxcfs.fuse.FuseMount;
 import org.quorate.posix.file.ExclusiveFileLock;
 import org.quorate.posix.process.Daemonizer;
 import org.quorate.posix.process.UnixAccounts;
@@ -116,7 +117,8 @@ class DaemonHostedPmxcfsTest {
         Path file = Files.writeString(directory.resolve("file"), "no directory");
         hosted("--mount", file.toString()).run(new CountDownLatch(1));
 
-        assertThat(log()).contains(file.toString()).endsWith(WITHOUT);
+        String cause = FuseMount.obstacle().isEmpty() ? file.toString() : FuseMount.obstacle();
+        assertThat(log()).contains(cause).endsWith(WITHOUT);
         assertNothingIsHeld();
     }
 
