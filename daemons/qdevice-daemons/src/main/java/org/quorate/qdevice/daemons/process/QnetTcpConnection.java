@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.nio.channels.ClosedChannelException;
 import java.security.cert.X509Certificate;
 import java.util.Objects;
 import java.util.Optional;
@@ -106,7 +107,9 @@ public final class QnetTcpConnection implements QnetConnection {
         } catch (EOFException | CancellationException over) {
             end("");
         } catch (IOException e) {
-            end(QdeviceDaemonLog.reason(e));
+            // If TLS began with bytes that were read ahead, the JDK closes the socket at the end of the stream,
+            // and then fails to shut its input down.
+            end(e.getCause() instanceof ClosedChannelException ? "" : QdeviceDaemonLog.reason(e));
         }
     }
 

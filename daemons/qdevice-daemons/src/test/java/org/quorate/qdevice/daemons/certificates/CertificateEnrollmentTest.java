@@ -108,6 +108,23 @@ class CertificateEnrollmentTest {
         }
     }
 
+    @Test
+    void aClientThatClosesItsConnectionIsNoError(@TempDir Path work) throws Exception {
+        QnetdCertificateAuthority authority = new QnetdCertificateAuthority(new NssDatabase(work.resolve("server")));
+        authority.create(true, _ -> {});
+        try (InProcessQnetd server =
+                new InProcessQnetd(TlsMode.REQUIRED, authority.store().directory())) {
+            CertificateEnrollment.redeem(
+                    authority.invite("lab", server.address, Instant.now().plusSeconds(600)),
+                    new QdeviceCertificateStore(new NssDatabase(work.resolve("node"))));
+            while (server.log.stream().noneMatch(line -> line.matches("(?i).*disconnect.*"))) {
+                Thread.sleep(10);
+            }
+
+            assertThat(server.log).noneMatch(line -> line.contains("Unhandled error"));
+        }
+    }
+
     /** Replaces the certificate with one that has two of its twelve months left. */
     private static void shorten(QnetdCertificateAuthority authority, NssDatabase store, String nickname)
             throws IOException {
