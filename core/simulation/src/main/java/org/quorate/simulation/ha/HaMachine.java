@@ -144,12 +144,13 @@ public final class HaMachine {
         if (!hasPower) {
             return;
         }
+        // Otherwise the end of the managers would continue the shutdown, and cancel the boot after a reset.
+        isGoingDown = false;
         killMultiplexer();
         multiplexer = null;
         killManagers();
         device.disarm();
         hasPower = false;
-        isGoingDown = false;
         all.services().forEach(service -> service.endOn(this, "has lost its machine"));
         setLeased(false);
         setGuarded(false);
@@ -210,6 +211,16 @@ public final class HaMachine {
     private void finishShutdown() {
         files.kill();
         node.shutDown();
+        SimulatedMultiplexer running = multiplexer();
+        if (running == null) {
+            endPowerSoon();
+        } else {
+            // systemd waits for a multiplexer that hangs, and the watchdog fires long before it gives up.
+            running.whenResumed(this::endPowerSoon);
+        }
+    }
+
+    private void endPowerSoon() {
         later(LAST_SECONDS_NANOS, () -> {
             if (isToComeBack) {
                 reboot();

@@ -276,6 +276,14 @@ final class SimulatedMultiplexer {
         }
     }
 
+    void whenResumed(Runnable action) {
+        if (isPaused) {
+            unread.add(action);
+        } else {
+            action.run();
+        }
+    }
+
     /** Handles what has piled up while the process did not run. */
     void catchUp() {
         while (isReading() && !unread.isEmpty()) {

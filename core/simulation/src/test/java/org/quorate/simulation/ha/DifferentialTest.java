@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.simulation.scenario.DifferentialRun;
 
 /** Shows that the comparison with Proxmox's policy notices harm, and that each of its exceptions is needed. */
 final class DifferentialTest {
@@ -69,6 +70,21 @@ final class DifferentialTest {
         assertThatThrownBy(
                         () -> HaScripts.compare(GUEST + "at 0s failover-time 20\nat 60s " + fault + "\nat 68s " + cure))
                 .hasMessageContainingAll("NoMoreHarmThanProxmox", harm);
+    }
+
+    @Test
+    void aMultiplexerThatHangsDuringAShutdownResetsTheNodeUnderBothPolicies() {
+        DifferentialRun.Outcome outcome = HaScripts.compare("""
+                nodes 1
+                ha leases
+                service vm:100 on 1
+                at 52s reboot 1
+                at 55s mux 1 paused
+                duration 230s
+                """);
+
+        assertThat(outcome.exception()).isEmpty();
+        assertThat(outcome.omitted()).isEmpty();
     }
 
     @Test
