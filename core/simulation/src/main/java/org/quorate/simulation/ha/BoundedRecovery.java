@@ -51,6 +51,7 @@ public final class BoundedRecovery {
     private final Map<ModelService, Set<HaMachine>> suspects = new HashMap<>();
 
     private final Map<HaMachine, Long> lastQuorateNanos = new HashMap<>();
+    private final Map<HaMachine, Boolean> hadLeaseWithQuorum = new HashMap<>();
     private final Map<HaMachine, Long> lastAbsentNanos = new HashMap<>();
     private final Map<ModelService, Long> lastExcusedNanos = new HashMap<>();
     private final Map<ModelService, Long> lastUnconfiguredNanos = new HashMap<>();
@@ -100,6 +101,7 @@ public final class BoundedRecovery {
         for (HaMachine machine : all.machines()) {
             if (machine.hasQuorum()) {
                 lastQuorateNanos.put(machine, now);
+                hadLeaseWithQuorum.put(machine, machine.holdsLease());
             }
             if (!group.has(machine) || !machine.isGuarded()) {
                 lastAbsentNanos.put(machine, now);
@@ -267,6 +269,9 @@ public final class BoundedRecovery {
             if (all.hazards().isPromiseUnknown(machine) || (mayHaveIt && (machine.isDetached() || !trustsWatchdogs))) {
                 return true;
             }
+            if (isOwner && hasUnprovableLease(machine)) {
+                return true;
+            }
             if (((isOwner || !service.isGuest()) && suspectsOf(service).contains(machine))
                     || (isOwner && hasUnguardedService(machine))) {
                 if (!machine.hasQuorum()) {
@@ -276,6 +281,14 @@ public final class BoundedRecovery {
             }
         }
         return false;
+    }
+
+    /** Only the guards of a majority can confirm the end of a lease, and a member may have booted without its guard since. */
+    private boolean hasUnprovableLease(HaMachine machine) {
+        return hadLeaseWithQuorum.getOrDefault(machine, false)
+                && (!all.hasFenceDevices() || machine.isFenceDeviceBroken())
+                && !WorkingGroup.mayAct(
+                        group.members().stream().filter(HaMachine::hasGuard).toList(), all);
     }
 
     /**

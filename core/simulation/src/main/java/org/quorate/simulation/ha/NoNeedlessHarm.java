@@ -124,11 +124,15 @@ final class NoNeedlessHarm {
                                 || (!all.contact(other).writers().isEmpty() && other.areManagersRunning()));
     }
 
-    /** A node that needs the vote of a QDevice cannot tell whether its files are the newest. */
+    /**
+     * A node that needs the vote of a QDevice cannot tell whether its files are the newest. After a guard that the operator stops,
+     * nothing would keep a service frozen.
+     */
     void onKillOfFrozen(HaMachine machine, ModelService service) {
         if (service.canThawOn(machine)
                 && !claimable.contains(machine)
                 && !hasOrders
+                && !requireNonNull(machine.multiplexer()).isRetiring()
                 && !all.configurations().newest().hasDevice()
                 && !all.hazards().hasOldFiles()) {
             violated("NoNeedlessStop", machine, "kills the frozen " + service.id(), "nobody could take it over");
