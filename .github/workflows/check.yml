@@ -41,14 +41,6 @@ jobs:
           # The tests of rolling upgrades build old commits.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: 25
-
-      - if: matrix.part == 0
-        run: ./check
-
       # With the ledger of the night before, a failed shard keeps its seed until it passes.
       - if: matrix.part != 0
         uses: actions/cache/restore@v4
@@ -56,6 +48,15 @@ jobs:
           path: tests/soak/ledger
           key: ledger-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: ledger-
+      - if: matrix.part != 0
+        run: git show HEAD:tests/soak/ledger >>tests/soak/ledger
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+
+      - if: matrix.part == 0
+        run: ./check
       - if: matrix.part != 0
         run: ./check --soak --shard ${{ matrix.part }}/6
 

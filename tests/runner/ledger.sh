@@ -9,27 +9,37 @@ declare -A last_result=() last_commit=() last_seed=() last_seconds=() last_end=(
 # For each shard, the digest of its files in the working tree. Unlike a commit, it covers uncommitted changes and outlives a rebase.
 declare -A present_inputs=()
 
-# Prints the lines of the ledger, the oldest first, without the failures whose seeds have passed later.
+# After a merge of ledgers, a shard has several lines. While it has a failure, its later lines wait here, so that none is lost.
+waiting_lines=()
+
+# Prints the lines of the ledger, the oldest first, without the failures whose seeds have passed later in their shard or its successor.
 ledger_lines() {
-    grep -v '^#' $LEDGER | LC_ALL=C sort -s -b -k 8,8 | tac | awk '$2 == "passed" { passed[$1, $5] } $2 != "failed" || !(($1, $5) in passed)' | tac
+    grep -v '^#' $LEDGER | LC_ALL=C sort -s -b -k 8,8 | tac | awk -v table=" ${shards[*]} " '
+        seen[$0]++ { next }
+        $2 == "passed" { passed[$1, $5]; passed["", $5] }
+        $2 != "failed" || !((index(table, " " $1 " ") ? $1 : "", $5) in passed)' | tac
 }
 
 read_ledger() {
-    local line name
+    local line name inputs
     local format='^([a-z0-9-]+) +(passed|failed|skipped) +([0-9a-f]+)  seed ([0-9]+) +([0-9]+) s  ([0-9TZ:-]+)  ([0-9a-f]+)$'
+    last_result=() waiting_lines=()
     [ -e $LEDGER ] || return 0
     while IFS= read -r line; do
         [ -n "$line" ] || continue
         [[ $line =~ $format ]] || die "$LEDGER has a damaged line; delete it, or restore the file with git: $line" 65
-        name=${BASH_REMATCH[1]}
-        # The failed test may have moved to another shard. A pass of the remaining ones must not clear its failure.
-        if [[ ${BASH_REMATCH[2]} == failed && -n ${shard_load[$name]:-} && ${BASH_REMATCH[7]} != @(0|"$(digest_tests "$name")") ]]; then
-            name=former-$name
+        name=${BASH_REMATCH[1]} inputs=${BASH_REMATCH[7]}
+        if [[ ${BASH_REMATCH[2]} == failed && -n ${shard_load[$name]:-} ]]; then
+            [ "$inputs" != 0 ] || inputs=$(digest_tests "$name")
+            # The failed test may have moved to another shard. A pass of the remaining ones must not clear its failure.
+            [ "$inputs" = "$(digest_tests "$name")" ] || name=former-$name line=former-$line
         fi
-        # After a merge of two ledgers, a shard has several lines.
-        ! keeps_failure "$name" "${BASH_REMATCH[2]}" "${BASH_REMATCH[4]}" || continue
+        if keeps_failure "$name" "${BASH_REMATCH[2]}" "${BASH_REMATCH[4]}"; then
+            waiting_lines+=("$line")
+            continue
+        fi
         last_result[$name]=${BASH_REMATCH[2]} last_commit[$name]=${BASH_REMATCH[3]} last_seed[$name]=${BASH_REMATCH[4]}
-        last_seconds[$name]=${BASH_REMATCH[5]} last_end[$name]=${BASH_REMATCH[6]} last_inputs[$name]=${BASH_REMATCH[7]}
+        last_seconds[$name]=${BASH_REMATCH[5]} last_end[$name]=${BASH_REMATCH[6]} last_inputs[$name]=$inputs
     done <<<"$(ledger_lines)"
 }
 
@@ -65,9 +75,11 @@ record() {
         for name in "${shards[@]}" $(failed_former_shards); do
             [ -z "${last_result[$name]:-}" ] || echo "$(describe "$name")  ${last_end[$name]}  ${last_inputs[$name]}"
         done
+        [ ${#waiting_lines[@]} -eq 0 ] || printf '%s\n' "${waiting_lines[@]}"
     } >"$logs/ledger" || ! sync "$logs/ledger" || ! mv "$logs/ledger" $LEDGER; then
         die "cannot write $LEDGER"
     fi
+    read_ledger
 }
 
 describe() {
@@ -101,6 +113,13 @@ changed_inputs() {
         awk 'NR <= 3 { text = text (NR > 1 ? ", " : "") $0 } END { print NR == 0 ? "its files or its tests" : text (NR > 3 ? " and " NR - 3 " more" : "") }'
 }
 
+show_former_failures() {
+    local name
+    for name in $(failed_former_shards); do
+        echo "$(describe "$name")  not in the table: in $LEDGER, give this failure the name of the shard that has its test, and the digest 0"
+    done
+}
+
 # Prints a line for each shard and a summary. It fails unless the latest run of each has passed.
 soak_status() {
     local name line passed=0 stale=0
@@ -118,9 +137,7 @@ soak_status() {
             ! is_stale "$name" || stale=$((stale + 1))
         fi
     done
-    for name in $(failed_former_shards); do
-        echo "$(describe "$name")  not in the table: in $LEDGER, give this failure the name of the shard that has its test, and the digest 0"
-    done
+    show_former_failures
     echo "$passed of ${#shards[@]} shards have passed, and $stale of those are stale"
     [[ $passed -eq ${#shards[@]} && -z $(failed_former_shards) ]]
 }

@@ -247,15 +247,17 @@ run_shards() {
     done
 }
 
-# Prints a summary line. It fails unless every shard that was started has passed.
+# Prints a summary line. It fails unless every shard that was started has passed, and every failure has a shard.
 report_shards() {
     local name current=0 last="${#passed_shards[@]} shards passed in $((SECONDS / 60)) min $((SECONDS % 60)) s"
     show_failures ''
+    show_former_failures
     for name in "${shards[@]}"; do
         ! is_current "$name" || current=$((current + 1))
     done
     [ ${#failed_shards[@]} -eq 0 ] || last+="; not passed: ${failed_shards[*]}"
     [ ${#left_out[@]} -eq 0 ] || last+="; not run: ${left_out[*]}"
     echo "$last; $current of ${#shards[@]} have a current pass"
+    [ -z "$(failed_former_shards)" ] || return 1
     [ $((${#failed_shards[@]} + ${#failed_steps[@]})) -eq 0 ] && { [ ${#passed_shards[@]} -gt 0 ] || [ ${#left_out[@]} -eq 0 ]; }
 }

@@ -64,29 +64,33 @@ class SoakRunnerTest {
         String seed =
                 project.output("grep -o 'quorate.from=[0-9]*' ../b.arguments").strip();
 
-        project.output("sed -i 's|^b |b/2 |' tests/soak/shards; ./check --soak");
+        project.output("sed -i 's|^b |b/2 |' tests/soak/shards; ./check --soak; cp tests/soak/ledger ../nightly");
         assertThat(project.output("./check --soak --status", 1)).containsPattern("b +failed .* not in the table");
 
         project.output(
                 "sed -i '/^b-2 /d; /^b /{s/^b/b-2/; s/[^ ]*$/0/}' tests/soak/ledger; ./check --soak && ./check --soak --status");
         assertThat(project.output("cat ../b-2.arguments")).contains(seed + ' ');
+        project.output("cat ../nightly >>tests/soak/ledger; ./check --soak --status");
     }
 
     @Test
     void movingATestOutOfAShardDoesNotClearItsFailure() {
         project.output("touch ../a.fails; ./check --soak --shard a", 1);
 
-        project.output("rm ../a.fails; echo 'slow compute ATest#slow*' >>tests/soak/shards; ./check --soak");
+        project.output("rm ../a.fails; echo 'slow compute ATest#slow*' >>tests/soak/shards; ./check --soak", 1);
 
         assertThat(project.output("./check --soak --status", 1)).containsPattern("former-a +failed");
     }
 
     @Test
-    void mergedLedgersKeepTheFailureWhoseSeedHasNotPassed() {
+    void mergedLedgersKeepEachFailureWhoseSeedHasNotPassed() {
         project.output("printf 'a %s 1a2b3c4d  seed %s 5 s  2026-01-0%sT00:00:00Z  0\\n'"
-                + " failed 11 1 passed 11 3 failed 22 2 >tests/soak/ledger");
+                + " failed 11 1 passed 11 3 failed 22 2 failed 33 4 >tests/soak/ledger");
 
         assertThat(project.output("./check --soak --status", 1)).containsPattern("a +failed .* seed 22 ");
+        assertThat(project.output("./check --soak; ./check --soak --status", 1))
+                .containsPattern("a +failed .* seed 33 ");
+        project.output("./check --soak; ./check --soak --status");
     }
 
     @Test
