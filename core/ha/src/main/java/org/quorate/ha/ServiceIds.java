@@ -1,5 +1,7 @@
 package org.quorate.ha;
 
+import org.quorate.ha.ResourceType.Trait;
+
 /** Interprets service ids, which have the form {@code TYPE:NAME}, such as {@code vm:100} or {@code systemd:nginx.service}. */
 public final class ServiceIds {
     /** The type of services that are systemd units. */
@@ -23,7 +25,7 @@ public final class ServiceIds {
 
     /** Returns whether the service runs on the host itself. Unlike a guest, it has no file that ties it to one node. */
     public static boolean isHostService(String sid) {
-        return isUnit(sid) || isAddress(sid) || isOcf(sid);
+        return Trait.HOST_SERVICE.appliesTo(sid);
     }
 
     public static boolean isUnit(String sid) {
@@ -40,6 +42,6 @@ public final class ServiceIds {
 
     /** Returns whether the service can move while it runs. */
     public static boolean migratesLive(String sid) {
-        return sid.startsWith("vm:");
+        return Trait.MIGRATES_LIVE.appliesTo(sid);
     }
 }

@@ -1,23 +1,38 @@
 package org.quorate.ha.config;
 
+import static org.quorate.ha.HaException.require;
+
 import java.io.ByteArrayOutputStream;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ResourceOption;
+import org.quorate.ha.ResourceType;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.ValueSyntax;
+import org.quorate.ha.ValueSyntax.Count;
+import org.quorate.ha.ValueSyntax.Flag;
+import org.quorate.ha.ValueSyntax.OneOf;
+import org.quorate.ha.ValueSyntax.Range;
+import org.quorate.ha.ValueSyntax.Text;
 import org.quorate.ha.lease.LeaseTimes;
 
 /** Checks and converts the values of the properties of section files (spec 75 §2.1). */
 public final class PropertyValues {
     /** The greatest length of a comment, in characters. */
     public static final int MAX_COMMENT_LENGTH = 4096;
+
+    /** The name of a further fence device of a node. */
+    public static final Pattern DEVICE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,31}");
 
     /** In the file, a character takes up to three bytes of UTF-8, and each byte is written as {@code %XX}. */
     private static final int MAX_ENCODED_CHARACTER = 9;
@@ -33,74 +48,118 @@ public final class PropertyValues {
      * @throws HaException with the reason if the key cannot have this value
      */
     public static String check(String type, String key, String value) {
-        switch (key) {
-            case "disable", "failback", "nofailback", "restricted", "strict", "lease-in-vms" -> {
+        switch (syntax(type, key)) {
+            case Flag _ -> {
                 require(value.matches("[01]?"), "type check ('boolean') failed - got '" + value + "'");
                 return value.isEmpty() ? "1" : value;
             }
-            case "max_relocate", "max_restart" -> {
+            case Count _ -> {
                 require(value.matches("[+-]?[0-9]{1,9}"), "type check ('integer') failed - got '" + value + "'");
                 require(Integer.parseInt(value) >= 0, "value must have a minimum value of 0");
             }
-            case "state" -> requireOneOf(value, "started", "stopped", "enabled", "disabled", "ignored");
-            case "affinity" -> requireOneOf(value, "positive", "negative");
-            case "group" ->
-                SectionFormat.refuseId("group", value)
-                        .ifPresent(reason -> require(false, "invalid format - " + reason));
-            case ServiceOptions.ON_ISOLATION -> {
-                requireOneOf(value, "auto", "freeze", "kill", "reset");
+            case Range(int least, int most) -> requireNumber(value, least, most);
+            case OneOf(List<String> words) ->
                 require(
-                        !value.equals("freeze")
-                                || !(type.equals(ServiceIds.ADDRESS_TYPE) || type.equals(ServiceIds.OCF_TYPE)),
-                        "only a unit or a guest can be frozen; use kill or reset");
-            }
-            case "after" -> {
-                requireList(value, SERVICE, "ha resource id");
-                require(list(value).stream().allMatch(ServiceIds::isHostService), "a guest cannot be a prerequisite");
-            }
-            case "check" -> {
-                requireLength(value);
-                HealthCheck _ = HealthCheck.parse(value);
-            }
-            case "params" -> {
-                requireLength(value);
-                require(
-                        !AgentParameters.parse(value).containsKey("action") || !type.equals("node"),
-                        "the manager sets the action itself");
-            }
-            case "check-timeout" -> requireNumber(value, 1, 60);
-            case "check-failures" -> requireNumber(value, 1, 100);
-            case "ready-timeout" -> requireNumber(value, 1, 3600);
-            case "delay" -> requireNumber(value, 0, 300);
-            case "lease-port" -> requireNumber(value, 1, 65_535);
-            case "failover-time" -> {
-                if (!value.equals("off")) {
-                    requireNumber(value, LeaseTimes.MIN_FAILOVER_SECONDS, LeaseTimes.MAX_FAILOVER_SECONDS);
-                }
-            }
-            case "interface" ->
-                require(
-                        value.matches("[A-Za-z0-9_][A-Za-z0-9_.-]{0,14}"),
-                        "'" + value + "' is not the name of an interface");
-            case "agent" -> {
-                boolean isOcf = type.equals(ServiceIds.OCF_TYPE);
-                require(
-                        value.matches(isOcf ? "\\w[\\w.-]{0,63}:\\w[\\w.-]{0,63}" : "fence_[\\w-]{1,63}"),
-                        "'" + value + "' is not the name of an agent, such as "
-                                + (isOcf ? "heartbeat:Filesystem" : "fence_ipmilan"));
-            }
-            case "nodes" -> requireList(value, NODE, "node");
-            case "resources" -> requireList(value, SERVICE, "ha resource id");
-            default ->
-                require(
-                        value.length() <= MAX_ENCODED_CHARACTER * MAX_COMMENT_LENGTH,
-                        "value may only be " + MAX_COMMENT_LENGTH + " characters long");
+                        words.contains(value),
+                        "value '" + value + "' does not have a value in the enumeration '" + String.join(", ", words)
+                                + "'");
+            case Text text -> validator(text).accept(value);
+        }
+        if (key.equals(ServiceOptions.ON_ISOLATION) && value.equals("freeze")) {
+            ResourceType.find(type)
+                    .ifPresent(resource -> require(
+                            resource.has(ResourceType.Trait.FREEZES),
+                            "only a unit or a guest can be frozen; use kill or reset"));
         }
         return value;
     }
 
-    private static void requireLength(String value) {
-        require(value.length() <= MAX_COMMENT_LENGTH, "value may only be " + MAX_COMMENT_LENGTH + " characters long");
+    private static Consumer<String> validator(Text text) {
+        return switch (text) {
+            case COMMENT -> PropertyValues::requireComment;
+            case GROUP -> PropertyValues::requireGroup;
+            case PREREQUISITES -> PropertyValues::requirePrerequisites;
+            case HEALTH_CHECK -> PropertyValues::requireHealthCheck;
+            case INTERFACE -> PropertyValues::requireInterface;
+            case RESOURCE_AGENT -> PropertyValues::requireResourceAgent;
+            case PARAMETERS -> PropertyValues::requireParameters;
+            case FENCE_AGENT -> PropertyValues::requireFenceAgent;
+            case FENCE_PARAMETERS -> PropertyValues::requireFenceParameters;
+            case FAILOVER_TIME -> PropertyValues::requireFailoverTime;
+            case DEVICE_NAMES -> value -> requireList(value, DEVICE_NAME, "device name");
+            case NODES -> value -> requireList(value, NODE, "node");
+            case SERVICES -> value -> requireList(value, SERVICE, "ha resource id");
+        };
+    }
+
+    /** Returns the values that the key can have in a section of this type. */
+    public static ValueSyntax syntax(String type, String key) {
+        if (SectionFormat.FENCE_DEVICES.types().contains(type) && (key.equals("agent") || key.equals("params"))) {
+            return key.equals("agent") ? Text.FENCE_AGENT : Text.FENCE_PARAMETERS;
+        }
+        return switch (key) {
+            case "disable", "nofailback", "restricted", "strict", "lease-in-vms" -> new Flag();
+            case "affinity" -> new OneOf("positive", "negative");
+            case "delay" -> new Range(0, 300);
+            case "lease-port" -> new Range(1, 65_535);
+            case "failover-time" -> Text.FAILOVER_TIME;
+            case "with" -> Text.DEVICE_NAMES;
+            case "nodes" -> Text.NODES;
+            case "resources" -> Text.SERVICES;
+            default -> ResourceOption.find(key).orElse(ResourceOption.COMMENT).syntax();
+        };
+    }
+
+    private static void requireComment(String value) {
+        require(
+                value.length() <= MAX_ENCODED_CHARACTER * MAX_COMMENT_LENGTH,
+                "value may only be " + MAX_COMMENT_LENGTH + " characters long");
+    }
+
+    private static void requireGroup(String value) {
+        SectionFormat.refuseId("group", value).ifPresent(reason -> require(false, "invalid format - " + reason));
+    }
+
+    private static void requirePrerequisites(String value) {
+        requireList(value, SERVICE, "ha resource id");
+        require(list(value).stream().allMatch(ServiceIds::isHostService), "a guest cannot be a prerequisite");
+    }
+
+    private static void requireHealthCheck(String value) {
+        requireLength(value);
+        HealthCheck _ = HealthCheck.parse(value);
+    }
+
+    private static void requireInterface(String value) {
+        require(value.matches("[A-Za-z0-9_][A-Za-z0-9_.-]{0,14}"), "'" + value + "' is not the name of an interface");
+    }
+
+    private static void requireResourceAgent(String value) {
+        require(
+                value.matches("\\w[\\w.-]{0,63}:\\w[\\w.-]{0,63}"),
+                "'" + value + "' is not the name of an agent, such as heartbeat:Filesystem");
+    }
+
+    private static void requireParameters(String value) {
+        requireLength(value);
+        Map<String, String> _ = AgentParameters.parse(value);
+    }
+
+    private static void requireFenceAgent(String value) {
+        require(
+                value.matches("fence_[\\w-]{1,63}"),
+                "'" + value + "' is not the name of an agent, such as fence_ipmilan");
+    }
+
+    private static void requireFenceParameters(String value) {
+        requireLength(value);
+        require(!AgentParameters.parse(value).containsKey("action"), "the manager sets the action itself");
+    }
+
+    private static void requireFailoverTime(String value) {
+        if (!value.equals("off")) {
+            requireNumber(value, LeaseTimes.MIN_FAILOVER_SECONDS, LeaseTimes.MAX_FAILOVER_SECONDS);
+        }
     }
 
     private static void requireNumber(String value, int least, int most) {
@@ -109,10 +168,8 @@ public final class PropertyValues {
                 "value must be a whole number from " + least + " to " + most + ", not '" + value + "'");
     }
 
-    private static void requireOneOf(String value, String... allowed) {
-        require(
-                List.of(allowed).contains(value),
-                "value '" + value + "' does not have a value in the enumeration '" + String.join(", ", allowed) + "'");
+    private static void requireLength(String value) {
+        require(value.length() <= MAX_COMMENT_LENGTH, "value may only be " + MAX_COMMENT_LENGTH + " characters long");
     }
 
     private static void requireList(String value, Pattern item, String what) {
@@ -120,12 +177,6 @@ public final class PropertyValues {
         require(
                 list(value).stream().allMatch(item.asMatchPredicate()),
                 "invalid format - value does not look like a valid " + what);
-    }
-
-    private static void require(boolean condition, String reason) {
-        if (!condition) {
-            throw new HaException(reason);
-        }
     }
 
     /** Splits a list at commas, semicolons and white space. */

@@ -1,6 +1,7 @@
 package org.quorate.ha.config;
 
 import org.jspecify.annotations.Nullable;
+import org.quorate.ha.ResourceOption;
 
 /**
  * The configuration of one service, with its defaults filled in.
@@ -15,6 +16,7 @@ public record Resource(
         int maxRelocate,
         @Nullable String group,
         @Nullable String home,
+        boolean autoRebalance,
         ServiceOptions options) {
     /** Creates a resource with the default options. */
     public Resource(
@@ -25,7 +27,7 @@ public record Resource(
             int maxRelocate,
             @Nullable String group,
             @Nullable String home) {
-        this(sid, state, failback, maxRestart, maxRelocate, group, home, ServiceOptions.defaults(sid));
+        this(sid, state, failback, maxRestart, maxRelocate, group, home, true, ServiceOptions.defaults(sid));
     }
 
     public static Resource of(Section section, @Nullable String home) {
@@ -36,13 +38,14 @@ public record Resource(
     static Resource of(Section section, Section options, @Nullable String home) {
         return new Resource(
                 section.type() + ":" + section.id(),
-                RequestedState.parse(section.get("state").orElse("started")),
-                section.flag("failback", true),
-                section.number("max_restart", 1),
-                section.number("max_relocate", 1),
-                section.properties().get("group"),
+                RequestedState.parse(section.value(ResourceOption.STATE)),
+                section.value(ResourceOption.FAILBACK).equals("1"),
+                Integer.parseInt(section.value(ResourceOption.MAX_RESTART)),
+                Integer.parseInt(section.value(ResourceOption.MAX_RELOCATE)),
+                section.properties().get(ResourceOption.GROUP.key()),
                 home,
-                ServiceOptions.of(section.type(), options));
+                section.value(ResourceOption.AUTO_REBALANCE).equals("1"),
+                ServiceOptions.of(new Section(section.type(), section.id(), options.properties())));
     }
 
     public boolean isManaged() {
@@ -50,10 +53,10 @@ public record Resource(
     }
 
     public Resource withHome(String node) {
-        return new Resource(sid, state, failback, maxRestart, maxRelocate, group, node, options);
+        return new Resource(sid, state, failback, maxRestart, maxRelocate, group, node, autoRebalance, options);
     }
 
     public Resource withFailback(boolean enabled) {
-        return new Resource(sid, state, enabled, maxRestart, maxRelocate, group, home, options);
+        return new Resource(sid, state, enabled, maxRestart, maxRelocate, group, home, autoRebalance, options);
     }
 }

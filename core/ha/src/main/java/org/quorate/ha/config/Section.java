@@ -4,6 +4,8 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.ha.ResourceOption;
+import org.quorate.ha.ResourceType;
 
 /**
  * One section of a configuration file (spec 75 §2.1).
@@ -32,6 +34,14 @@ public record Section(String type, String id, SortedMap<String, String> properti
     /** Returns the value of a key whose values are checked to be integers. */
     public int number(String key, int absent) {
         return get(key).map(Integer::valueOf).orElse(absent);
+    }
+
+    /** Returns the property of this resource, or else the default of its type, which may be empty. */
+    public String value(ResourceOption option) {
+        return get(option.key())
+                .orElseGet(() -> ResourceType.find(type)
+                        .map(known -> known.defaultOf(option))
+                        .orElse(option.usualDefault()));
     }
 
     public Section with(String key, String value) {

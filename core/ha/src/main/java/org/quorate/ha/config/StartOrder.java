@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.ha.OnIsolation;
-import org.quorate.ha.ServiceIds;
+import org.quorate.ha.ResourceType.Trait;
 
 /** What the property {@code after} means for all services together. Services that it connects form a group, which runs on one node. */
 public final class StartOrder {
@@ -62,12 +62,10 @@ public final class StartOrder {
         OnIsolation wanted =
                 resource == null ? OnIsolation.KILL : resource.options().onIsolation();
         List<OnIsolation> below = before.stream()
-                .filter(each -> !ServiceIds.isAddress(each))
+                .filter(each -> !Trait.STATELESS.appliesTo(each))
                 .map(this::onIsolation)
                 .toList();
-        boolean canFreeze = !ServiceIds.isAddress(sid)
-                && !ServiceIds.isOcf(sid)
-                && below.stream().allMatch(OnIsolation::mayFreeze);
+        boolean canFreeze = Trait.FREEZES.appliesTo(sid) && below.stream().allMatch(OnIsolation::mayFreeze);
         if (wanted.mayFreeze() && !canFreeze) {
             containments.put(sid, OnIsolation.KILL);
         } else {

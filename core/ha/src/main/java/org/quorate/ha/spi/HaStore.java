@@ -106,6 +106,16 @@ public interface HaStore {
 
     boolean hasCommands();
 
+    /** Appends a line for the master to crm_commands. */
+    default void queueCommand(String command) {
+        throw new HaException("this store takes no commands");
+    }
+
+    /** Returns when the file below /etc/pve was last written, in seconds since 1970, or nothing if that is unknown. */
+    default OptionalLong modificationTime(String path) {
+        return OptionalLong.empty();
+    }
+
     /** Sets the resource's requested state to {@code stopped}. */
     void requestStopped(String sid);
 

@@ -169,7 +169,12 @@ public final class PveStore implements HaStore {
         }
     }
 
-    /** Appends a line for the master to crm_commands. */
+    @Override
+    public OptionalLong modificationTime(String path) {
+        return files.modificationTime(path);
+    }
+
+    @Override
     public void queueCommand(String command) {
         if (command.chars().anyMatch(Character::isISOControl)) {
             throw new HaException("a CRM command cannot contain control characters");

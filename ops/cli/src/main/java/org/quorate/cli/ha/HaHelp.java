@@ -14,10 +14,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.base.SpellingSuggestions;
+import org.quorate.ha.ResourceOption;
+import org.quorate.ha.ResourceType;
 
 /** The help texts of ha-manager. The usage after an error is exactly that of Proxmox VE; {@code help} also has Quorate's additions. */
 public final class HaHelp {
     private static final String USAGE = "USAGE: ha-manager <COMMAND> [ARGS] [OPTIONS]\n";
+    private static final int TEXT_COLUMNS = 78;
     private static final String INDENT = "\n       ";
 
     private static final String ADDITIONS = """
@@ -111,10 +114,22 @@ public final class HaHelp {
         return verbs.stream().sorted().map(verb -> INDENT + verb.synopsis()).collect(Collectors.joining());
     }
 
-    /** Reads help.txt. A line in brackets lists the operations and options that the text below it describes. */
+    private static String describe(ResourceOption option) {
+        String text = option.meaning().replace("`", "")
+                + (option.describeValues().isEmpty() ? "" : " Values: " + option.describeValues() + '.')
+                + (option.describeDefaults().isEmpty() ? "" : " Default: " + option.describeDefaults() + '.')
+                + (option.types().size() == ResourceType.values().length
+                        ? ""
+                        : " Only for " + option.describeTypes() + '.');
+        return text.replaceAll("(.{1," + TEXT_COLUMNS + "})(?: |$)", "$1\n").strip();
+    }
+
+    /** Reads help.txt, and adds the declared properties of resources. A line in brackets lists the operations and options that the text below it describes. */
     private static Map<String, String> texts() {
         try (InputStream file = Objects.requireNonNull(HaHelp.class.getResourceAsStream("help.txt"))) {
             Map<String, String> texts = new TreeMap<>();
+            Stream.of(ResourceOption.values()).forEach(option -> texts.put("--" + option.key(), describe(option)));
+            texts.put("--type", "One of " + String.join(", ", ResourceType.words(_ -> true)) + '.');
             for (String part : new String(file.readAllBytes(), UTF_8).split("(?m)^(?=\\[)")) {
                 String[] namesAndText = part.substring(1).split("]\n", 2);
                 Stream.of(namesAndText[0].split(", ")).forEach(name -> texts.put(name, namesAndText[1].strip()));

@@ -37,7 +37,7 @@ public final class HaNodeReferences {
     private static List<String> naming(SectionFile file, String node) {
         return file.sections().stream()
                 .filter(section -> file.format() == SectionFormat.FENCE_DEVICES
-                        ? section.id().equals(node)
+                        ? isDeviceOf(node, section)
                         : PropertyValues.priorities(section.get("nodes").orElse(""))
                                 .containsKey(node))
                 .map(Section::id)
@@ -74,7 +74,9 @@ public final class HaNodeReferences {
 
     private static Section renamed(SectionFormat format, Section section, String old, String name) {
         if (format == SectionFormat.FENCE_DEVICES) {
-            return section.id().equals(old) ? new Section(section.type(), name, section.properties()) : section;
+            return isDeviceOf(old, section)
+                    ? new Section(section.type(), name + section.id().substring(old.length()), section.properties())
+                    : section;
         }
         return section.get("nodes")
                 .map(nodes -> PropertyValues.list(nodes).stream()
@@ -85,13 +87,21 @@ public final class HaNodeReferences {
     }
 
     public boolean hasFenceDevice(String node) throws IOException {
-        return read(SectionFormat.FENCE_DEVICES).get(node).isPresent();
+        return !naming(read(SectionFormat.FENCE_DEVICES), node).isEmpty();
+    }
+
+    private static boolean isDeviceOf(String node, Section device) {
+        return (device.id() + '.').startsWith(node + '.');
     }
 
     /** Removes the node's fence device, which would switch the wrong machine off for a later node of that name. */
     public void remove(String node) throws IOException {
         if (hasFenceDevice(node)) {
-            change(SectionFormat.FENCE_DEVICES, file -> file.without(node));
+            change(
+                    SectionFormat.FENCE_DEVICES,
+                    file -> file.withSections(file.sections().stream()
+                            .filter(device -> !isDeviceOf(node, device))
+                            .toList()));
             operator.advise("removed the fence device of node '" + node + "'");
         }
         // Only the operator knows where a service may run instead.

@@ -5,10 +5,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
-import org.quorate.ha.ServiceIds;
+import org.quorate.ha.ResourceOption;
+import org.quorate.ha.ResourceType;
+import org.quorate.ha.ValueSyntax;
 import org.quorate.ha.config.PropertyValues;
 import org.quorate.ha.config.SectionFormat;
-import org.quorate.ha.config.ServiceOptions;
 import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
 
@@ -49,18 +50,13 @@ final class HaParameters {
     private static final int MAX_SHUTDOWN_SECONDS = 3600;
 
     /** The properties of a resource that only Quorate has. */
-    static final List<String> SERVICE_OPTIONS = List.of(
-            "after",
-            "agent",
-            "check",
-            "check-failures",
-            "check-timeout",
-            "interface",
-            ServiceOptions.ON_ISOLATION,
-            "params",
-            "ready-timeout");
+    static final List<String> SERVICE_OPTIONS = Stream.of(ResourceOption.values())
+            .filter(option -> !option.isProxmox())
+            .map(ResourceOption::key)
+            .sorted()
+            .toList();
 
-    static final ParameterFormat RESOURCE_TYPE = ParameterFormat.oneOf(List.of("ct", "vm", "systemd", "ip", "ocf"));
+    static final ParameterFormat RESOURCE_TYPE = ParameterFormat.oneOf(ResourceType.words(_ -> true));
     static final ParameterFormat RULE_TYPE = ParameterFormat.oneOf(SectionFormat.RULES.types());
 
     static final ParameterSchema OF_SID = ParameterSchema.NONE.required("sid", SID.upTo(MAX_SID_CHARACTERS));
@@ -72,15 +68,8 @@ final class HaParameters {
     static final ParameterSchema RULE_FILTER =
             ParameterSchema.NONE.optional("type", RULE_TYPE).optional("resource", SID);
 
-    static final ParameterSchema RESOURCE = withServiceOptions(OF_SID)
-            .optional("comment", ONE_LINE.upTo(PropertyValues.MAX_COMMENT_LENGTH))
-            .flag("failback")
-            .optional("group", ID)
-            .optional("max_relocate", ParameterFormat.atLeast(0))
-            .optional("max_restart", ParameterFormat.atLeast(0))
-            .optional("state", ParameterFormat.oneOf(List.of("started", "stopped", "enabled", "disabled", "ignored")))
-            .flag(FreezeCheck.OVERRIDE)
-            .optional("type", RESOURCE_TYPE);
+    static final ParameterSchema RESOURCE =
+            withResourceOptions(OF_SID).flag(FreezeCheck.OVERRIDE).optional("type", RESOURCE_TYPE);
 
     static final ParameterSchema RULE = OF_RULE.required("type", RULE_TYPE)
             .optional("affinity", ParameterFormat.oneOf(List.of("positive", "negative")))
@@ -107,7 +96,15 @@ final class HaParameters {
             .flag("lease-in-vms")
             .optional("lease-port", propertyOf("cluster"));
 
-    static final ParameterSchema FENCE_DEVICE = OF_NODE.optional("agent", propertyOf("node"))
+    static final ParameterSchema OF_FENCE_DEVICE = OF_NODE.optional(
+            "name",
+            (_, value) -> PropertyValues.DEVICE_NAME.matcher(value).matches()
+                    ? null
+                    : "use up to 32 letters, digits, '_' and '-', and begin with a letter or a digit");
+
+    static final ParameterSchema FENCE_DEVICE = OF_FENCE_DEVICE
+            .optional("with", propertyOf("device"))
+            .optional("agent", propertyOf("node"))
             .optional("delay", propertyOf("node"))
             .optional("delete", ParameterFormat.TEXT.upTo(PropertyValues.MAX_COMMENT_LENGTH))
             .optional("params", propertyOf("node"))
@@ -119,12 +116,24 @@ final class HaParameters {
     private HaParameters() {}
 
     /** Only what holds for all types is checked here. {@link ServiceChecks} knows the type of the resource. */
-    private static ParameterSchema withServiceOptions(ParameterSchema schema) {
+    private static ParameterSchema withResourceOptions(ParameterSchema schema) {
         ParameterSchema more = schema;
-        for (String key : SERVICE_OPTIONS) {
-            more = more.optional(key, propertyOf(key.equals("agent") ? ServiceIds.OCF_TYPE : ServiceIds.UNIT_TYPE));
+        for (ResourceOption option : ResourceOption.values()) {
+            more = more.optional(option.key(), formatOf(option));
         }
         return more;
+    }
+
+    /** Proxmox's own properties have other spellings and messages in a request than in the file. */
+    private static ParameterFormat formatOf(ResourceOption option) {
+        return switch (option.syntax()) {
+            case ValueSyntax.Flag _ -> ParameterFormat.FLAG;
+            case ValueSyntax.Count _ -> ParameterFormat.atLeast(0);
+            case ValueSyntax.OneOf(List<String> words) when option.isProxmox() -> ParameterFormat.oneOf(words);
+            case ValueSyntax.Text.GROUP -> ID;
+            case ValueSyntax.Text.COMMENT -> ONE_LINE.upTo(PropertyValues.MAX_COMMENT_LENGTH);
+            default -> propertyOf(option.types().getFirst().word());
+        };
     }
 
     /** Returns the format that accepts what the reader of a section of this type accepts. */

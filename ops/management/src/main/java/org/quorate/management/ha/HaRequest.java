@@ -46,8 +46,8 @@ public enum HaRequest {
     SET_OPTIONS("PUT /quorate/ha/options", HaParameters.OPTIONS),
     LIST_FENCE_DEVICES("GET /quorate/ha/fence-devices", ParameterSchema.NONE),
     SET_FENCE_DEVICE("PUT /quorate/ha/fence-devices/{node}", HaParameters.FENCE_DEVICE),
-    REMOVE_FENCE_DEVICE("DELETE /quorate/ha/fence-devices/{node}", HaParameters.OF_NODE),
-    TEST_FENCE_DEVICE("POST /quorate/ha/fence-devices/{node}/test", HaParameters.OF_NODE),
+    REMOVE_FENCE_DEVICE("DELETE /quorate/ha/fence-devices/{node}", HaParameters.OF_FENCE_DEVICE),
+    TEST_FENCE_DEVICE("POST /quorate/ha/fence-devices/{node}/test", HaParameters.OF_FENCE_DEVICE),
     SHUTDOWN("POST /quorate/ha/shutdown", HaParameters.SHUTDOWN);
 
     /** The names of the properties of a resource that only Quorate has. */

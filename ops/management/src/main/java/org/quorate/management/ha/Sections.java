@@ -2,9 +2,9 @@ package org.quorate.management.ha;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ValueSyntax;
 import org.quorate.ha.config.PropertyValues;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
@@ -14,11 +14,6 @@ import org.quorate.management.peer.ApiJson;
 
 /** Converts between the sections of the HA configuration files and the parameters and answers of requests. */
 final class Sections {
-    private static final Set<String> FLAGS =
-            Set.of("disable", "failback", "lease-in-vms", "nofailback", "restricted", "strict");
-    private static final Set<String> NUMBERS =
-            Set.of("check-failures", "check-timeout", "max_relocate", "max_restart", "ready-timeout");
-
     private Sections() {}
 
     static List<String> keys(String type) {
@@ -56,15 +51,13 @@ final class Sections {
     }
 
     private static String stored(String type, String key, ValidatedParameters parameters) {
-        if (FLAGS.contains(key)) {
-            return parameters.isOn(key) ? "1" : "0";
-        }
-        return NUMBERS.contains(key)
-                ? PropertyValues.check(
-                        type,
-                        key,
-                        Integer.toString(Integer.parseInt(parameters.text(key).strip())))
-                : parameters.text(key).strip();
+        String value = parameters.text(key).strip();
+        return switch (PropertyValues.syntax(type, key)) {
+            case ValueSyntax.Flag _ -> parameters.isOn(key) ? "1" : "0";
+            case ValueSyntax.Count _, ValueSyntax.Range _ ->
+                PropertyValues.check(type, key, Integer.toString(Integer.parseInt(value)));
+            case ValueSyntax.OneOf _, ValueSyntax.Text _ -> value;
+        };
     }
 
     static void requireUnchanged(SectionFile file, ValidatedParameters parameters) {
@@ -78,10 +71,11 @@ final class Sections {
         ObjectNode json =
                 ApiJson.object().put(keyName, file.format().key(section)).put("type", section.type());
         section.properties().forEach((key, value) -> {
-            if (FLAGS.contains(key) || NUMBERS.contains(key)) {
-                json.put(key, Integer.parseInt(value));
-            } else {
-                json.put(key, file.format() == SectionFormat.RULES ? PropertyValues.normalize(key, value) : value);
+            switch (PropertyValues.syntax(section.type(), key)) {
+                case ValueSyntax.Flag _, ValueSyntax.Count _, ValueSyntax.Range _ ->
+                    json.put(key, Integer.parseInt(value));
+                case ValueSyntax.OneOf _, ValueSyntax.Text _ ->
+                    json.put(key, file.format() == SectionFormat.RULES ? PropertyValues.normalize(key, value) : value);
             }
         });
         return json.put("digest", file.digest());
