@@ -33,6 +33,19 @@ public interface ResourceDriver {
         return Optional.empty();
     }
 
+    /** Returns whether an operator or a package upgrade is restarting the service. Its failed checks do not count meanwhile. */
+    default boolean isRestarting(String sid) {
+        return false;
+    }
+
+    /**
+     * Returns why a host service could not work on this node now, whether or not it runs here. This only guides the placement. The LRM's
+     * thread calls it up to twice a second, so it must be cheap and must not block.
+     */
+    default Optional<String> obstacle(Resource resource) {
+        return Optional.empty();
+    }
+
     /**
      * Stops the service.
      *

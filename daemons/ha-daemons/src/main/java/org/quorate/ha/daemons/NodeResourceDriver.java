@@ -71,6 +71,16 @@ record NodeResourceDriver(ResourceDriver units, ResourceDriver addresses, Resour
     }
 
     @Override
+    public boolean isRestarting(String sid) {
+        return driverOf(sid).isRestarting(sid);
+    }
+
+    @Override
+    public Optional<String> obstacle(Resource resource) {
+        return driverOf(resource.sid()).obstacle(resource);
+    }
+
+    @Override
     public void stop(String sid, OptionalInt timeoutSeconds) {
         driverOf(sid).stop(sid, timeoutSeconds);
     }
