@@ -1,0 +1,65 @@
+package org.quorate.ha.config;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The fence devices of one node.
+ *
+ * @param levels the alternatives in the order in which they are tried: the unnamed device, and then the others as the file lists them
+ */
+public record FenceTopology(List<Level> levels) {
+    public static final FenceTopology NONE = new FenceTopology(List.of());
+
+    /** Devices that together cut the power of a node: one BMC, or an outlet for each power supply. */
+    public record Level(List<FenceDevice> devices) {
+        /** Returns the names that a device gives as partners, but that are not configured. Such a level proves nothing. */
+        public List<String> missing() {
+            return devices.stream()
+                    .flatMap(device -> device.partners().stream())
+                    .filter(name -> devices.stream().noneMatch(device -> device.name().equals(name)))
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    /** Returns the topology of each node that has a section, sorted by node. */
+    public static Map<String, FenceTopology> byNode(List<Section> sections) {
+        return sections.stream()
+                .map(FenceDevice::of)
+                .sorted(Comparator.comparing(device -> !device.name().isEmpty()))
+                .collect(Collectors.groupingBy(
+                        FenceDevice::node,
+                        TreeMap::new,
+                        Collectors.collectingAndThen(Collectors.toList(), FenceTopology::of)));
+    }
+
+    /** One mention joins two devices, so that a line that is lost from one section cannot split a pair. */
+    private static FenceTopology of(List<FenceDevice> devices) {
+        List<Level> levels = new ArrayList<>();
+        List<FenceDevice> rest = new ArrayList<>(devices);
+        while (!rest.isEmpty()) {
+            List<FenceDevice> level = new ArrayList<>(List.of(rest.removeFirst()));
+            for (int next = 0; next < level.size(); next++) {
+                level.addAll(rest.stream().filter(level.get(next)::isPairedWith).toList());
+                rest.removeAll(level);
+            }
+            levels.add(new Level(List.copyOf(level)));
+        }
+        return new FenceTopology(List.copyOf(levels));
+    }
+
+    public List<FenceDevice> devices() {
+        return levels.stream().flatMap(level -> level.devices().stream()).toList();
+    }
+
+    /** Returns the longest delay of any device, if one is set. It decides which of two nodes survives, whichever device is used. */
+    public OptionalInt delaySeconds() {
+        return devices().stream().flatMapToInt(device -> device.delaySeconds().stream()).max();
+    }
+}
