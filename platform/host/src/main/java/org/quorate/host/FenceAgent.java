@@ -1,5 +1,6 @@
 package org.quorate.host;
 
+import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -31,6 +32,22 @@ public final class FenceAgent {
     public FenceAgent(Path program, Map<String, String> parameters) {
         this.program = program;
         this.parameters = parameters;
+    }
+
+    /**
+     * Returns why the agent cannot prove that a node is off and what to use instead, or nothing if it can. No device is contacted.
+     *
+     * @throws IOException if the agent is missing or does not end
+     */
+    public static Optional<String> objectionTo(Path program) throws IOException {
+        String name = String.valueOf(program.getFileName());
+        Optional<String> reason = FenceAgentSuitability.objectionToName(name);
+        if (reason.isEmpty()) {
+            byte[] metadata = new FenceAgent(program, Map.of()).run("metadata").output();
+            reason = FenceAgentSuitability.objectionToMetadata(new String(metadata, UTF_8));
+        }
+        return reason.map(text -> name + " cannot prove that a node is off, because " + text
+                + "; use an agent for the node's BMC, power outlet or hypervisor");
     }
 
     /**

@@ -1,0 +1,45 @@
+package org.quorate.host;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** Recognizes fence agents whose "off" does not mean that the node has stopped. Each reason can follow "because". */
+final class FenceAgentSuitability {
+    private static final String FABRIC = "it only cuts the node off from storage or a network and needs unfencing, while the"
+            + " node's services and addresses keep running";
+
+    private static final Pattern ACTION = Pattern.compile("<action\\s[^>]*>");
+
+    private FenceAgentSuitability() {}
+
+    /** Knows the agents whose metadata does not show their fault, and the two common ones even where they cannot run. */
+    static Optional<String> objectionToName(String agent) {
+        return switch (agent) {
+            case "fence_scsi", "fence_mpath" -> Optional.of(FABRIC);
+            case "fence_sbd" -> Optional.of("its status only shows a message on a disk, whether or not sbd runs on the node");
+            case "fence_crosslink" -> Optional.of("it reports a node as off whenever a ping fails");
+            case "fence_ack_manual", "fence_evacuate" -> Optional.of("it does not control the power of a node");
+            default -> Optional.empty();
+        };
+    }
+
+    /** Examines the output of the action {@code metadata}. A site's own script may have none, and is judged by its test alone. */
+    static Optional<String> objectionToMetadata(String metadata) {
+        List<String> actions = ACTION.matcher(metadata).results().map(MatchResult::group).toList();
+        if (actions.stream().anyMatch(action -> has(action, "name", "on") && has(action, "automatic|required|on_target", "1|true"))) {
+            return Optional.of(FABRIC);
+        }
+        for (String needed : List.of("off", "status")) {
+            if (!actions.isEmpty() && actions.stream().noneMatch(action -> has(action, "name", needed))) {
+                return Optional.of("it lacks the action '" + needed + "'");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean has(String element, String names, String values) {
+        return Pattern.compile("\\s(" + names + ")\\s*=\\s*[\"'](" + values + ")[\"']").matcher(element).find();
+    }
+}
