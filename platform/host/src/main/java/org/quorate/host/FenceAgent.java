@@ -1,6 +1,5 @@
 package org.quorate.host;
 
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Runs a program of Debian's package fence-agents for one device. The parameters go through standard input, where ps cannot see them. */
 public final class FenceAgent {

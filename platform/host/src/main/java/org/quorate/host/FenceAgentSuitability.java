@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 
 /** Recognizes fence agents whose "off" does not mean that the node has stopped. Each reason can follow "because". */
 final class FenceAgentSuitability {
-    private static final String FABRIC = "it only cuts the node off from storage or a network and needs unfencing, while the"
-            + " node's services and addresses keep running";
+    private static final String FABRIC =
+            "it only cuts the node off from storage or a network and needs unfencing, while the"
+                    + " node's services and addresses keep running";
 
     private static final Pattern ACTION = Pattern.compile("<action\\s[^>]*>");
 
@@ -18,7 +19,8 @@ final class FenceAgentSuitability {
     static Optional<String> objectionToName(String agent) {
         return switch (agent) {
             case "fence_scsi", "fence_mpath" -> Optional.of(FABRIC);
-            case "fence_sbd" -> Optional.of("its status only shows a message on a disk, whether or not sbd runs on the node");
+            case "fence_sbd" ->
+                Optional.of("its status only shows a message on a disk, whether or not sbd runs on the node");
             case "fence_crosslink" -> Optional.of("it reports a node as off whenever a ping fails");
             case "fence_ack_manual", "fence_evacuate" -> Optional.of("it does not control the power of a node");
             default -> Optional.empty();
@@ -27,8 +29,11 @@ final class FenceAgentSuitability {
 
     /** Examines the output of the action {@code metadata}. A site's own script may have none, and is judged by its test alone. */
     static Optional<String> objectionToMetadata(String metadata) {
-        List<String> actions = ACTION.matcher(metadata).results().map(MatchResult::group).toList();
-        if (actions.stream().anyMatch(action -> has(action, "name", "on") && has(action, "automatic|required|on_target", "1|true"))) {
+        List<String> actions =
+                ACTION.matcher(metadata).results().map(MatchResult::group).toList();
+        if (actions.stream()
+                .anyMatch(
+                        action -> has(action, "name", "on") && has(action, "automatic|required|on_target", "1|true"))) {
             return Optional.of(FABRIC);
         }
         for (String needed : List.of("off", "status")) {
@@ -40,6 +45,8 @@ final class FenceAgentSuitability {
     }
 
     private static boolean has(String element, String names, String values) {
-        return Pattern.compile("\\s(" + names + ")\\s*=\\s*[\"'](" + values + ")[\"']").matcher(element).find();
+        return Pattern.compile("\\s(" + names + ")\\s*=\\s*[\"'](" + values + ")[\"']")
+                .matcher(element)
+                .find();
     }
 }

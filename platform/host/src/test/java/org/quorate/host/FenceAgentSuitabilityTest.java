@@ -20,17 +20,23 @@ class FenceAgentSuitabilityTest {
     void anAgentMustSwitchThePowerAndReportIt() {
         assertThat(objectionToMetadata(POWER)).isEmpty();
         assertThat(objectionToMetadata("unknown action")).isEmpty();
-        assertThat(objectionToMetadata(POWER.replace("automatic", "on_target='1' automatic")).orElseThrow()).contains("unfencing");
+        assertThat(objectionToMetadata(POWER.replace("automatic", "on_target='1' automatic"))
+                        .orElseThrow())
+                .contains("unfencing");
         assertThat(objectionToMetadata(POWER.replace("status", "monitor"))).contains("it lacks the action 'status'");
     }
 
     @Test
     void anAgentIsKnownByItsNameOrAskedForItsMetadata(@TempDir Path directory) throws IOException {
-        assertThat(FenceAgent.objectionTo(directory.resolve("fence_crosslink")).orElseThrow()).contains("ping");
+        assertThat(FenceAgent.objectionTo(directory.resolve("fence_crosslink")).orElseThrow())
+                .contains("ping");
 
         Path agent = directory.resolve("fence_san");
-        Files.writeString(agent, "#!/bin/sh\n[ \"$(cat)\" = action=metadata ] && echo '" + POWER.replace('0', '1') + "'\n");
+        Files.writeString(
+                agent, "#!/bin/sh\n[ \"$(cat)\" = action=metadata ] && echo '" + POWER.replace('0', '1') + "'\n");
         Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwx------"));
-        assertThat(FenceAgent.objectionTo(agent).orElseThrow()).startsWith("fence_san cannot prove").contains("unfencing");
+        assertThat(FenceAgent.objectionTo(agent).orElseThrow())
+                .startsWith("fence_san cannot prove")
+                .contains("unfencing");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,7 +15,11 @@ class WatchdogAvailabilityTest {
     Path root;
 
     private Optional<String> problemWithModule(String loadable) {
-        return new WatchdogAvailability(root, loadable::equals).examine();
+        FakeWatchdogKernel kernel = new FakeWatchdogKernel(root);
+        kernel.installed.retainAll(List.of(loadable));
+        Optional<String> problem = new WatchdogAvailability(kernel.inventory()).examine();
+        assertThat(kernel.loaded).isEmpty();
+        return problem;
     }
 
     private void write(String path, String text) throws IOException {
@@ -29,10 +34,20 @@ class WatchdogAvailabilityTest {
 
         write("etc/default/pve-ha-manager", "#WATCHDOG_MODULE=old\nWATCHDOG_MODULE=\"iTCO_wdt\"\n");
         assertThat(problemWithModule("iTCO_wdt")).isEmpty();
-        assertThat(problemWithModule("softdog").orElseThrow()).contains("'iTCO_wdt'");
+        assertThat(problemWithModule("softdog")).isEmpty();
+        assertThat(problemWithModule("none").orElseThrow()).contains("'iTCO_wdt'", "'softdog'");
+        write("proc/cmdline", "softdog.soft_noboot=1");
+        assertThat(problemWithModule("softdog").orElseThrow()).contains("soft_noboot");
 
         write("run/systemd/container", "lxc");
         assertThat(problemWithModule("iTCO_wdt").orElseThrow()).contains("a container cannot");
+    }
+
+    @Test
+    void whatTheGuardHasFoundComesFirst() throws IOException {
+        write("run/quorate/watchdog", "");
+        new WatchdogChoice("", List.of("no magic\nclose")).write(root.resolve("run/quorate/watchdog"));
+        assertThat(problemWithModule("softdog")).contains("no magic close; then restart watchdog-mux");
     }
 
     @Test

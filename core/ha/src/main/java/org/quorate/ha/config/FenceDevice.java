@@ -1,7 +1,7 @@
 package org.quorate.ha.config;
 
-import java.util.List;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -16,7 +16,8 @@ import java.util.TreeMap;
  * @param delaySeconds how long a master waits before it switches this node off, if that is set
  * @param partners the names of the node's devices that must be off together with this one
  */
-public record FenceDevice(String id, String agent, Map<String, String> parameters, OptionalInt delaySeconds, List<String> partners) {
+public record FenceDevice(
+        String id, String agent, Map<String, String> parameters, OptionalInt delaySeconds, List<String> partners) {
     public static FenceDevice of(Section section) {
         Map<String, String> parameters =
                 new LinkedHashMap<>(AgentParameters.parse(section.get("params").orElse("")));

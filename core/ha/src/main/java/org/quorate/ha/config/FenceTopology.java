@@ -22,7 +22,8 @@ public record FenceTopology(List<Level> levels) {
         public List<String> missing() {
             return devices.stream()
                     .flatMap(device -> device.partners().stream())
-                    .filter(name -> devices.stream().noneMatch(device -> device.name().equals(name)))
+                    .filter(name ->
+                            devices.stream().noneMatch(device -> device.name().equals(name)))
                     .distinct()
                     .toList();
         }
@@ -60,6 +61,8 @@ public record FenceTopology(List<Level> levels) {
 
     /** Returns the longest delay of any device, if one is set. It decides which of two nodes survives, whichever device is used. */
     public OptionalInt delaySeconds() {
-        return devices().stream().flatMapToInt(device -> device.delaySeconds().stream()).max();
+        return devices().stream()
+                .flatMapToInt(device -> device.delaySeconds().stream())
+                .max();
     }
 }

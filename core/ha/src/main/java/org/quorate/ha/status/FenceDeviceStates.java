@@ -68,7 +68,8 @@ public final class FenceDeviceStates {
 
     void read(JsonNode report) {
         report.path(TESTED)
-                .forEachEntry((id, fingerprint) -> byId.put(id, new Entry(fingerprint.asText(), FenceDeviceState.TESTED)));
+                .forEachEntry(
+                        (id, fingerprint) -> byId.put(id, new Entry(fingerprint.asText(), FenceDeviceState.TESTED)));
         report.path(OTHERS).forEachEntry((id, entry) -> {
             FenceDeviceState state =
                     Json.keyword(FenceDeviceState.class, entry.path("state")).orElse(FenceDeviceState.UNTESTED);

@@ -29,15 +29,29 @@ public final class WatchdogFile {
     private static final long WDIOC_SETTIMEOUT = 0xC0045706L;
     private static final long WDIOC_GETTIMEOUT = 0x80045707L;
     private static final int WDIOF_MAGICCLOSE = 0x100;
+    private static final int WDIOF_ALARMONLY = 0x400;
     private static final int INFO_BYTES = 40;
     private static final int IDENTITY_OFFSET = 8;
 
     /**
      * What a driver says about itself.
      *
-     * @param hasMagicClose whether the timer keeps running when the device is closed without the character {@code V}
+     * @param options the flags {@code WDIOF_*}
      */
-    public record Driver(String identity, int firmwareVersion, boolean hasMagicClose) {}
+    public record Driver(String identity, int firmwareVersion, int options) {
+        /**
+         * Returns whether the timer keeps running when the device is closed without the character {@code V}. The driver ipmi_watchdog
+         * does that without announcing it.
+         */
+        public boolean hasMagicClose() {
+            return (options & WDIOF_MAGICCLOSE) != 0 || identity.equals("IPMI");
+        }
+
+        /** Returns whether an expiry only raises an alarm, and resets nothing. */
+        public boolean isAlarmOnly() {
+            return (options & WDIOF_ALARMONLY) != 0;
+        }
+    }
 
     private final int fd;
 
@@ -79,10 +93,7 @@ public final class WatchdogFile {
 
     public Driver driver() throws PosixException {
         control("WDIOC_GETSUPPORT", WDIOC_GETSUPPORT);
-        return new Driver(
-                argument.getString(IDENTITY_OFFSET),
-                argument.get(JAVA_INT, 4),
-                (argument.get(JAVA_INT, 0) & WDIOF_MAGICCLOSE) != 0);
+        return new Driver(argument.getString(IDENTITY_OFFSET), argument.get(JAVA_INT, 4), argument.get(JAVA_INT, 0));
     }
 
     /** Asks for a timeout. The driver may round it; see {@link #timeoutSeconds}. */

@@ -1,24 +1,17 @@
 package org.quorate.ha.daemons.mux;
 
-import static org.quorate.host.WatchdogAvailability.DEVICE;
-
 import java.io.IOException;
-import java.nio.file.Files;
-import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
+import java.nio.file.Path;
 import org.quorate.base.log.Level;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.lease.WatchdogTimeouts;
 import org.quorate.ha.watchdog.WatchdogMultiplexer;
-import org.quorate.host.Subprocess;
 import org.quorate.host.WatchdogAvailability;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.file.WatchdogFile;
 
-/** The machine's {@code /dev/watchdog}, with the timeout on which the safety of fencing rests. */
+/** A watchdog device of the machine, with the timeout on which the safety of fencing rests. */
 final class LinuxWatchdogDevice implements WatchdogDevice {
     private static final int TIMEOUT_SECONDS = (int) (HaTimes.DEVICE_TIMEOUT / 1000);
 
@@ -27,10 +20,6 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
 
     /** The timeout of the shortest failover time. */
     private static final int MIN_LEASE_TIMEOUT_SECONDS = 2;
-
-    private static final String OTHER_DRIVER =
-            "; unload this driver so that softdog is used, or name another as WATCHDOG_MODULE in "
-                    + WatchdogAvailability.DEFAULTS;
 
     private final WatchdogFile file;
 
@@ -47,21 +36,14 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
     }
 
     /**
-     * Loads a driver if there is no device, and arms the device.
+     * Arms the device.
      *
-     * @throws IOException with advice for the operator, if there is no suitable device; it is then not left armed
+     * @throws IOException if the device is not suitable; it is then not left armed
      */
-    static WatchdogDevice arm(WatchdogMultiplexer.Listener log) throws IOException {
-        if (!Files.exists(DEVICE)) {
-            loadDriver(log);
-        }
-        Optional<String> obstacle = WatchdogAvailability.reasonNotToOpen();
-        if (obstacle.isPresent()) {
-            throw new IOException("watchdog open: " + obstacle.get());
-        }
+    static WatchdogDevice arm(Path device, WatchdogMultiplexer.Listener log) throws IOException {
         WatchdogFile file;
         try {
-            file = WatchdogFile.open(DEVICE);
+            file = WatchdogFile.open(device);
         } catch (PosixException e) {
             String advice = e.errno() == Errno.EBUSY ? "; " + WatchdogAvailability.BUSY : "";
             throw new IOException("watchdog open: " + e.errnoText() + advice, e);
@@ -76,7 +58,12 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
             if (least != most) {
                 log.log(Level.INFO, "the watchdog takes timeouts from " + least + " to " + most + " s");
             }
-            return new LinuxWatchdogDevice(file, new WatchdogTimeouts(least, most, setTimeout(file)));
+            WatchdogTimeouts timeouts = new WatchdogTimeouts(least, most, setTimeout(file));
+            // The driver ipmi_watchdog starts its timer only with the first feed, and reports the BMC's errors from the
+            // second on.
+            file.keepAlive();
+            file.keepAlive();
+            return new LinuxWatchdogDevice(file, timeouts);
         } catch (IOException unsuitable) {
             file.disarmAndClose();
             throw unsuitable;
@@ -92,37 +79,17 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
         }
     }
 
-    private static void loadDriver(WatchdogMultiplexer.Listener log) throws IOException {
-        String named = Objects.requireNonNullElse(System.getenv("WATCHDOG_MODULE"), "");
-        String module = named.isEmpty() ? WatchdogAvailability.SOFTDOG : named;
-        log.log(Level.INFO, "Loading watchdog module '" + module + "'");
-        String errors;
-        try {
-            List<String> words = List.of("/sbin/modprobe", "--", module);
-            errors = Subprocess.run(Subprocess.builder(words), new byte[0], Duration.ofSeconds(30))
-                    .errors();
-        } catch (IOException e) {
-            errors = String.valueOf(e.getMessage());
-        }
-        if (!errors.isEmpty()) {
-            log.log(Level.NOTICE, errors);
-        }
-        if (!Files.exists(DEVICE)) {
-            throw new IOException("watchdog open: " + WatchdogAvailability.noDevice(module));
-        }
-    }
-
     private static int setTimeout(WatchdogFile file) throws IOException {
         int taken;
         try {
             file.setTimeoutSeconds(TIMEOUT_SECONDS);
             taken = file.timeoutSeconds();
         } catch (PosixException e) {
-            throw new IOException("watchdog set timeout: " + e.errnoText() + OTHER_DRIVER, e);
+            throw new IOException("watchdog set timeout: " + e.errnoText(), e);
         }
         if (taken < MIN_TIMEOUT_SECONDS || taken > TIMEOUT_SECONDS) {
             throw new IOException("watchdog set timeout: the device has taken " + taken + " s, but fencing needs "
-                    + MIN_TIMEOUT_SECONDS + " to " + TIMEOUT_SECONDS + " s" + OTHER_DRIVER);
+                    + MIN_TIMEOUT_SECONDS + " to " + TIMEOUT_SECONDS + " s");
         }
         return taken;
     }
@@ -132,12 +99,15 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
         try {
             driver = file.driver();
         } catch (PosixException e) {
-            throw new IOException("read watchdog info: " + e.errnoText() + OTHER_DRIVER, e);
+            throw new IOException("read watchdog info: " + e.errnoText(), e);
         }
         log.log(Level.INFO, "Watchdog driver '%s', version %x".formatted(driver.identity(), driver.firmwareVersion()));
+        if (driver.isAlarmOnly()) {
+            throw new IOException("the device only raises an alarm, and resets nothing");
+        }
         if (!driver.hasMagicClose()) {
             throw new IOException("the driver has no magic close, so a crash of watchdog-mux would stop the watchdog"
-                    + " instead of resetting the node" + OTHER_DRIVER);
+                    + " instead of resetting the node");
         }
     }
 

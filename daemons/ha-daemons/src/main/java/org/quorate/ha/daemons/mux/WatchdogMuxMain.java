@@ -43,8 +43,9 @@ public final class WatchdogMuxMain {
             Usage: quorate watchdog-mux
 
             The process of watchdog-mux.service, which is the guard of the HA manager: it exchanges leases with the other nodes,
-            contains the services if its own lease runs out, and feeds /dev/watchdog. It has no options. If there is no device, it
-            loads the kernel module that the variable WATCHDOG_MODULE names, or softdog. SIGHUP upgrades it in place.
+            contains the services if its own lease runs out, and feeds the watchdog. It has no options. It uses the device of the
+            kernel module that the variable WATCHDOG_MODULE names, or else a hardware watchdog, and falls back to softdog. SIGHUP
+            upgrades it in place.
             """;
 
     /** The successor of an upgrade gets this option, with the descriptor of the device or -1. */
@@ -98,17 +99,15 @@ public final class WatchdogMuxMain {
         // The handlers come first, so that no signal ends the process between arming and serving.
         try (SignalReceiver signals = new SignalReceiver(
                         EnumSet.of(ProcessSignal.TERMINATE, ProcessSignal.INTERRUPT, ProcessSignal.HANGUP));
+                WatchdogSetup watchdog = new WatchdogSetup(journal::log);
                 Epoll epoll = new Epoll(WatchdogMultiplexer.MAX_CLIENTS + 3);
                 WatchdogMuxServer clients =
                         new WatchdogMuxServer(SOCKET, ACTIVE_MARKER, epoll, clock::millis, this::report)) {
             Optional<GuardHandover> handover =
                     inherited.isPresent() ? Optional.of(files.takeHandover()) : Optional.empty();
             WatchdogDevice device = handover.isEmpty()
-                    ? arm()
-                    : inherited.getAsInt() < 0
-                            ? WatchdogDevice.NONE
-                            : LinuxWatchdogDevice.inherit(
-                                    inherited.getAsInt(), handover.get().timeouts());
+                    ? watchdog.arm()
+                    : watchdog.resume(inherited.getAsInt(), handover.get().timeouts());
             // Threads of this process signal it until the process ends, so it is never closed.
             EventFd wake = new EventFd();
             GuardLoop guard = new GuardLoop(new GuardLoop.Surroundings(
@@ -136,16 +135,6 @@ public final class WatchdogMuxMain {
                 files.forgetClock();
             }
             return isClean;
-        }
-    }
-
-    /** Without a device the guard still grants leases, and a node with a fence device can run services. */
-    private WatchdogDevice arm() {
-        try {
-            return LinuxWatchdogDevice.arm(journal::log);
-        } catch (IOException e) {
-            journal.log(Level.ERROR, e.getMessage() + "; going on without a watchdog");
-            return WatchdogDevice.NONE;
         }
     }
 
