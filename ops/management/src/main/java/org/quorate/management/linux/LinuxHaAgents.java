@@ -18,6 +18,11 @@ public final class LinuxHaAgents implements HaAgents {
     }
 
     @Override
+    public Optional<String> objectionTo(Path fenceAgent) throws IOException {
+        return FenceAgent.objectionTo(fenceAgent);
+    }
+
+    @Override
     public boolean isOn(FenceDevice device) throws IOException {
         return new FenceAgent(FenceAgent.DIRECTORY.resolve(device.agent()), device.parameters()).isOn();
     }

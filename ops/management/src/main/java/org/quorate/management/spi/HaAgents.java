@@ -9,6 +9,11 @@ import org.quorate.ha.config.FenceDevice;
 public interface HaAgents {
     boolean isExecutable(Path program);
 
+    /** Returns why a fence agent cannot prove that a node is off, and throws if it cannot be asked. */
+    default Optional<String> objectionTo(Path fenceAgent) throws IOException {
+        return Optional.empty();
+    }
+
     /** Asks a fence device whether its node has power, and throws if the device does not say. */
     boolean isOn(FenceDevice device) throws IOException;
 
