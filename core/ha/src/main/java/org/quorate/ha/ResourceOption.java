@@ -66,6 +66,7 @@ public enum ResourceOption {
             "The seconds after a start in which the first check must pass. With `after`, the default is 60 for all types."),
     FAILURE_TIMEOUT(
             "failure-timeout", new Range(1, 86_400), "600", "The seconds after which a failure no longer counts."),
+    DISABLED_ON("disabled-on", Text.NODE_NAMES, "", "Absent nodes on which the unit is known not to start at boot."),
     INTERFACE(
             "interface",
             Text.INTERFACE,

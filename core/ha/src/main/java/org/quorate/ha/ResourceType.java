@@ -8,6 +8,7 @@ import static org.quorate.ha.ResourceOption.CHECK_FAILURES;
 import static org.quorate.ha.ResourceOption.CHECK_INTERVAL;
 import static org.quorate.ha.ResourceOption.CHECK_TIMEOUT;
 import static org.quorate.ha.ResourceOption.COMMENT;
+import static org.quorate.ha.ResourceOption.DISABLED_ON;
 import static org.quorate.ha.ResourceOption.FAILBACK;
 import static org.quorate.ha.ResourceOption.FAILURE_TIMEOUT;
 import static org.quorate.ha.ResourceOption.GROUP;
@@ -37,7 +38,9 @@ public enum ResourceType {
     /** A container mounts its file systems in a namespace of its own, where the guard cannot verify that they are gone. */
     CT(guest("ct").byDefault(ON_ISOLATION, "reset")),
     VM(guest("vm").with(Trait.MIGRATES_LIVE)),
-    UNIT(hostService(ServiceIds.UNIT_TYPE, ResourceNames::refuseUnit).with(Trait.FREEZES)),
+    UNIT(hostService(ServiceIds.UNIT_TYPE, ResourceNames::refuseUnit)
+            .allows(DISABLED_ON)
+            .with(Trait.FREEZES)),
     ADDRESS(hostService(ServiceIds.ADDRESS_TYPE, ResourceNames::refuseAddress)
             .allows(INTERFACE)
             .byDefault(CHECK_INTERVAL, "1")

@@ -34,6 +34,7 @@ public sealed interface ValueSyntax {
         DEVICE_NAMES,
         FAILOVER_TIME,
         NODES,
+        NODE_NAMES,
         SERVICES
     }
 }

@@ -37,7 +37,8 @@ public final class PropertyValues {
     /** In the file, a character takes up to three bytes of UTF-8, and each byte is written as {@code %XX}. */
     private static final int MAX_ENCODED_CHARACTER = 9;
 
-    private static final Pattern NODE = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?(:[0-9]{1,9})?");
+    private static final Pattern NODE_NAME = Pattern.compile(SectionFormat.NODE_NAME);
+    private static final Pattern NODE = Pattern.compile(NODE_NAME + "(:[0-9]{1,9})?");
     private static final Pattern SERVICE = Pattern.compile("[a-z]+:\\S+");
 
     private PropertyValues() {}
@@ -88,6 +89,7 @@ public final class PropertyValues {
             case FAILOVER_TIME -> PropertyValues::requireFailoverTime;
             case DEVICE_NAMES -> value -> requireList(value, DEVICE_NAME, "device name");
             case NODES -> value -> requireList(value, NODE, "node");
+            case NODE_NAMES -> value -> requireList(value, NODE_NAME, "node name");
             case SERVICES -> value -> requireList(value, SERVICE, "ha resource id");
         };
     }

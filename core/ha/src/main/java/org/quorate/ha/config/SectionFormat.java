@@ -22,7 +22,7 @@ public enum SectionFormat {
     GROUPS("ha/groups.cfg", "group");
 
     private static final Pattern CONFIGURATION_ID = Pattern.compile("[A-Za-z][A-Za-z0-9_-]+");
-    private static final String NODE_NAME = "[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?";
+    static final String NODE_NAME = "[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?";
 
     private final String path;
     private final List<String> types;

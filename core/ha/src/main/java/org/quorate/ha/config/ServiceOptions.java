@@ -20,6 +20,7 @@ import org.quorate.ha.ServiceIds;
  * @param failureSeconds how long a failure counts
  * @param agent the resource agent of an {@code ocf} resource as {@code PROVIDER:NAME}, or empty
  * @param networkInterface the interface of an {@code ip} resource, or empty for the one whose subnet has the address
+ * @param disabledOn the absent nodes on which, by the operator's word, a unit does not start at boot
  */
 public record ServiceOptions(
         OnIsolation onIsolation,
@@ -33,7 +34,8 @@ public record ServiceOptions(
         String agent,
         AgentTimeouts agentTimeouts,
         Map<String, String> parameters,
-        String networkInterface) {
+        String networkInterface,
+        List<String> disabledOn) {
     public static final String ON_ISOLATION = ResourceOption.ON_ISOLATION.key();
 
     /** The limits that the operator has set for the actions of a resource agent. An empty one is taken from the agent's metadata. */
@@ -62,7 +64,8 @@ public record ServiceOptions(
                         given(section, ResourceOption.STOP_TIMEOUT),
                         given(section, ResourceOption.CHECK_TIMEOUT)),
                 AgentParameters.parse(section.value(ResourceOption.PARAMS)),
-                section.value(ResourceOption.INTERFACE));
+                section.value(ResourceOption.INTERFACE),
+                PropertyValues.list(section.value(ResourceOption.DISABLED_ON)));
     }
 
     /** The check of an address may test a prerequisite that has only just started, and then needs as long as that of any service. */

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.ClusterOptions;
 import org.quorate.ha.config.FenceDevice;
+import org.quorate.ha.config.FenceTopology;
 import org.quorate.ha.config.Groups;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.Resources;
@@ -57,6 +58,11 @@ public interface HaStore {
 
     /** Returns the fence devices by node. */
     default Map<String, FenceDevice> readFenceDevices() {
+        return Map.of();
+    }
+
+    /** Returns the fence devices of each node that has any. */
+    default Map<String, FenceTopology> readFenceTopologies() {
         return Map.of();
     }
 

@@ -17,6 +17,7 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.ClusterOptions;
 import org.quorate.ha.config.FenceDevice;
+import org.quorate.ha.config.FenceTopology;
 import org.quorate.ha.config.Groups;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.Resources;
@@ -255,6 +256,11 @@ public final class PveStore implements HaStore {
                 .sections()
                 .forEach(section -> devices.put(section.id(), FenceDevice.of(section)));
         return devices;
+    }
+
+    @Override
+    public Map<String, FenceTopology> readFenceTopologies() {
+        return FenceTopology.byNode(read(SectionFormat.FENCE_DEVICES).sections());
     }
 
     @Override

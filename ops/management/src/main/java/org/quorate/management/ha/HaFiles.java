@@ -222,7 +222,7 @@ final class HaFiles {
                 store.readResources(),
                 comments,
                 scheduler(),
-                store.readFenceDevices().keySet(),
+                store.readFenceTopologies().keySet(),
                 store.readOptions().port(),
                 lrms.keySet().stream()
                         .filter(node -> isConfirmedOff(node, lrms.getOrDefault(node, LrmStatus.MISSING)))

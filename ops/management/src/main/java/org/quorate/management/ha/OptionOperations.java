@@ -52,7 +52,7 @@ record OptionOperations(HaFiles files, OperatorConsole console) {
 
     private String cost(int failoverSeconds) {
         Set<String> unfenced = new TreeSet<>(files.members.presence().keySet());
-        unfenced.removeAll(files.store.readFenceDevices().keySet());
+        unfenced.removeAll(files.store.readFenceTopologies().keySet());
         long patient = LeaseTimes.tolerance(LeaseTimes.DEFAULT_FAILOVER_SECONDS) / 1000;
         return "note: with a failover time of " + failoverSeconds + " s, a network outage of about "
                 + LeaseTimes.tolerance(failoverSeconds) / 1000 + " s (default: " + patient
