@@ -88,6 +88,7 @@ public final class FakeHaFacts {
                                 number == 1 ? silentPeersOfFirst : List.of(),
                                 Map.of())
                         : null,
-                number == 3 && rebuildAwaitsThird);
+                number == 3 && rebuildAwaitsThird,
+                List.of());
     }
 }

@@ -112,6 +112,9 @@ record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, Li
             lines.add(new Status(StatusLevel.WARNING, "There is no takeover by watchdog: " + state.noTakeover() + '.'));
         }
         for (HaClusterState.Node node : state.nodes()) {
+            for (String sid : ha.secondCopiesOn(node)) {
+                lines.add(new Status(StatusLevel.FAILURE, "A second copy of " + sid + " runs on " + node.name() + '.'));
+            }
             if (node.awaitedForRebuild()) {
                 lines.add(new Status(
                         StatusLevel.WARNING,

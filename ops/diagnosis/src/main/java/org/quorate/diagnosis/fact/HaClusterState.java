@@ -84,6 +84,7 @@ public record HaClusterState(
      * @param fenceDeviceFails whether the master has tried in vain to switch the node off
      * @param guard {@code null} unless the node has announced a guard that takes part in leases
      * @param awaitedForRebuild whether the master rebuilds its status, and still needs the report of this node
+     * @param secondCopies at most 20 services that run on this node although they belong to another
      */
     public record Node(
             String name,
@@ -98,7 +99,8 @@ public record HaClusterState(
             String missingProof,
             boolean fenceDeviceFails,
             @Nullable HaGuardFacts guard,
-            boolean awaitedForRebuild) {
+            boolean awaitedForRebuild,
+            List<String> secondCopies) {
         /** Creates a node without a guard. */
         public Node(
                 String name,
@@ -124,7 +126,8 @@ public record HaClusterState(
                     missingProof,
                     false,
                     null,
-                    false);
+                    false,
+                    List.of());
         }
 
         /** Returns whether the node has announced a guard of which this is true. */

@@ -65,6 +65,11 @@ public record HaOverview(ClusterFacts cluster, RespondingNode source, HaClusterS
         return ageMs(node.name(), node.lrmMs()) < HaClusterState.ABANDONED_MS;
     }
 
+    /** Returns the services that run on a member although they belong to another node, if its LRM is alive. */
+    public List<String> secondCopiesOn(HaClusterState.Node node) {
+        return isCurrent() && isMember(node.name()) && hasLiveLrm(node) ? node.secondCopies() : List.of();
+    }
+
     /** Returns whether the managers of a node may still be starting: it has just booted, or the services have just been changed. */
     public boolean mayBeStarting(String name) {
         return Math.abs(cluster.nowMs() - state.configuredMs()) < HaClusterState.ABANDONED_MS

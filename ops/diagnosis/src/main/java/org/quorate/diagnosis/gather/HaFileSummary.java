@@ -222,7 +222,16 @@ final class HaFileSummary {
                 guard(lrm.guard()),
                 manager.isRebuilding
                         && manager.fencing != null
-                        && manager.fencing.unprobed().contains(name));
+                        && manager.fencing.unprobed().contains(name),
+                secondCopies(name, lrm.guard()));
+    }
+
+    private List<String> secondCopies(String node, @Nullable GuardReport guard) {
+        return guard == null
+                ? List.of()
+                : guard.strays().owners(node, manager).keySet().stream()
+                        .limit(MAX_PROBLEMS)
+                        .toList();
     }
 
     /** Proxmox's LRM does not report its watchdog, which may be open in every state but the first. */

@@ -124,6 +124,8 @@ class HaFilesProbeTest {
         write("priv/ha-fence-devices.cfg", "node: b\n\tagent fence_ipmilan\n\tpassword hunter2\n");
         manager.fencing = new FencingReport(
                 QuorumRelaxation.NONE, new TreeMap<>(Map.of("b", FenceWait.POWER_FAILED)), new TreeSet<>(), true);
+        manager.services.put("vm:1", new ServiceEntry(ServiceState.STARTED, "b", "uid"));
+        manager.services.put("vm:2", new ServiceEntry(ServiceState.STARTED, "a", "uid"));
         write("ha/manager_status", ManagerStatusJson.format(manager));
         LeaseReport lease = new LeaseReport(
                 "1=1,2=1",
@@ -137,7 +139,13 @@ class HaFilesProbeTest {
                 true,
                 2);
         GuardReport guard = new GuardReport(
-                GuardState.LEASED_WITHOUT_RESET, false, new TreeSet<>(), new TreeMap<>(), StrayReport.NONE, "", lease);
+                GuardState.LEASED_WITHOUT_RESET,
+                false,
+                new TreeSet<>(),
+                new TreeMap<>(),
+                new StrayReport(1, new TreeSet<>(List.of("vm:1", "vm:2", "vm:3"))),
+                "",
+                lease);
         write(
                 "nodes/b/lrm_status",
                 LrmStatusJson.format(new LrmStatus(LrmState.ACTIVE, LrmMode.ACTIVE, 999, new TreeMap<>(), guard)));
@@ -149,6 +157,7 @@ class HaFilesProbeTest {
         HaClusterState.Node node = state.node("b").orElseThrow();
         assertThat(node.guard())
                 .isEqualTo(new HaGuardFacts(true, "none", true, true, true, true, List.of("a"), Map.of("vm:1", "nfs")));
+        assertThat(node.secondCopies()).containsExactly("vm:2");
         assertThat(node.armed()).isFalse();
         assertThat(node.fenceDeviceFails()).isTrue();
         assertThat(FactsJson.MAPPER.writeValueAsString(state)).doesNotContain("hunter2");
