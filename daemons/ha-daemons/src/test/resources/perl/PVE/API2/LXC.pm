@@ -1,3 +1,4 @@
 package PVE::API2::LXC;
-sub migrate_vm { PVE::RPCEnvironment::task("$_[0] migrate_vm", $_[1]) }
+use PVE::StandIn;
+sub migrate_vm { PVE::StandIn::migration_task('vzmigrate', 'CT', PVE::StandIn::called("$_[0] migrate_vm", $_[1]), $_[1]{target}) }
 1;

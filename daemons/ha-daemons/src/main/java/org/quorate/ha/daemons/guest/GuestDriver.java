@@ -1,25 +1,36 @@
 package org.quorate.ha.daemons.guest;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.daemons.guest.GuestProcesses.Qemu;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.spi.ResourceDriver;
-import org.quorate.ha.store.PveStore;
 
 /** Runs the resources of the types {@code vm} and {@code ct} on a node of Proxmox VE (spec 75 §11.2). */
 public final class GuestDriver implements ResourceDriver {
     private static final int DEFAULT_STOP_SECONDS = 60;
+    private static final Duration RECEIVER_EXIT_TIME = Duration.ofSeconds(30);
+    private static final Duration POLL_TIME = Duration.ofMillis(50);
+
+    /** The locks that a recovery removes too, without {@code mounted} and {@code suspended}, which are meant to outlast their task. */
+    private static final Set<String> TASK_LOCKS =
+            Set.of("backup", "clone", "migrate", "rollback", "snapshot", "snapshot-delete", "suspending");
 
     private final String node;
-    private final ClusterFileSystem files;
+    private final GuestFiles files;
+    private final IdleQemus idleQemus;
     private final ProxmoxPerl perl;
     private final GuestProcesses processes;
     private final Consumer<String> log;
@@ -36,10 +47,11 @@ public final class GuestDriver implements ResourceDriver {
     GuestDriver(
             String node, ClusterFileSystem files, ProxmoxPerl perl, GuestProcesses processes, Consumer<String> log) {
         this.node = node;
-        this.files = files;
+        this.files = new GuestFiles(node, files);
         this.perl = perl;
         this.processes = processes;
         this.log = log;
+        idleQemus = new IdleQemus(this.files, perl, processes, log);
     }
 
     @Override
@@ -54,70 +66,159 @@ public final class GuestDriver implements ResourceDriver {
     @Override
     public Set<String> running(Collection<String> sids) {
         Set<String> running = new TreeSet<>();
+        Map<String, Qemu> qemus = new TreeMap<>();
         try {
             Set<String> containers = sids.stream().allMatch(GuestDriver::isVm) ? Set.of() : processes.containers();
             for (String sid : sids) {
-                if (isVm(sid) ? processes.hasQemu(id(sid)) && !isOnlyBackedUp(sid) : containers.contains(id(sid))) {
+                if (isVm(sid)) {
+                    processes.qemu(id(sid)).ifPresent(qemu -> qemus.put(id(sid), qemu));
+                } else if (containers.contains(id(sid))) {
                     running.add(sid);
                 }
             }
         } catch (IOException e) {
             throw new HaException("cannot find out which guests run - " + e, e);
         }
+        qemus.keySet().removeAll(idleQemus.among(qemus));
+        qemus.keySet().forEach(id -> running.add("vm:" + id));
         return running;
     }
 
-    /** A backup of a stopped VM starts a QEMU that never executes the guest. In doubt, the VM runs. */
-    private boolean isOnlyBackedUp(String sid) {
-        try {
-            boolean isLocked = files.read(PveStore.guestPath(sid, node))
-                    .orElse("")
-                    .lines()
-                    .takeWhile(line -> !line.startsWith("["))
-                    .anyMatch(line -> line.matches("lock:\\s*backup\\s*"));
-            return isLocked && perl.qemuStatus(id(sid)).equals("prelaunch");
-        } catch (IOException | HaException e) {
-            log.accept("cannot find out whether " + sid + " runs only for a backup - " + e.getMessage());
-            return false;
-        }
+    private boolean runs(String sid) {
+        return !running(List.of(sid)).isEmpty();
     }
 
     @Override
     public void start(String sid) {
-        task("start", sid);
+        try {
+            killReceivers(sid);
+            removeLeftovers(sid);
+            task("start", sid);
+        } catch (IOException e) {
+            throw failure("start", sid, e);
+        }
     }
 
     @Override
     public void stop(String sid, OptionalInt timeoutSeconds) {
-        task("stop", sid, Integer.toString(timeoutSeconds.orElse(DEFAULT_STOP_SECONDS)));
+        try {
+            if (files.read(sid).isEmpty()) {
+                killSecondCopy(sid);
+            } else {
+                removeLeftovers(sid);
+                task("stop", sid, Integer.toString(timeoutSeconds.orElse(DEFAULT_STOP_SECONDS)));
+            }
+        } catch (IOException e) {
+            if (runs(sid)) {
+                throw failure("stop", sid, e);
+            }
+            log.accept(sid + " has stopped, but with an error - " + e.getMessage());
+        }
     }
 
     @Override
     public boolean move(String sid, String target, boolean live) {
         boolean isOnline = live && isVm(sid);
-        if (!isOnline && !running(List.of(sid)).isEmpty()) {
-            stop(sid, OptionalInt.empty());
+        try {
+            if (!runs(sid)) {
+                removeLeftovers(sid);
+            } else if (!isOnline) {
+                stop(sid, OptionalInt.empty());
+            }
+            task("migrate", sid, target, isOnline ? "1" : "0");
+        } catch (IOException e) {
+            if (files.read(sid).isPresent()) {
+                throw failure("migrate", sid, e);
+            }
+            log.accept(sid + " has moved, but with an error - " + e.getMessage());
         }
-        task("migrate", sid, target, isOnline ? "1" : "0");
-        // Reading is never answered from the kernel's cache of attributes.
-        return files.read(PveStore.guestPath(sid, node)).isEmpty();
+        return files.read(sid).isEmpty();
+    }
+
+    /**
+     * A replication from the guest's former node can hang here long after that node was fenced. Whether it then completes or fails, it
+     * rolls the volume back. The parent is killed first, because it answers the death of its child with that rollback.
+     */
+    private void killReceivers(String sid) throws IOException {
+        long began = System.nanoTime();
+        List<HostProcess> killed = new ArrayList<>();
+        while (true) {
+            GuestTasks tasks = processes.tasks();
+            for (HostProcess receiver : tasks.receiversOf(id(sid))) {
+                if (!killed.contains(receiver)) {
+                    log.accept("killing '" + receiver.name() + "', which could roll a volume of " + sid + " back");
+                    ProcessHandle.of(receiver.pid()).ifPresent(ProcessHandle::destroyForcibly);
+                    killed.add(receiver);
+                }
+            }
+            killed.removeIf(each -> !tasks.isAlive(each));
+            if (killed.isEmpty()) {
+                return;
+            }
+            if (System.nanoTime() - began > RECEIVER_EXIT_TIME.toNanos()) {
+                throw new IOException(
+                        "process " + killed.getFirst().pid() + " receives one of its volumes, and has not exited "
+                                + RECEIVER_EXIT_TIME.toSeconds() + " s after SIGKILL");
+            }
+            LockSupport.parkNanos(POLL_TIME.toNanos());
+        }
+    }
+
+    /** Removes the idle QEMU and the lock that a dead task has left. The lock is read first, so its task cannot have begun unseen. */
+    private void removeLeftovers(String sid) throws IOException {
+        String id = id(sid);
+        String file = files.read(sid).orElse("");
+        String lock = GuestFiles.lockIn(file);
+        boolean hasIdleQemu = isVm(sid) && processes.qemu(id).isPresent() && !runs(sid);
+        if ((!hasIdleQemu && !TASK_LOCKS.contains(lock)) || processes.tasks().has(task -> task.mayHold(id, lock))) {
+            return;
+        }
+        if (hasIdleQemu) {
+            log.accept("stopping the QEMU that an interrupted task has left of " + sid);
+            task("kill", sid);
+        }
+        // The task that has just migrated a running guest here is on another node.
+        boolean mayBeArriving = lock.equals("migrate") && runs(sid);
+        if (TASK_LOCKS.contains(lock) && !mayBeArriving && files.unlock(sid, file)) {
+            log.accept("removed the stale lock '" + lock + "' from " + sid);
+        }
+    }
+
+    /** Proxmox's handlers refuse a guest whose file is elsewhere. A clean shutdown would also write to the disks of the real one. */
+    private void killSecondCopy(String sid) throws IOException {
+        String id = id(sid);
+        if (isVm(sid)
+                && files.readAnywhere(sid).map(GuestFiles::lockIn).orElse("").equals("migrate")) {
+            // Either end of a migration is without the file for a while, but never executes the guest then.
+            String status = perl.qemuStatuses(Set.of(id)).getOrDefault(id, "");
+            boolean isTarget = processes.qemu(id).filter(Qemu::isIncoming).isPresent() && !status.equals("running");
+            if (isTarget || status.equals("postmigrate")) {
+                throw new IOException("it takes part in a live migration. If that has died, run 'qm unlock " + id
+                        + "' on the node that has the VM's file");
+            }
+        }
+        if (files.read(sid).isPresent()) {
+            throw new IOException("it has just migrated to this node");
+        }
+        log.accept("killing the second copy of " + sid + ", whose file is not on this node");
+        task("kill", sid);
     }
 
     /** Guests need no block, because Proxmox's own commands hand a managed guest to the manager. */
     @Override
     public void block(Set<String> unitSids) {}
 
-    private void task(String operation, String sid, String... details) {
+    private void task(String operation, String sid, String... details) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(operation, ServiceIds.type(sid), node, id(sid)));
         arguments.addAll(List.of(details));
-        try {
-            perl.runTask(arguments, log);
-        } catch (IOException e) {
-            throw new HaException("cannot " + operation + " " + sid + " - " + e.getMessage(), e);
-        }
+        perl.runTask(arguments, log);
     }
 
-    private static boolean isVm(String sid) {
+    private static HaException failure(String operation, String sid, IOException cause) {
+        return new HaException("cannot " + operation + " " + sid + " - " + cause.getMessage(), cause);
+    }
+
+    static boolean isVm(String sid) {
         return ServiceIds.type(sid).equals("vm");
     }
 

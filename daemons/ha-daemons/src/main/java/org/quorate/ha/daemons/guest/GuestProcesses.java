@@ -8,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,25 +16,43 @@ import java.util.stream.Collectors;
 /** Finds the guests that have a process on this node, without starting Perl (spec 75 §11.2). */
 public final class GuestProcesses {
     /** The guests of this machine. */
-    public static final GuestProcesses LOCAL = new GuestProcesses(Path.of("/proc"), Path.of("/run/qemu-server"));
+    public static final GuestProcesses LOCAL =
+            new GuestProcesses(Path.of("/proc"), Path.of("/run/qemu-server"), Path.of("/var/log/pve/tasks/active"));
 
     private static final Pattern CONTAINER_SOCKET =
             Pattern.compile(" @/var/lib/lxc/(\\d+)/command@*$", Pattern.MULTILINE);
 
+    /**
+     * The process of a VM.
+     *
+     * @param isIncoming whether it was started as the target of a migration
+     */
+    record Qemu(long pid, boolean isIncoming) {}
+
     private final Path proc;
     private final Path pidFiles;
+    private final Path activeTasks;
 
-    GuestProcesses(Path proc, Path pidFiles) {
+    GuestProcesses(Path proc, Path pidFiles, Path activeTasks) {
         this.proc = proc;
         this.pidFiles = pidFiles;
+        this.activeTasks = activeTasks;
     }
 
-    /** Returns whether the VM's pid file names a process that has this file as its own pid file. */
+    GuestTasks tasks() throws IOException {
+        return new GuestTasks(HostProcess.list(proc), readIfPresent(activeTasks));
+    }
+
     public boolean hasQemu(String id) throws IOException {
+        return qemu(id).isPresent();
+    }
+
+    /** Returns the process that the VM's pid file names, if it has this file as its own pid file. */
+    Optional<Qemu> qemu(String id) throws IOException {
         Path pidFile = pidFiles.resolve(id + ".pid");
         String pid = readIfPresent(pidFile).strip();
         if (!pid.matches("[1-9][0-9]{0,9}")) {
-            return false;
+            return Optional.empty();
         }
         Path process = proc.resolve(pid);
         List<String> words;
@@ -43,12 +62,13 @@ public final class GuestProcesses {
             if (Files.exists(process)) {
                 throw e;
             }
-            return false;
+            return Optional.empty();
         }
         // Proxmox VE names the directory through the link /var/run. A zombie has no command line.
-        return List.of(pidFile.toString(), "/var" + pidFile).stream()
+        boolean isOwn = List.of(pidFile.toString(), "/var" + pidFile).stream()
                 .anyMatch(path -> Collections.indexOfSubList(words, List.of("-pidfile", path)) >= 0
                         || Collections.indexOfSubList(words, List.of("--pidfile", path)) >= 0);
+        return isOwn ? Optional.of(new Qemu(Long.parseLong(pid), words.contains("-incoming"))) : Optional.empty();
     }
 
     /** Returns the ids of all running containers. */

@@ -12,9 +12,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.quorate.host.Subprocess;
 
 /** Runs the script {@code proxmox.pl}, whose head lists its commands. Any thread may call it. */
@@ -54,9 +57,18 @@ public final class ProxmoxPerl {
         return Files.exists(modules.resolve(moduleFile));
     }
 
-    /** Returns QEMU's own status of a VM, such as {@code running}. */
-    String qemuStatus(String id) throws IOException {
-        return query(List.of("state", id), "", STATUS_TIME);
+    /** Returns QEMU's own status, such as {@code running}, by the id of the VM. A VM that does not answer is left out. */
+    Map<String, String> qemuStatuses(Set<String> ids) throws IOException {
+        if (ids.isEmpty()) {
+            return Map.of();
+        }
+        List<String> arguments = new ArrayList<>(List.of("state"));
+        arguments.addAll(ids);
+        return query(arguments, "", STATUS_TIME)
+                .lines()
+                .map(line -> line.split(" ", 2))
+                .filter(pair -> pair.length == 2 && ids.contains(pair[0]))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
     }
 
     /**
@@ -86,7 +98,7 @@ public final class ProxmoxPerl {
     void runTask(List<String> arguments, Consumer<String> progress) throws IOException {
         Process process = builder(arguments).redirectErrorStream(true).start();
         process.getOutputStream().close();
-        AtomicReference<String> lastLine = new AtomicReference<>("no output");
+        AtomicReference<String> lastLine = new AtomicReference<>();
         Thread reader = Thread.ofPlatform().daemon().name("guest-task").start(() -> {
             try (BufferedReader output = process.inputReader(UTF_8)) {
                 for (String line = output.readLine(); line != null; line = output.readLine()) {
@@ -101,7 +113,8 @@ public final class ProxmoxPerl {
             int status = process.waitFor();
             reader.join(DRAIN_TIME);
             if (status != 0) {
-                throw new IOException("the task failed with status " + status + ": " + lastLine.get());
+                throw new IOException(
+                        Objects.requireNonNullElse(lastLine.get(), "Perl has exited with status " + status));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -113,9 +126,9 @@ public final class ProxmoxPerl {
         List<String> words = new ArrayList<>(List.of("/usr/bin/perl", "-I", modules.toString(), "-e", script, "--"));
         words.addAll(arguments);
         ProcessBuilder builder = Subprocess.builder(words);
+        // QEMU inherits the environment. The locale is the machine's, which systemd gives to every service.
+        builder.environment().keySet().retainAll(Set.of("LANG"));
         builder.environment().put("PATH", "/sbin:/bin:/usr/sbin:/usr/bin");
-        builder.environment().remove("MALLOC_ARENA_MAX");
-        builder.environment().remove("MALLOC_MMAP_THRESHOLD_");
         return builder;
     }
 }

@@ -1,4 +1,4 @@
-/** The driver for the guests of Proxmox VE, and its notification system, both through its Perl modules. */
+/** The guests of Proxmox VE: their driver, what their containment covers, and the notification system. */
 @NullMarked
 package org.quorate.ha.daemons.guest;
 

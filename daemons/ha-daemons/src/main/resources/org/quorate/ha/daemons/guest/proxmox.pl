@@ -2,7 +2,8 @@
 #   start   TYPE NODE ID
 #   stop    TYPE NODE ID SECONDS          0 seconds means a hard stop
 #   migrate TYPE NODE ID TARGET ONLINE
-#   state   ID                            prints QEMU's own status of a VM
+#   kill    TYPE NODE ID                  a hard stop that ignores the lock, and does not need the guest's file
+#   state   ID...                         prints the id and QEMU's own status of each VM that answers
 #   notify  HOST                          reads the data of the template 'fencing' from standard input, as JSON
 use strict;
 use warnings;
@@ -39,7 +40,7 @@ sub task_runs {
     return $fields[0] ne 'Z' && $fields[19] == $started;
 }
 
-# The task's outcome is not read, because the manager judges by what runs afterwards.
+# A task reports its failure only in its log.
 sub await_task {
     my ($upid) = @_;
     my ($pid, $started) = ($upid // '') =~ /^UPID:[^:]+:([0-9A-Fa-f]+):([0-9A-Fa-f]+):/
@@ -47,6 +48,39 @@ sub await_task {
     for (my $tenths = 1; task_runs(hex $pid, hex $started); $tenths++) {
         print "Task '$upid' still active, waiting\n" if $tenths % 50 == 0;
         select(undef, undef, undef, 0.1);
+    }
+    load('PVE::Tools');
+    my $status = PVE::Tools::upid_read_status($upid) =~ s/^TASK (ERROR: )?//r;
+    die "$status\n" if $status !~ /^(OK|WARNINGS: \d+)$/;
+}
+
+sub set_attribute {
+    my ($name, $value) = @_;
+    my $file;
+    open($file, '>', "/proc/self/$name") && syswrite($file, $value) or warn "cannot reset $name - $!\n";
+}
+
+# QEMU is a descendant of this process, and must get the defaults of a service instead of what the manager's unit and the JVM have set.
+# The JVM raises the soft limit of open files, widens the core dump filter and blocks signals.
+sub reset_process {
+    set_attribute('oom_score_adj', '0');
+    set_attribute('coredump_filter', '0x33');
+    setpriority(0, 0, 0) or warn "cannot reset the priority - $!\n";
+    POSIX::sigprocmask(POSIX::SIG_SETMASK(), POSIX::SigSet->new) or warn "cannot unblock the signals - $!\n";
+    umask 022;
+    for my $command ([qw(prlimit --nofile=1024: --pid)], [qw(chrt --other --pid 0)], [qw(ionice --class 0 --pid)]) {
+        system(@$command, $$) == 0 or warn "'@$command $$' has failed\n";
+    }
+}
+
+sub kill_guest {
+    my ($type, undef, $id) = @_;
+    enter_environment();
+    if ($type eq 'vm') {
+        load($_) for qw(PVE::Storage PVE::QemuServer);
+        PVE::QemuServer::vm_stop(PVE::Storage::config(), $id, 1, 1);
+    } else {
+        exec('lxc-stop', '-n', $id, '--kill') or die "cannot run lxc-stop - $!\n";
     }
 }
 
@@ -66,6 +100,7 @@ sub guest_task {
         $module = 'PVE::API2::LXC' if !$is_vm;
         %parameters = (%parameters, target => $target, $is_vm ? (online => $online, force => 1, 'with-local-disks' => 1) : (online => 0));
     }
+    reset_process();
     load($module);
     enter_environment();
     await_task($module->$handler(\%parameters));
@@ -74,7 +109,11 @@ sub guest_task {
 my ($operation, @arguments) = @ARGV;
 if ($operation eq 'state') {
     load('PVE::QemuServer::Monitor');
-    print PVE::QemuServer::Monitor::mon_cmd($arguments[0], 'query-status')->{status}, "\n";
+    for my $id (@arguments) {
+        eval { print "$id ", PVE::QemuServer::Monitor::mon_cmd($id, 'query-status')->{status}, "\n" } or warn $@;
+    }
+} elsif ($operation eq 'kill') {
+    kill_guest(@arguments);
 } elsif ($operation eq 'notify') {
     load($_) for qw(JSON::PP PVE::Cluster PVE::Notify);
     my $data = JSON::PP::decode_json(do { local $/; <STDIN> });

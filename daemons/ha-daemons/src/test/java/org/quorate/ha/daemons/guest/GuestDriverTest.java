@@ -6,112 +6,286 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.ha.HaException;
 import org.quorate.ha.daemons.linux.MountedFileSystem;
+import org.quorate.ha.store.PveStore;
 
-/** Runs the real script against modules that stand in for Proxmox's. */
+/** Runs the real script against modules that stand in for Proxmox's, with real processes. */
 @SuppressWarnings("NullAway.Init") // The fields are set before each test.
 class GuestDriverTest {
-    private static final Path STAND_INS = Path.of("src/test/resources/perl").toAbsolutePath();
+    /** The driver sees all processes of the machine, so the id must be that of no real guest and of no other test run. */
+    private static final String ID =
+            Long.toString(990_000_000 + ProcessHandle.current().pid());
+
+    private static final String VM = "vm:" + ID;
+    private static final String CT = "ct:" + ID;
 
     @TempDir
     Path root;
 
     private final List<String> lines = new CopyOnWriteArrayList<>();
+    private final List<ProcessHandle> helpers = new ArrayList<>();
+    private Path modules;
+    private GuestProcesses processes;
     private GuestDriver driver;
 
     @BeforeEach
     void createDriver() throws IOException {
-        Files.createSymbolicLink(root.resolve("local"), Path.of("nodes/a"));
-        write(
-                "proc/net/unix",
-                "0: 2 0 10000 1 1 7 @/var/lib/lxc/200/command\n0: 2 0 10000 1 1 8 /var/lib/lxc/201/command\n");
-        driver = driver(STAND_INS);
+        modules = Files.createSymbolicLink(
+                Files.createDirectories(root.resolve("usr/share")).resolve("perl5"),
+                Path.of("src/test/resources/perl").toAbsolutePath());
+        for (String sid : List.of(VM, CT)) {
+            Files.createDirectories(file(sid, "a").resolveSibling(""));
+            Files.createDirectories(file(sid, "b").resolveSibling(""));
+            configure(sid, "");
+        }
+        Files.createSymbolicLink(root.resolve("etc/pve/local"), Path.of("nodes/a"));
+        processes = new GuestProcesses(
+                Path.of("/proc"), root.resolve("run/qemu-server"), root.resolve("var/log/pve/tasks/active"));
+        driver = driver(modules);
     }
 
-    private GuestDriver driver(Path modules) {
-        GuestProcesses processes = new GuestProcesses(root.resolve("proc"), root.resolve("run"));
-        return new GuestDriver("a", new MountedFileSystem(root), new ProxmoxPerl(modules), processes, lines::add);
+    @AfterEach
+    void killProcesses() throws IOException {
+        helpers.forEach(ProcessHandle::destroyForcibly);
+        processes.qemu(ID).flatMap(guest -> ProcessHandle.of(guest.pid())).ifPresent(ProcessHandle::destroyForcibly);
     }
 
-    private void write(String path, String text) throws IOException {
-        Files.createDirectories(root.resolve(path).resolveSibling(""));
-        Files.writeString(root.resolve(path), text);
+    private GuestDriver driver(Path directory) {
+        return new GuestDriver(
+                "a", new MountedFileSystem(root.resolve("etc/pve")), new ProxmoxPerl(directory), processes, lines::add);
     }
 
-    private void qemu(int id, int idOfPidFile) throws IOException {
-        write("run/" + id + ".pid", id + "0\n");
-        write(
-                "proc/" + id + "0/cmdline",
-                "/usr/bin/kvm\0-pidfile\0" + root.resolve("run/" + idOfPidFile + ".pid") + "\0");
+    private Path file(String sid, String node) {
+        return root.resolve("etc/pve").resolve(PveStore.guestPath(sid, node));
     }
 
-    private void assertAwaitedCalls(String... calls) {
-        assertThat(lines.stream().filter("awaited"::equals)).hasSameSizeAs(calls);
-        assertThat(lines)
-                .filteredOn(line -> line.contains("PVE::"))
-                .map(line -> line.replace("ha root@pam PVE::API2::", ""))
-                .containsExactly(calls);
+    private void configure(String sid, String text) throws IOException {
+        Files.writeString(file(sid, "a"), text);
+    }
+
+    private void giveAway(String sid, String text) throws IOException {
+        Files.deleteIfExists(file(sid, "a"));
+        Files.writeString(file(sid, "b"), text);
+        Files.writeString(
+                root.resolve("etc/pve/.vmlist"),
+                "{\n\"version\": 1,\n\"ids\": {\n\"" + ID
+                        + "\": { \"node\": \"b\", \"type\": \"qemu\", \"version\": 1 }}\n}\n");
+    }
+
+    /** Leaves a QEMU with these arguments, and a file with this text. */
+    private long qemu(String arguments, String text) throws IOException {
+        configure(VM, "args: " + arguments + "\n");
+        driver.start(VM);
+        configure(VM, text);
+        return pid();
+    }
+
+    private long pid() throws IOException {
+        return processes.qemu(ID).orElseThrow().pid();
+    }
+
+    /** Starts a script with this process name, and waits for its first line. */
+    private Process helper(String name, String script) throws IOException {
+        Process process = new ProcessBuilder("perl", "-e", "$| = 1; $0 = shift; " + script, name)
+                .directory(root.toFile())
+                .start();
+        helpers.add(process.toHandle());
+        assertThat(process.getInputStream().read()).isEqualTo('\n');
+        process.descendants().forEach(helpers::add);
+        return process;
+    }
+
+    private Process task(String type) throws IOException {
+        return helper("task UPID:a:1:1:1:" + type + ":" + ID + ":root@pam:", "print $/; sleep 60");
+    }
+
+    private boolean runs(String sid) {
+        return driver.running(List.of(sid)).contains(sid);
+    }
+
+    private List<String> calls() throws IOException {
+        return Files.readAllLines(root.resolve("var/log/pve/calls")).stream()
+                .map(line -> line.replace("ha root@pam PVE::API2::", "").replace(ID, "ID"))
+                .toList();
+    }
+
+    private static void assertFails(Runnable operation, String reason) {
+        assertThatExceptionOfType(HaException.class).isThrownBy(operation::run).withMessageContaining(reason);
     }
 
     @Test
-    void startsAndStopsCallTheHandlersAsTheManager() {
-        for (String sid : List.of("vm:100", "ct:200")) {
+    void startsAndStopsCallTheHandlersAsTheManager() throws IOException {
+        for (String sid : List.of(VM, CT)) {
             driver.start(sid);
+            assertThat(runs(sid)).isTrue();
             driver.stop(sid, OptionalInt.empty());
+            assertThat(runs(sid)).isFalse();
             driver.stop(sid, OptionalInt.of(0));
         }
-        assertAwaitedCalls(
-                "Qemu vm_start node=a vmid=100",
-                "Qemu vm_shutdown forceStop=1 node=a timeout=60 vmid=100",
-                "Qemu vm_stop node=a vmid=100",
-                "LXC::Status vm_start node=a vmid=200",
-                "LXC::Status vm_shutdown node=a timeout=60 vmid=200",
-                "LXC::Status vm_stop node=a vmid=200");
+        assertThat(calls())
+                .containsExactly(
+                        "Qemu vm_start node=a vmid=ID",
+                        "Qemu vm_shutdown forceStop=1 node=a timeout=60 vmid=ID",
+                        "Qemu vm_stop node=a vmid=ID",
+                        "LXC::Status vm_start node=a vmid=ID",
+                        "LXC::Status vm_shutdown node=a timeout=60 vmid=ID",
+                        "LXC::Status vm_stop node=a vmid=ID");
     }
 
     @Test
     void onlyAVmMovesLiveAndItsFileTellsWhetherItHasMoved() throws IOException {
-        qemu(100, 100);
-        write("nodes/a/qemu-server/100.conf", "");
-        assertThat(driver.move("vm:100", "b", true)).isFalse();
-        assertThat(driver.move("ct:200", "b", true)).isTrue();
-        assertAwaitedCalls(
-                "Qemu migrate_vm force=1 node=a online=1 target=b vmid=100 with-local-disks=1",
-                "LXC::Status vm_shutdown node=a timeout=60 vmid=200",
-                "LXC migrate_vm node=a online=0 target=b vmid=200");
+        configure(CT, "tags: unclean\n");
+        driver.start(CT);
+        assertThat(driver.move(CT, "b", true)).isTrue();
+        assertThat(lines).contains(CT + " has moved, but with an error - migration problems");
+        driver.start(VM);
+        assertFails(() -> driver.move(VM, "b", true), "migration aborted");
+        assertThat(calls())
+                .filteredOn(call -> !call.contains("vm_start"))
+                .containsExactly(
+                        "LXC::Status vm_shutdown node=a timeout=60 vmid=ID",
+                        "LXC migrate_vm node=a online=0 target=b vmid=ID",
+                        "Qemu migrate_vm force=1 node=a online=1 target=b vmid=ID with-local-disks=1");
     }
 
     @Test
     void aGuestRunsIfItHasItsOwnProcessForMoreThanABackup() throws IOException {
-        List<String> all = List.of("vm:100", "vm:101", "vm:102", "vm:103", "vm:104", "ct:200", "ct:201", "ct:20");
-        qemu(100, 100);
-        qemu(101, 101);
-        qemu(102, 101);
-        write("run/103.pid", "1030\n");
-        write("nodes/a/qemu-server/100.conf", "[snapshot]\nlock: backup\n");
-        assertThat(driver.running(all)).containsExactly("ct:200", "vm:100", "vm:101");
+        long pid = qemu("-S", "[snapshot]\nlock: backup\n");
+        Files.writeString(root.resolve("run/qemu-server/102.pid"), pid + "\n");
+        Files.writeString(root.resolve("run/qemu-server/103.pid"), ID + "\n");
+        assertThat(driver.running(List.of(VM, CT, "vm:102", "vm:103", "vm:104")))
+                .containsExactly(VM);
 
-        write("nodes/a/qemu-server/100.conf", "lock: backup\n");
-        write("nodes/a/qemu-server/101.conf", "lock: backup\n");
-        assertThat(driver.running(all)).containsExactly("ct:200", "vm:101");
+        configure(VM, "lock: backup\n");
+        task("vzdump");
+        assertThat(runs(VM)).isFalse();
+        driver.start(VM);
+        assertThat(runs(VM)).isTrue();
+        assertThat(pid()).isEqualTo(pid);
     }
 
     @Test
-    void failuresAreReportedWithTheirReason() {
-        assertThatExceptionOfType(HaException.class)
-                .isThrownBy(() -> driver.start("vm:666"))
-                .withMessageContainingAll("cannot start vm:666", "VM 666 is locked");
-        assertThatExceptionOfType(HaException.class)
-                .isThrownBy(() -> driver.start("vm:../1"))
-                .withMessageContaining("by its number");
+    void failuresOfTheTaskAndOfTheCallerAreReportedWithTheirReason() throws IOException {
+        configure(CT, "lock: mounted\n");
+        assertFails(() -> driver.start(CT), "cannot start " + CT + " - CT is locked (mounted)");
+        assertFails(() -> driver.move(CT, "b", false), "cannot migrate " + CT + " - CT is locked (mounted)");
+        giveAway(VM, "");
+        assertFails(() -> driver.start(VM), "unable to find configuration file for VM " + ID + " on node 'a'");
+        assertFails(() -> driver.start("vm:../1"), "by its number");
         assertThat(driver.supports("vm")).isTrue();
         assertThat(driver(root).supports("vm")).isFalse();
+    }
+
+    @Test
+    void aLockIsRemovedOnlyAfterItsTaskHasDied() throws Exception {
+        configure(VM, "cores: 2\nlock: snapshot\n\n[old]\nlock: backup\n");
+        task("vncproxy");
+        Process holder = task("qmsnapshot");
+        assertFails(() -> driver.start(VM), "VM is locked (snapshot)");
+        holder.destroyForcibly().waitFor();
+        driver.start(VM);
+        assertThat(runs(VM)).isTrue();
+        assertThat(file(VM, "a")).hasContent("cores: 2\n\n[old]\nlock: backup\n");
+    }
+
+    @Test
+    void aBackupOfSeveralGuestsHoldsOnlyTheLocksOfABackup() {
+        assertThat(new ProxmoxTask("vzdump", "").mayHold(ID, "backup")).isTrue();
+        assertThat(new ProxmoxTask("vzdump", "").mayHold(ID, "migrate")).isFalse();
+        assertThat(new ProxmoxTask("vzdump", "7").mayHold(ID, "backup")).isFalse();
+    }
+
+    @Test
+    void aHibernatedVmKeepsTheLockWithWhichItResumes() throws IOException {
+        configure(VM, "lock: suspended\n");
+        driver.start(VM);
+        assertThat(file(VM, "a")).hasContent("lock: suspended\n");
+    }
+
+    @Test
+    void theTargetOfADeadMigrationIsReplacedByTheRecoveredGuest() throws IOException {
+        long leftover = qemu("-incoming defer", "lock: migrate\n");
+        assertThat(runs(VM)).isTrue();
+        configure(VM, "");
+        assertIsReplaced(leftover);
+    }
+
+    @Test
+    void theSourceOfADeadMigrationIsReplaced() throws Exception {
+        long leftover = qemu("-status postmigrate", "lock: migrate\n");
+        Process migration = task("qmigrate");
+        assertThat(runs(VM)).isTrue();
+        migration.destroyForcibly().waitFor();
+        assertIsReplaced(leftover);
+    }
+
+    private void assertIsReplaced(long leftover) throws IOException {
+        assertThat(runs(VM)).isFalse();
+        driver.start(VM);
+        assertThat(runs(VM)).isTrue();
+        assertThat(pid()).isNotEqualTo(leftover);
+    }
+
+    @Test
+    void aSecondCopyIsKilledEvenWhileTheRealGuestMigrates() throws IOException {
+        configure(VM, "args: -incoming defer -status running\n");
+        for (String sid : List.of(VM, CT)) {
+            driver.start(sid);
+            giveAway(sid, "lock: migrate\n");
+            assertThat(runs(sid)).isTrue();
+            driver.stop(sid, OptionalInt.empty());
+            assertThat(runs(sid)).isFalse();
+        }
+    }
+
+    @Test
+    void theTargetOfAMigrationIsKilledOnlyAfterItsEnd() throws IOException {
+        qemu("-incoming defer", "");
+        giveAway(VM, "lock: migrate\n");
+        assertFails(() -> driver.stop(VM, OptionalInt.empty()), "live migration");
+        giveAway(VM, "");
+        driver.stop(VM, OptionalInt.empty());
+        assertThat(processes.qemu(ID)).isEmpty();
+    }
+
+    @Test
+    void aHangingReplicationIsKilledBeforeTheStartWithoutItsRollback() throws Exception {
+        Process receiver = helper(
+                "pvesm import tank:vm-" + ID + "-disk-0 zfs -", "system('echo; exec sleep 60'); mkdir 'rolled-back'");
+        Process other = helper("zfs recv -F tank/vm-" + ID + "0-disk-0", "print $/; sleep 60");
+        driver.start(VM);
+        assertThat(receiver.waitFor()).isEqualTo(128 + 9);
+        assertThat(root.resolve("rolled-back")).doesNotExist();
+        assertThat(other.isAlive()).isTrue();
+    }
+
+    @Test
+    void aGuestInheritsNothingFromTheManager() throws IOException {
+        Path score = Path.of("/proc/self/oom_score_adj");
+        String before = Files.readString(score);
+        // Anybody may raise the score, but a sandbox that has raised it already may forbid 0.
+        Files.writeString(score, "1000");
+        try {
+            driver.start(VM);
+        } finally {
+            Files.writeString(score, before);
+        }
+        Path qemu = Path.of("/proc/" + pid());
+        if (Integer.parseInt(before.strip()) <= 0) {
+            assertThat(qemu.resolve("oom_score_adj")).hasContent("0");
+        }
+        assertThat(qemu.resolve("coredump_filter")).hasContent("00000033");
+        assertThat(qemu.resolve("limits")).content().containsPattern("Max open files +1024 ");
+        assertThat(qemu.resolve("status")).content().containsPattern("SigBlk:\\s+0+\n");
+        assertThat(qemu.resolve("environ")).content().matches("((PATH|LANG)=[^\0]*\0)+");
     }
 }

@@ -1,0 +1,3 @@
+package PVE::Storage;
+sub config { return { ids => {} } }
+1;
