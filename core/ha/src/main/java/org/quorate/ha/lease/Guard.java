@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.lease.GuardStatus.Phase;
 
@@ -65,7 +66,7 @@ public final class Guard {
     private @Nullable LeaseExchange exchange;
     private Phase phase = Phase.IDLE;
     private List<GuardedService> services = List.of();
-    private boolean isWorking;
+    private int unfinishedOrders;
     private long upgradingUntil;
     private boolean hasStoppedFeeding;
     private long acquireUntil;
@@ -84,6 +85,12 @@ public final class Guard {
     /** The services that the last containment has paused. It has killed the others. */
     private Set<String> paused = Set.of();
 
+    /** The paused services that are being killed. Their stop commands run meanwhile. */
+    private Set<String> dying = Set.of();
+
+    /** The services that have come back since the node last ran services. */
+    private final Set<String> returned = new HashSet<>();
+
     /**
      * Creates a guard without services.
      *
@@ -100,6 +107,7 @@ public final class Guard {
     public void inherit(GuardHandover handover, long now) {
         phase = handover.phase();
         services = handover.services();
+        paused = phase == Phase.CONTAINED ? idsOf(frozen()) : Set.of();
         upgradingUntil = now + AFTER_HANDOVER_MILLIS;
         GuardHandover.Addendum addendum = handover.addendum();
         if (addendum != null) {
@@ -156,23 +164,70 @@ public final class Guard {
         heldSince = Long.MAX_VALUE;
         host.report(Event.LEASE_LOST, reason);
         phase = Phase.CONTAINING;
-        isWorking = true;
+        unfinishedOrders++;
         host.contain(services);
     }
 
     /**
-     * Reports that the last {@link Host#contain} or {@link Host#kill} is verified.
+     * Reports that the oldest unfinished {@link Host#contain} or {@link Host#kill} is verified.
      *
      * @param leftFrozen the ids of those of its services that a thaw would continue
      */
     public void workDone(Set<String> leftFrozen) {
-        isWorking = false;
+        if (--unfinishedOrders > 0) {
+            return;
+        }
+        dying = Set.of();
         if (phase == Phase.CONTAINING) {
             phase = Phase.CONTAINED;
             paused = Set.copyOf(leftFrozen);
             hasStoppedFeeding = false;
             host.report(Event.CONTAINED, "The services are contained, so the node needs no reset.");
         }
+    }
+
+    /** Returns the ids of the services that must not start on this node now. */
+    public Set<String> barred() {
+        return phase == Phase.CONTAINING || phase == Phase.CONTAINED ? idsOf(services) : Set.of();
+    }
+
+    /** Returns what the host must go on checking, or nothing unless a containment is verified and lasts. */
+    public Optional<ContainedServices> contained() {
+        return phase == Phase.CONTAINED
+                ? Optional.of(new ContainedServices(
+                        services.stream()
+                                .filter(each -> !dying.contains(each.sid()))
+                                .toList(),
+                        paused))
+                : Optional.empty();
+    }
+
+    /**
+     * Reports that {@link #contained} no longer holds. Without a lease, the device is not fed until a new containment is verified. A
+     * service that has come back is killed. If it comes back again, something restarts it that only a reset is certain to end.
+     */
+    public void containAgain(ContainedServices.Violation violation, long now) {
+        checkLease(now);
+        if (phase != Phase.CONTAINED) {
+            return;
+        }
+        boolean needsReset = timeouts.exists() && !Collections.disjoint(returned, violation.returned());
+        returned.addAll(violation.returned());
+        services = services.stream()
+                .map(each -> violation.returned().contains(each.sid()) ? each.afterReturn(needsReset) : each)
+                .toList();
+        contain(
+                earliestDeadline(now),
+                "The guard contains the services again, because " + violation.reason()
+                        + (needsReset ? ". This is the second time, so the node is reset." : "."));
+    }
+
+    private long earliestDeadline(long now) {
+        return Math.min(leaseUntil(), now + LeaseTimes.reserve(timeouts.present()));
+    }
+
+    private static Set<String> idsOf(List<GuardedService> some) {
+        return some.stream().map(GuardedService::sid).collect(Collectors.toSet());
     }
 
     /** Reports that all services of the last {@link Host#inspect} run. */
@@ -236,7 +291,7 @@ public final class Guard {
     private void watchManager(long now) {
         managers.dueInspection(services, now).ifPresent(host::inspect);
         if (managers.mustSurrender(now)) {
-            contain(Math.min(leaseUntil(), now + LeaseTimes.reserve(timeouts.present())), SURRENDER);
+            contain(earliestDeadline(now), SURRENDER);
         }
     }
 
@@ -387,7 +442,7 @@ public final class Guard {
 
     /** Returns false if the caller must ask again, because frozen services that may not continue have to be killed first. */
     private boolean enter(Phase next, List<GuardedService> allowed) {
-        if (isWorking) {
+        if (unfinishedOrders > 0) {
             return false;
         }
         if (phase == Phase.CONTAINED) {
@@ -398,10 +453,12 @@ public final class Guard {
                     .filter(each -> !Long.valueOf(each.token()).equals(tokens.get(each.sid())))
                     .toList();
             if (!stale.isEmpty()) {
-                Set<GuardedService> doomed = new HashSet<>(stale);
-                services =
-                        services.stream().filter(each -> !doomed.contains(each)).toList();
-                isWorking = true;
+                dying = idsOf(stale);
+                services = services.stream()
+                        .map(each -> dying.contains(each.sid()) ? each.toBeKilled() : each)
+                        .toList();
+                paused = paused.stream().filter(sid -> !dying.contains(sid)).collect(Collectors.toSet());
+                unfinishedOrders++;
                 host.kill(stale.stream().map(GuardedService::toBeKilled).toList());
                 return false;
             }
@@ -419,6 +476,7 @@ public final class Guard {
 
     private void thaw() {
         mayResume = false;
+        returned.clear();
         host.thaw(frozen());
         host.report(Event.RESUMED, "The containment has ended.");
     }
@@ -490,13 +548,13 @@ public final class Guard {
                 || (timeouts.present() == leasedTimeout(exchange.config(), now)
                         && leaseUntil() - LeaseTimes.reserve(timeouts.present())
                                 > now + LeaseTimes.tolerance(LeaseTimes.MAX_FAILOVER_SECONDS) / 2);
-        if (!isReady || isWorking) {
+        if (!isReady || unfinishedOrders > 0) {
             return Optional.empty();
         }
         LeaseHolder holder = exchange == null ? new LeaseHolder() : exchange.holder;
         return Optional.of(new GuardHandover(
                 phase,
-                phase == Phase.CONTAINED ? frozen() : services,
+                services,
                 leaseUntil(),
                 holder.askedUntil(),
                 timeouts,

@@ -14,6 +14,13 @@ public record GuardedService(String sid, long token, OnIsolation onIsolation, in
         return new GuardedService(sid, token, OnIsolation.KILL, depth, false);
     }
 
+    /** The host resets the node for a service that may continue even if it finds nothing left of it. */
+    GuardedService afterReturn(boolean needsReset) {
+        return needsReset || onIsolation == OnIsolation.RESET
+                ? new GuardedService(sid, token, OnIsolation.RESET, depth, true)
+                : toBeKilled();
+    }
+
     GuardedService with(OnIsolation other) {
         return new GuardedService(sid, token, other, depth, mayContinue);
     }

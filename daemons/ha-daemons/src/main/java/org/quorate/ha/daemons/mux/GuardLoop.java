@@ -15,8 +15,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
+import org.quorate.ha.daemons.containment.ContainmentCheck;
+import org.quorate.ha.daemons.containment.ContainmentWatch;
 import org.quorate.ha.daemons.containment.ContainmentWorker;
 import org.quorate.ha.daemons.containment.ServiceInspector;
+import org.quorate.ha.daemons.guest.GuestStartBarrier;
 import org.quorate.ha.daemons.systemd.Systemctl;
 import org.quorate.ha.lease.Guard;
 import org.quorate.ha.lease.GuardConfig;
@@ -53,12 +56,16 @@ final class GuardLoop implements Guard.Host {
     private final Guard guard;
     private final ContainmentWorker worker;
     private final ServiceInspector inspector;
+    private final GuestStartBarrier barrier = new GuestStartBarrier(GuestStartBarrier.RUNTIME_UNITS);
+    private final ContainmentWatch watch =
+            new ContainmentWatch(new ContainmentCheck(Systemctl.LOCAL, barrier), this::runCheck);
     private final boolean hasDevice;
     private final Queue<Heartbeat> heartbeats = new ArrayBlockingQueue<>(MAX_WAITING_HEARTBEATS);
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private @Nullable HeartbeatSocket socket;
     private @Nullable GuardConfig saved;
     private String socketFailure = "";
+    private String barrierFailure = "";
     private boolean isMarked;
     private long newestWriter;
 
@@ -118,11 +125,35 @@ final class GuardLoop implements Guard.Host {
         for (int left = tasks.size(); left > 0; left--) {
             tasks.remove().run();
         }
+        guard.contained()
+                .flatMap(contained -> watch.poll(contained, now()))
+                .ifPresent(violation -> guard.containAgain(violation, now()));
         long next = guard.tick(now());
         if (around.mayFeed().getAsBoolean()) {
             feed();
         }
+        updateBarrier();
         return Math.max(0, next - now());
+    }
+
+    private void runCheck(Runnable check) {
+        Thread.ofPlatform().daemon().name("containment-check").start(() -> {
+            check.run();
+            around.wake().run();
+        });
+    }
+
+    /** What fails here is tried again in each step. Until then, only the watch keeps a guest from coming back. */
+    private void updateBarrier() {
+        try {
+            barrier.set(guard.barred());
+            barrierFailure = "";
+        } catch (IOException e) {
+            if (!barrierFailure.equals(e.toString())) {
+                barrierFailure = e.toString();
+                notice("cannot change which guests systemd may start: " + e);
+            }
+        }
     }
 
     private void feed() {
@@ -151,6 +182,8 @@ final class GuardLoop implements Guard.Host {
                         : request,
                 now());
         mark(guard.phase() != GuardStatus.Phase.IDLE);
+        // The LRM may start a guest as soon as it has the answer.
+        updateBarrier();
         if (request instanceof GuardRequest.Configure) {
             guard.config().ifPresent(this::apply);
         }
@@ -217,6 +250,7 @@ final class GuardLoop implements Guard.Host {
     boolean retire() {
         boolean isDone = guard.retire(now()) && worker.isIdle();
         mark(guard.phase() != GuardStatus.Phase.IDLE);
+        updateBarrier();
         return isDone;
     }
 
@@ -229,6 +263,8 @@ final class GuardLoop implements Guard.Host {
                 around.files().writeConfig(config.get());
             }
             around.files().writeHandover(handover.get());
+            // A successor of an earlier release would never remove the barrier. Any other sets it again at once.
+            barrier.set(Set.of());
         }
         return handover.isPresent();
     }
@@ -263,6 +299,7 @@ final class GuardLoop implements Guard.Host {
 
     @Override
     public void contain(List<GuardedService> services) {
+        watch.reset();
         worker.contain(services, true, this::workDone);
     }
 

@@ -66,9 +66,7 @@ class GuestContainmentTest {
 
     @Test
     void aTaskGoesWithItsDescendantsButWithoutItsDaemonAndOtherGuests() throws IOException {
-        Files.writeString(
-                root.resolve("active"),
-                """
+        Files.writeString(root.resolve("active"), """
                 UPID:a:0000000A:00000007:00000001:vzdump::root@pam: 0
                 UPID:a:00000009:00000006:00000001:vzdump::root@pam: 1 00000002 OK
                 """);

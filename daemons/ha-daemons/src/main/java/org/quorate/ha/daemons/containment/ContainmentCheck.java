@@ -1,0 +1,75 @@
+package org.quorate.ha.daemons.containment;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.daemons.address.FloatingAddresses;
+import org.quorate.ha.daemons.guest.GuestContainment;
+import org.quorate.ha.daemons.guest.GuestStartBarrier;
+import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.ha.lease.ContainedServices;
+import org.quorate.ha.lease.ContainedServices.Violation;
+import org.quorate.ha.lease.GuardedService;
+
+/** Looks for contained services that have come back on this machine, and for new tasks that act on contained guests. */
+public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) implements ContainmentWatch.Check {
+    @Override
+    public Optional<Violation> run(ContainedServices contained) throws IOException {
+        List<String> sids =
+                contained.services().stream().map(GuardedService::sid).toList();
+        Set<String> returned = new TreeSet<>();
+        for (String sid : sids) {
+            if (ServiceIds.isAddress(sid) && FloatingAddresses.isPresent(ServiceIds.name(sid))) {
+                returned.add(sid);
+            }
+        }
+        for (ServiceProcesses each : ServiceProcesses.of(contained.services(), systemctl)) {
+            String sid = each.service().sid();
+            boolean executes = hasUnfrozenProcess(each.groups());
+            // The stop command of a paused unit runs in its cgroup, as at a shutdown.
+            if (contained.paused().contains(sid) ? each.runs() && executes : each.runs() || executes) {
+                returned.add(sid);
+            }
+        }
+        if (!returned.isEmpty()) {
+            return Optional.of(new Violation(
+                    returned, String.join(", ", returned) + (returned.size() == 1 ? " has" : " have") + " come back"));
+        }
+        Optional<String> task = GuestContainment.LOCAL.activeTask(sids);
+        if (task.isEmpty()) {
+            barrier.load(systemctl);
+        }
+        return task.map(name -> new Violation(Set.of(), "'" + name + "' may act on a guest"));
+    }
+
+    static boolean hasUnfrozenProcess(List<ControlGroup> groups) throws IOException {
+        for (ControlGroup group : groups) {
+            Set<String> pids = new HashSet<>(group.pids());
+            for (ControlGroup below : group.tree()) {
+                if (isToBeFrozen(below)) {
+                    below.pids().forEach(pids::remove);
+                }
+            }
+            // A frozen process may have been killed between the two readings.
+            if (group.pids().stream().anyMatch(pids::contains)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** This reads the order and not its effect, which lapses while a frozen process exits or a new one enters. */
+    private static boolean isToBeFrozen(ControlGroup group) throws IOException {
+        try {
+            return Files.readString(group.directory().resolve("cgroup.freeze")).startsWith("1");
+        } catch (NoSuchFileException removed) {
+            return false;
+        }
+    }
+}
