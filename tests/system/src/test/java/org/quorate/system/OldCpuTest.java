@@ -177,6 +177,10 @@ class OldCpuTest extends InteropTest {
         programsRun.add("qnetd-first-start");
         machine.output("/usr/lib/quorate/bin/ocf-agent absent stop");
         programsRun.add("ocf-agent");
+        for (String program : List.of("runuser", "su")) {
+            machine.output("/usr/lib/quorate/ocf/" + program + " - root -c true");
+            programsRun.add(program);
+        }
         machine.output("/usr/lib/quorate/bin/shorten-leases deconfigure");
         programsRun.add("shorten-leases");
         TOOLS.entrySet().parallelStream().forEach(tool -> run(machine, tool.getKey(), tool.getValue()));

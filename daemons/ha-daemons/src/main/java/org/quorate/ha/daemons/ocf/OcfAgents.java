@@ -1,86 +1,82 @@
 package org.quorate.ha.daemons.ocf;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.daemons.health.CommandOutcome;
-import org.quorate.posix.file.DurableFile;
+import org.quorate.host.Subprocess;
 
-/**
- * Keeps the definitions of the OCF resources that may run here, and calls their agents through the script {@code ocf-agent}. A definition
- * has one variable of the agent's environment on each line. The script deletes it when the agent's stop has succeeded.
- */
-record OcfAgents(Path script, Path definitions) {
-    private static final Duration PROBE_TIME = Duration.ofSeconds(20);
+/** Calls resource agents through the script {@code ocf-agent}. Any thread may use it. */
+final class OcfAgents {
+    private static final Duration METADATA_TIME = Duration.ofSeconds(30);
 
-    /** The script gives the agent 60 s, as the unit does. */
-    private static final Duration STOP_TIME = Duration.ofSeconds(70);
+    /** The script limits a stop itself, because it also does so for systemd and for the guard. */
+    private static final Duration UNLIMITED = Duration.ofNanos(Long.MAX_VALUE);
 
-    boolean mayRun(String name) {
-        return !Files.notExists(definitions.resolve(name));
+    private final Path script;
+    private final Consumer<String> warnings;
+    private final Map<String, ActionTimeouts> advised = new ConcurrentHashMap<>();
+    private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+    OcfAgents(Path script, Consumer<String> warnings) {
+        this.script = script;
+        this.warnings = warnings;
     }
 
-    /** Records that the resource is about to be started. */
-    void recordStart(Resource resource, long token) throws IOException {
-        write(resource, token == 0 ? "" : "QUORATE_FENCING_TOKEN=" + token + "\n");
+    /** Returns the timeouts that the operator has set, and otherwise those of the agent's metadata. */
+    ActionTimeouts timeouts(Resource resource) {
+        if (!advised.containsKey(resource.options().agent())) {
+            readMetadata(resource);
+        }
+        return advised.getOrDefault(resource.options().agent(), ActionTimeouts.FALLBACK)
+                .overriddenBy(resource.options().agentTimeouts());
     }
 
-    /** Records that the resource was found here. The start of its unit then leaves it as it is. */
-    void recordAdoption(Resource resource) throws IOException {
-        write(resource, "QUORATE_ADOPTED=1\n");
+    /** Asks the agent for its timeouts, which an upgrade may have changed. If that fails, the last answer stays valid. */
+    void readMetadata(Resource resource) {
+        String agent = resource.options().agent();
+        try {
+            Subprocess.ProcessResult result = Subprocess.run(
+                    Subprocess.builder(words(resource, "meta-data", METADATA_TIME)), input(resource), METADATA_TIME);
+            if (result.status() != 0 && result.output().length == 0) {
+                throw new IOException("the agent has exited with status " + result.status());
+            }
+            advised.put(agent, ActionTimeouts.parse(new String(result.output(), UTF_8)));
+        } catch (IOException e) {
+            if (reported.add(agent)) {
+                warnings.accept("cannot read the timeouts from the metadata of " + agent + " - " + e.getMessage());
+            }
+        }
     }
 
     /** Asks the agent about a resource that has no recorded definition. */
-    CommandOutcome probe(Resource resource) throws IOException {
-        return call(ServiceIds.name(resource.sid()), "probe", SurrogateEscape.encode(definition(resource)), PROBE_TIME);
+    CommandOutcome probe(Resource resource, Duration timeout) throws IOException {
+        return CommandOutcome.of(words(resource, "probe", timeout), input(resource), timeout);
     }
 
-    CommandOutcome monitor(String name, Duration timeout) throws IOException {
-        return call(name, "monitor", new byte[0], timeout);
+    CommandOutcome monitor(Resource resource, Duration timeout) throws IOException {
+        return CommandOutcome.of(words(resource, "monitor", timeout), new byte[0], timeout);
     }
 
     CommandOutcome stop(String name) throws IOException {
-        return call(name, "stop", new byte[0], STOP_TIME);
+        return CommandOutcome.of(List.of(script.toString(), name, "stop"), new byte[0], UNLIMITED);
     }
 
-    private CommandOutcome call(String name, String action, byte[] input, Duration timeout) throws IOException {
-        List<String> words = new ArrayList<>(List.of(script.toString(), name, action));
-        if (!action.equals("stop")) {
-            words.add(Long.toString(timeout.toSeconds()));
-        }
-        return CommandOutcome.of(words, input, timeout);
+    private List<String> words(Resource resource, String action, Duration timeout) {
+        return List.of(script.toString(), ServiceIds.name(resource.sid()), action, Long.toString(timeout.toSeconds()));
     }
 
-    private void write(Resource resource, String more) throws IOException {
-        Files.createDirectories(definitions);
-        DurableFile.replace(
-                definitions.resolve(ServiceIds.name(resource.sid())),
-                SurrogateEscape.encode(definition(resource) + more),
-                "rw-------");
-    }
-
-    /** The configuration allows no line break in a value. */
-    private static String definition(Resource resource) {
-        String agent = resource.options().agent();
-        int colon = agent.indexOf(':');
-        StringBuilder text = new StringBuilder();
-        text.append("OCF_RESOURCE_PROVIDER=")
-                .append(agent, 0, Math.max(0, colon))
-                .append('\n');
-        text.append("OCF_RESOURCE_TYPE=").append(agent.substring(colon + 1)).append('\n');
-        resource.options()
-                .parameters()
-                .forEach((name, value) -> text.append("OCF_RESKEY_")
-                        .append(name)
-                        .append('=')
-                        .append(value)
-                        .append('\n'));
-        return text.toString();
+    private static byte[] input(Resource resource) {
+        return SurrogateEscape.encode(OcfDefinitions.definition(resource));
     }
 }

@@ -40,6 +40,7 @@ public final class OcfDriver implements ResourceDriver {
     private static final int PROBE_THREADS = 4;
 
     private final OcfAgents agents;
+    private final OcfDefinitions definitions;
     private final ResourceDriver units;
     private final Consumer<String> warnings;
     private final Map<String, Future<?>> probes = new ConcurrentHashMap<>();
@@ -54,11 +55,12 @@ public final class OcfDriver implements ResourceDriver {
      * @param units the driver for the type {@code systemd}
      */
     public OcfDriver(ResourceDriver units, Consumer<String> warnings) {
-        this(new OcfAgents(Path.of("/usr/lib/quorate/bin/ocf-agent"), Path.of("/run/quorate/ha/ocf")), units, warnings);
+        this(Path.of("/usr/lib/quorate/bin/ocf-agent"), OcfDefinitions.LOCAL, units, warnings);
     }
 
-    OcfDriver(OcfAgents agents, ResourceDriver units, Consumer<String> warnings) {
-        this.agents = agents;
+    OcfDriver(Path script, OcfDefinitions definitions, ResourceDriver units, Consumer<String> warnings) {
+        this.agents = new OcfAgents(script, warnings);
+        this.definitions = definitions;
         this.units = units;
         this.warnings = warnings;
     }
@@ -88,17 +90,19 @@ public final class OcfDriver implements ResourceDriver {
     /** Returns whether the resource has been adopted. One that has failed may hold something, so it is adopted too, and then stopped. */
     private boolean adoptIfFound(Resource resource) throws IOException {
         String sid = resource.sid();
-        if (agents.mayRun(ServiceIds.name(sid))) {
+        if (definitions.mayRun(ServiceIds.name(sid))) {
             return false;
         }
-        CommandOutcome outcome = agents.probe(resource);
+        ActionTimeouts timeouts = agents.timeouts(resource);
+        CommandOutcome outcome = agents.probe(resource, timeouts.probe());
         if (outcome.status().equals(OptionalInt.of(NOT_RUNNING)) || isUnusable(outcome)) {
             return false;
         }
         if (!outcome.hasSucceeded()) {
             warnings.accept(sid + " counts as running on this node, because its probe " + outcome.describe());
         }
-        agents.recordAdoption(resource);
+        definitions.recordTimes(resource, timeouts);
+        definitions.recordAdoption(resource);
         try {
             units.start(unitOf(sid));
         } catch (HaException e) {
@@ -112,10 +116,10 @@ public final class OcfDriver implements ResourceDriver {
         long deadline = System.nanoTime() + PROBE_WAIT.toNanos();
         Set<String> running = new TreeSet<>();
         for (String sid : sids) {
-            if (!agents.mayRun(ServiceIds.name(sid))) {
+            if (!definitions.mayRun(ServiceIds.name(sid))) {
                 awaitProbe(sid, deadline - System.nanoTime());
             }
-            if (agents.mayRun(ServiceIds.name(sid))) {
+            if (definitions.mayRun(ServiceIds.name(sid))) {
                 running.add(sid);
             }
         }
@@ -136,12 +140,15 @@ public final class OcfDriver implements ResourceDriver {
         // systemd would skip the start of a unit that is still active, which it is after a stop that has bypassed it.
         stop(sid, OptionalInt.empty());
         try {
+            agents.readMetadata(resource);
+            ActionTimeouts timeouts = agents.timeouts(resource);
             // An agent that cannot work would fail its stop too, and the resource would then count as running for good.
-            CommandOutcome outcome = agents.probe(resource);
+            CommandOutcome outcome = agents.probe(resource, timeouts.probe());
             if (isUnusable(outcome)) {
                 throw new IOException("the agent " + resource.options().agent() + " " + outcome.describe());
             }
-            agents.recordStart(resource, token);
+            definitions.recordTimes(resource, timeouts);
+            definitions.recordStart(resource, token);
         } catch (IOException e) {
             throw new HaException("cannot start " + sid + " - " + e.getMessage(), e);
         }
@@ -159,9 +166,9 @@ public final class OcfDriver implements ResourceDriver {
     @Override
     public Optional<String> check(Resource resource) {
         try {
-            CommandOutcome outcome = agents.monitor(
-                    ServiceIds.name(resource.sid()),
-                    Duration.ofSeconds(resource.options().checkSeconds()));
+            ActionTimeouts timeouts = agents.timeouts(resource);
+            updateTimes(resource, timeouts);
+            CommandOutcome outcome = agents.monitor(resource, timeouts.monitor());
             return outcome.hasSucceeded() ? Optional.empty() : Optional.of("the agent's monitor " + outcome.describe());
         } catch (IOException e) {
             throw new HaException("cannot check " + resource.sid() + " - " + e.getMessage(), e);
@@ -171,10 +178,14 @@ public final class OcfDriver implements ResourceDriver {
     @Override
     public void stop(String sid, OptionalInt timeoutSeconds) {
         awaitProbe(sid, Long.MAX_VALUE);
+        Resource resource = defined.get(sid);
+        if (resource != null && definitions.mayRun(ServiceIds.name(sid))) {
+            updateTimes(resource, agents.timeouts(resource));
+        }
         units.stop(unitOf(sid), timeoutSeconds);
         try {
             // The unit was not active, or the agent has failed in it.
-            if (agents.mayRun(ServiceIds.name(sid))) {
+            if (definitions.mayRun(ServiceIds.name(sid))) {
                 CommandOutcome outcome = agents.stop(ServiceIds.name(sid));
                 if (!outcome.hasSucceeded()) {
                     throw new IOException("the agent " + outcome.describe());
@@ -193,6 +204,15 @@ public final class OcfDriver implements ResourceDriver {
     /** Does nothing, because the template unit always needs a permit. */
     @Override
     public void block(Set<String> unitSids) {}
+
+    /** A changed stop timeout applies to the running resource. A failure here must prevent neither its check nor its stop. */
+    private void updateTimes(Resource resource, ActionTimeouts timeouts) {
+        try {
+            definitions.recordTimes(resource, timeouts);
+        } catch (IOException e) {
+            warnings.accept(resource.sid() + " keeps its former timeouts - " + e);
+        }
+    }
 
     private void awaitProbe(String sid, long nanos) {
         Future<?> probe = probes.get(sid);

@@ -31,7 +31,7 @@ class OcfDriverTest implements ResourceDriver {
     Path root;
 
     private final List<String> warnings = new ArrayList<>();
-    private OcfAgents agents;
+    private OcfDefinitions definitions;
     private OcfDriver driver;
     private boolean isActive;
 
@@ -45,6 +45,9 @@ class OcfDriverTest implements ResourceDriver {
         Files.createDirectories(root.resolve("resource.d/test"));
         script("resource.d/test/Agent", """
                 cd "$OCF_ROOT"
+                [ "$1" != meta-data ] || exec printf '<action name="%s" timeout="%s"/>' start 30m stop 120s monitor 90
+                echo "$OCF_RESKEY_CRM_meta_timeout" >"$1.timeout"
+                [ ! -e "$1.hangs" ] || sleep 60
                 echo "$1" >>calls
                 [ ! -e "$1.status" ] || exit "$(cat "$1.status")"
                 case $1 in
@@ -52,8 +55,8 @@ class OcfDriverTest implements ResourceDriver {
                 stop) rm -f up ;;
                 monitor) [ -e up ] || exit 7 ;;
                 esac""");
-        agents = new OcfAgents(root.resolve("ocf-agent"), root.resolve("run"));
-        driver = new OcfDriver(agents, this, warnings::add);
+        definitions = new OcfDefinitions(root.resolve("run"));
+        driver = new OcfDriver(root.resolve("ocf-agent"), definitions, this, warnings::add);
     }
 
     private void script(String name, String text) throws IOException {
@@ -63,10 +66,14 @@ class OcfDriverTest implements ResourceDriver {
     }
 
     private Resource manage(String agent) {
+        return manage(agent, "check-timeout", "60");
+    }
+
+    private Resource manage(String agent, String key, String value) {
         Resource resource = Resource.of(
                 Section.of("ocf", "data")
                         .with("agent", agent)
-                        .with("check-timeout", "60")
+                        .with(key, value)
                         .with("params", "text=' $(id) `a` \\n \"*\" '"),
                 null);
         driver.define(List.of(resource));
@@ -132,10 +139,59 @@ class OcfDriverTest implements ResourceDriver {
         assertThat(runs()).isFalse();
     }
 
+    @Test
+    void timeoutsComeFromTheMetadataUnlessTheyAreSet() {
+        Resource resource = manage("test:Agent", "comment", "no timeouts");
+        driver.start(SID, 1);
+        assertThat(driver.check(resource)).isEmpty();
+        driver.stop(SID, OptionalInt.empty());
+        assertThat(root.resolve("start.timeout")).hasContent("1800000");
+        assertThat(root.resolve("monitor.timeout")).hasContent("90000");
+        assertThat(root.resolve("stop.timeout")).hasContent("120000");
+
+        driver.start(SID, 2);
+        manage("test:Agent", "stop-timeout", "900");
+        driver.stop(SID, OptionalInt.empty());
+        assertThat(root.resolve("stop.timeout")).hasContent("900000");
+        assertThat(root.resolve("run")).isEmptyDirectory();
+    }
+
+    @Test
+    void aStartIsKilledAtItsTimeout() throws IOException {
+        Files.createFile(root.resolve("start.hangs"));
+        manage("test:Agent", "start-timeout", "1");
+        long began = System.nanoTime();
+        assertThatThrownBy(() -> driver.start(SID, 1)).hasMessageContaining("cannot start");
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(50));
+        assertThat(runs()).isFalse();
+    }
+
+    @Test
+    void aContainedResourceIsToldToStopAtOnce() throws IOException {
+        manage("test:Agent");
+        driver.start(SID, 1);
+        definitions.hurryStop("data");
+        assertThat(call("stop")).isTrue();
+        assertThat(root.resolve("stop.timeout")).hasContent("5000");
+        definitions.hurryStop("data");
+        assertThat(runs()).isFalse();
+    }
+
+    @Test
+    void aResourceThatAnEarlierReleaseStartedIsStopped() throws IOException {
+        Files.writeString(
+                Files.createDirectory(root.resolve("run")).resolve("data"),
+                "OCF_RESOURCE_PROVIDER=test\nOCF_RESOURCE_TYPE=Agent\n");
+        assertThat(call("stop")).isTrue();
+        assertThat(root.resolve("stop.timeout")).hasContent("60000");
+    }
+
     private boolean call(String action) {
         try {
             return CommandOutcome.of(
-                            List.of(agents.script().toString(), "data", action), new byte[0], Duration.ofSeconds(60))
+                            List.of(root.resolve("ocf-agent").toString(), "data", action),
+                            new byte[0],
+                            Duration.ofSeconds(60))
                     .hasSucceeded();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
