@@ -17,48 +17,24 @@ import java.util.regex.Pattern;
 
 /** Finds the shared storage that the processes of units and VMs have open. It never touches a mount, because that could hang. */
 public final class SharedStorageScan {
-    private static final Set<String> SHARED_FILE_SYSTEMS = Set.of(
-            "nfs",
-            "nfs4",
-            "cifs",
-            "smb3",
-            "ceph",
-            "fuse.ceph",
-            "fuse.ceph-fuse",
-            "glusterfs",
-            "fuse.glusterfs",
-            "fuse.sshfs",
-            "gfs2",
-            "ocfs2",
-            "lustre",
-            "beegfs",
-            "gpfs",
-            "afs");
-
-    /** A line of mountinfo, with the id, the device number, the mount point, the type and the source. */
-    private static final Pattern MOUNT = Pattern.compile("(\\d+) \\d+ (\\d+:\\d+) \\S+ (\\S+) .*? - (\\S+) (\\S*).*");
-
     private static final Pattern MOUNT_ID = Pattern.compile("^mnt_id:\\s*(\\d+)$", Pattern.MULTILINE);
 
-    private record Mount(String id, String deviceNumber, String point, String type, String source) {}
-
-    private final Path proc;
-    private final SharedBlockDevices devices;
+    private final Path root;
 
     /** Creates a scan of this machine. */
     public SharedStorageScan() {
-        this(Path.of("/proc"), new SharedBlockDevices(Path.of("/sys")));
+        this(Path.of("/"));
     }
 
-    SharedStorageScan(Path proc, SharedBlockDevices devices) {
-        this.proc = proc;
-        this.devices = devices;
+    SharedStorageScan(Path root) {
+        this.root = root;
     }
 
-    /** Returns one description for each of these services that uses shared storage. */
+    /** Returns one description for each of these services that uses shared storage, or a disk that may move with it. */
     public Map<String, String> find(Set<String> sids) throws IOException {
         Map<String, String> found = new HashMap<>();
-        for (Path process : SharedBlockDevices.list(proc)) {
+        NodeStorage node = new NodeStorage(root);
+        for (Path process : KernelFiles.list(root.resolve("proc"))) {
             if (!String.valueOf(process.getFileName()).matches("[0-9]+")) {
                 continue;
             }
@@ -66,7 +42,7 @@ public final class SharedStorageScan {
                 String groups = read(process.resolve("cgroup"));
                 for (String sid : sids) {
                     if (!found.containsKey(sid) && isMember(groups, sid)) {
-                        storageOf(process).ifPresent(storage -> found.put(sid, storage));
+                        storageOf(process, node).ifPresent(storage -> found.put(sid, storage));
                     }
                 }
             } catch (IOException e) {
@@ -93,9 +69,9 @@ public final class SharedStorageScan {
         return groups.lines().anyMatch(line -> !line.contains("/user.slice/") && (line + "/").contains(group + "/"));
     }
 
-    private Optional<String> storageOf(Path process) throws IOException {
+    private Optional<String> storageOf(Path process, NodeStorage node) throws IOException {
         Set<String> mountIds = new HashSet<>();
-        for (Path descriptor : SharedBlockDevices.list(process.resolve("fd"))) {
+        for (Path descriptor : KernelFiles.list(process.resolve("fd"))) {
             String target;
             Matcher id;
             try {
@@ -108,7 +84,8 @@ public final class SharedStorageScan {
             } catch (NoSuchFileException closed) {
                 continue;
             }
-            Optional<String> kind = devices.kindOfNode(target);
+            Optional<BlockDevice> device = BlockDevice.ofName(root.resolve("sys"), target);
+            Optional<String> kind = device.isPresent() ? device.get().network() : Optional.empty();
             if (kind.isPresent()) {
                 return Optional.of(target + " (" + kind.get() + ")");
             }
@@ -116,11 +93,11 @@ public final class SharedStorageScan {
                 mountIds.add(id.group(1));
             }
         }
-        List<Mount> mounts = mounts(process);
-        mountOf(Files.readSymbolicLink(process.resolve("cwd")).toString(), mounts)
+        List<Mount> mounts = Mount.seenBy(process);
+        Mount.containing(Files.readSymbolicLink(process.resolve("cwd")).toString(), mounts)
                 .ifPresent(mount -> mountIds.add(mount.id()));
         for (Mount mount : mounts) {
-            Optional<String> kind = mountIds.contains(mount.id()) ? kindOf(mount) : Optional.empty();
+            Optional<String> kind = mountIds.contains(mount.id()) ? describe(mount, node) : Optional.empty();
             if (kind.isPresent()) {
                 return Optional.of(mount.point() + " (" + kind.get() + ")");
             }
@@ -128,34 +105,15 @@ public final class SharedStorageScan {
         return Optional.empty();
     }
 
-    /** Btrfs has a device number of its own, so the source is tried too. */
-    private Optional<String> kindOf(Mount mount) throws IOException {
-        if (SHARED_FILE_SYSTEMS.contains(mount.type())) {
-            return Optional.of(mount.type());
-        }
-        Optional<String> kind = devices.kindOfNumber(mount.deviceNumber());
-        return kind.isPresent() ? kind : devices.kindOfNode(mount.source());
-    }
-
-    /** Of two mounts on one point, the later one hides the earlier. */
-    private static Optional<Mount> mountOf(String path, List<Mount> mounts) {
-        return mounts.stream()
-                .filter(mount -> mount.point().equals("/") || (path + "/").startsWith(mount.point() + "/"))
-                .reduce((best, next) -> next.point().length() >= best.point().length() ? next : best);
-    }
-
-    private static List<Mount> mounts(Path process) throws IOException {
-        return read(process.resolve("mountinfo"))
-                .lines()
-                .map(MOUNT::matcher)
-                .filter(Matcher::matches)
-                .map(line -> new Mount(
-                        line.group(1),
-                        line.group(2),
-                        line.group(3).replace("\\040", " "),
-                        line.group(4),
-                        line.group(5)))
-                .toList();
+    private static Optional<String> describe(Mount mount, NodeStorage node) throws IOException {
+        return switch (node.kindOf(mount)) {
+            case LOCAL -> Optional.empty();
+            case SHARED -> node.networkOf(mount);
+            case UNKNOWN ->
+                node.needsUnmount(mount)
+                        ? Optional.of(mount.source() + ", which is not mounted at boot")
+                        : Optional.empty();
+        };
     }
 
     private static String read(Path file) throws IOException {

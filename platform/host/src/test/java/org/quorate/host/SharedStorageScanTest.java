@@ -17,6 +17,8 @@ class SharedStorageScanTest {
             21 20 0:50 / /srv/my\\040share rw - nfs4 filer:/export rw
             22 20 253:0 / /srv/san rw shared:2 - xfs /dev/mapper/san rw
             23 20 0:51 / /srv/tree rw - btrfs /dev/mapper/san rw
+            24 20 0:52 / /srv/host rw - virtiofs host rw
+            25 20 254:16 / /srv/moved rw - ext4 /dev/vdb rw
             """;
 
     @TempDir
@@ -76,15 +78,20 @@ class SharedStorageScanTest {
         process("systemd:db@1.service", "/system.slice/system-db.slice/db@1.service", "/srv/none", "/srv/san/a", 22);
         process("systemd:tree.service", "/system.slice/tree.service", "/srv/none", "/srv/tree/a", 23);
         process("systemd:user.service", "/user.slice/app.slice/user.service", "/srv/san", "/a", 20);
+        write("proc/self/mountinfo", MOUNTS);
+        process("systemd:host.service", "/system.slice/host.service", "/srv/none", "/srv/host/a", 24);
+        process("systemd:moved.service", "/system.slice/moved.service", "/srv/none", "/srv/moved/a", 25);
         process("vm:100", "/qemu.slice/100.scope", "/srv/none", "/dev/drbd0", 5);
         process("vm:101", "/qemu.slice/101.scope", "/srv/none", "/dev/nvme0n1", 5);
         process("vm:102", "/qemu.slice/102.scope", "/srv/none", "/dev/nvme1n1", 5);
 
-        assertThat(new SharedStorageScan(root.resolve("proc"), new SharedBlockDevices(root.resolve("sys"))).find(sids))
+        assertThat(new SharedStorageScan(root).find(sids))
                 .containsOnly(
                         entry("systemd:cwd.service", "/srv/my share (nfs4)"),
                         entry("systemd:db@1.service", "/srv/san (iSCSI)"),
                         entry("systemd:tree.service", "/srv/tree (iSCSI)"),
+                        entry("systemd:host.service", "/srv/host (virtiofs)"),
+                        entry("systemd:moved.service", "/srv/moved (/dev/vdb, which is not mounted at boot)"),
                         entry("vm:100", "/dev/drbd0 (drbd)"),
                         entry("vm:102", "/dev/nvme1n1 (NVMe-oF)"));
     }

@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
+import org.quorate.host.Mount;
 import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.files.Owner;
 import org.quorate.posix.Errno;
@@ -161,7 +163,7 @@ public final class FuseMount implements AutoCloseable {
      * @throws MountException if the mounted file system is alive or cannot be unmounted
      */
     public static boolean takeAwayStale(Path directory) throws IOException, MountException {
-        String type = MountTable.typeAt(directory);
+        String type = typeAt(directory);
         if (type == null) {
             return false;
         }
@@ -221,7 +223,7 @@ public final class FuseMount implements AutoCloseable {
     /** Returns whether the file system is still mounted. Any sufficiently privileged user may unmount it. */
     public boolean isMounted() {
         try {
-            return MountTable.typeAt(directory) != null;
+            return typeAt(directory) != null;
         } catch (IOException e) {
             log.log(Domain.MAIN, Level.WARNING, "cannot read the mount table: " + e.getMessage());
             return true;
@@ -237,5 +239,13 @@ public final class FuseMount implements AutoCloseable {
         if (error != 0) {
             log.log(Domain.MAIN, Level.WARNING, directory + " cannot be unmounted: " + Errno.text(error));
         }
+    }
+
+    /** Returns the type of the topmost file system at a directory, or null if that is not a mount point. */
+    private static @Nullable String typeAt(Path directory) throws IOException {
+        return Mount.containing(directory.toString(), Mount.seenBy(Path.of("/proc/self")))
+                .filter(mount -> mount.point().equals(directory.toString()))
+                .map(Mount::type)
+                .orElse(null);
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.host.Mount;
 
 /** Reads small files below /proc and /sys, which can disappear at any time. */
 final class ProcAndSysFiles {
@@ -59,16 +60,13 @@ final class ProcAndSysFiles {
 
     /** Returns the mount that contains a path, without accessing the path. The path must not contain symbolic links. */
     static Mounted mountOf(Path path) {
-        Mounted found = new Mounted("/", "", false);
-        for (String line : text(Path.of("/proc/self/mounts")).lines().toList()) {
-            String[] words = line.split(" ");
-            String point = words[1].replace("\\040", " ");
-            if ((path + "/").startsWith(point.equals("/") ? point : point + '/')
-                    && point.length() >= found.point.length()) {
-                List<String> options = List.of(words[3].split(","));
-                found = new Mounted(point, words[2], options.contains("ro") || options.contains("emergency_ro"));
-            }
+        Mounted unknown = new Mounted("/", "", false);
+        try {
+            return Mount.containing(path.toString(), Mount.seenBy(Path.of("/proc/self")))
+                    .map(mount -> new Mounted(mount.point(), mount.type(), mount.isReadOnly()))
+                    .orElse(unknown);
+        } catch (IOException unreadable) {
+            return unknown;
         }
-        return found;
     }
 }

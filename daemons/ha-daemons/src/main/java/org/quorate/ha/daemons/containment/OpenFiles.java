@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
-import org.quorate.ha.daemons.containment.SharedStorage.Mount;
+import org.quorate.host.Mount;
 import org.quorate.posix.net.SocketProtocol;
 
 /** Verifies that the frozen processes of one service use only what is known to be local. It touches no other file system. */

@@ -1,5 +1,8 @@
 package org.quorate.ha.daemons.containment;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -7,8 +10,6 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Runs the real ss. */
 class ConnectionsTest {
