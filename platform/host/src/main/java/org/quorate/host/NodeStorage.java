@@ -82,6 +82,11 @@ public final class NodeStorage {
         return dataset.source().split("/", 2)[0];
     }
 
+    /** Returns whether a type such as {@code nfs4} or {@code gfs2} is that of a network or cluster file system. */
+    public static boolean isSharedType(String type) {
+        return SHARED_TYPE.matcher(type).matches();
+    }
+
     /** Returns the mounts that this process saw. */
     public List<Mount> mounts() {
         return mounts;
@@ -117,10 +122,7 @@ public final class NodeStorage {
         boolean isOnDisk =
                 (mount.source().startsWith("/dev/") && !mount.source().equals("/dev/fuse"))
                         || deviceOf(mount).isPresent();
-        return mount.isWritable()
-                && isOnDisk
-                && !SHARED_TYPE.matcher(mount.type()).matches()
-                && !staysHere(mount);
+        return mount.isWritable() && isOnDisk && !isSharedType(mount.type()) && !staysHere(mount);
     }
 
     private boolean staysHere(Mount mount) throws IOException {
@@ -130,7 +132,7 @@ public final class NodeStorage {
 
     /** Returns what makes a mount reachable for other machines, such as {@code nfs4} or {@code iSCSI}. */
     Optional<String> networkOf(Mount mount) throws IOException {
-        if (SHARED_TYPE.matcher(mount.type()).matches()) {
+        if (isSharedType(mount.type())) {
             return Optional.of(mount.type());
         }
         Optional<BlockDevice> device = deviceOf(mount);
@@ -183,7 +185,9 @@ public final class NodeStorage {
     }
 
     private static boolean takesWrites(BlockDevice device) throws IOException {
-        return !device.attribute("size").equals("0")
+        // Optical and floppy drives report a size even without a medium.
+        return !device.name().matches("(sr|fd)\\d+")
+                && !device.attribute("size").equals("0")
                 && !device.attribute("ro").equals("1")
                 && !device.isMultipathMember();
     }

@@ -122,7 +122,7 @@ record ControlGroup(Path directory) {
         return pids;
     }
 
-    private List<ControlGroup> children() throws IOException {
+    List<ControlGroup> children() throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.filter(Files::isDirectory).map(ControlGroup::new).toList();
         } catch (NoSuchFileException removed) {
