@@ -178,7 +178,7 @@ public final class GuestDriver implements ResourceDriver {
             task("kill", sid);
         }
         // The task that has just migrated a running guest here is on another node.
-        boolean mayBeArriving = lock.equals("migrate") && runs(sid);
+        boolean mayBeArriving = lock.equals("migrate") && isIncoming(id);
         if (TASK_LOCKS.contains(lock) && !mayBeArriving && files.unlock(sid, file)) {
             log.accept("removed the stale lock '" + lock + "' from " + sid);
         }
@@ -191,7 +191,7 @@ public final class GuestDriver implements ResourceDriver {
                 && files.readAnywhere(sid).map(GuestFiles::lockIn).orElse("").equals("migrate")) {
             // Either end of a migration is without the file for a while, but never executes the guest then.
             String status = perl.qemuStatuses(Set.of(id)).getOrDefault(id, "");
-            boolean isTarget = processes.qemu(id).filter(Qemu::isIncoming).isPresent() && !status.equals("running");
+            boolean isTarget = isIncoming(id) && !status.equals("running");
             if (isTarget || status.equals("postmigrate")) {
                 throw new IOException("it takes part in a live migration. If that has died, run 'qm unlock " + id
                         + "' on the node that has the VM's file");
@@ -202,6 +202,10 @@ public final class GuestDriver implements ResourceDriver {
         }
         log.accept("killing the second copy of " + sid + ", whose file is not on this node");
         task("kill", sid);
+    }
+
+    private boolean isIncoming(String id) throws IOException {
+        return processes.qemu(id).filter(Qemu::isIncoming).isPresent();
     }
 
     /** Guests need no block, because Proxmox's own commands hand a managed guest to the manager. */

@@ -198,6 +198,14 @@ class GuestDriverTest {
     }
 
     @Test
+    void aStaleLockDoesNotRefuseAStopButThatOfAnArrivingVmDoes() throws IOException {
+        qemu("", "lock: migrate\n");
+        driver.stop(VM, OptionalInt.empty());
+        qemu("-incoming defer -status running", "lock: migrate\n");
+        assertFails(() -> driver.stop(VM, OptionalInt.empty()), "VM is locked (migrate)");
+    }
+
+    @Test
     void aBackupOfSeveralGuestsHoldsOnlyTheLocksOfABackup() {
         assertThat(new ProxmoxTask("vzdump", "").mayHold(ID, "backup")).isTrue();
         assertThat(new ProxmoxTask("vzdump", "").mayHold(ID, "migrate")).isFalse();
