@@ -15,7 +15,7 @@ public final class FencingAdvice {
     /** Returns one paragraph for each obstacle, or none if Proxmox's master wrote the status. */
     public static List<String> warnings(HaSnapshot snapshot) {
         FencingReport report = snapshot.status().fencing;
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(SecondCopies.warnings(snapshot));
         if (report == null) {
             return warnings;
         }
