@@ -113,7 +113,8 @@ public final class Crm {
 
     /** Returns whether the next round is to begin before its time. */
     public boolean isRoundDue() {
-        return scheduler.isRoundDue() || (master != null && managedLastRound && master.canRecover());
+        return scheduler.isRoundDue()
+                || (master != null && managedLastRound && (master.canRecover() || master.hasNews()));
     }
 
     /** Does one round, and returns the milliseconds to wait before the next one. */
@@ -131,6 +132,7 @@ public final class Crm {
         }
         changeState(refreshed);
         work(refreshed);
+        scheduler.follow(master == null ? new ManagerStatus() : master.status());
         return env.restOfRound(start, state == State.MASTER);
     }
 

@@ -10,11 +10,14 @@ import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
 
 /** Carries out the lines of crm_commands (spec 75 §4.1). */
 final class CrmCommands {
     private static final Pattern MOVE = Pattern.compile("(migrate|relocate)\\s+(\\S+)\\s+(\\S+)");
     private static final Pattern STOP = Pattern.compile("stop\\s+(\\S+)\\s+(\\S+)");
+    private static final Pattern RESTART = Pattern.compile("restart\\s+(\\S+)");
+    private static final Pattern CLEANUP = Pattern.compile("cleanup\\s+(\\S+)");
     private static final Pattern MAINTENANCE = Pattern.compile("(en|dis)able-node-maintenance\\s+(\\S+)");
     private static final Pattern DISARM = Pattern.compile("disarm-ha\\s+(freeze|ignore)");
 
@@ -38,6 +41,10 @@ final class CrmCommands {
                 log.info("got crm command: " + line);
                 entry.command = stop;
             });
+        } else if (command.usePattern(RESTART).matches()) {
+            find(line, command.group(1)).ifPresent(entry -> restart(line, command.group(1), entry));
+        } else if (command.usePattern(CLEANUP).matches()) {
+            find(line, command.group(1)).ifPresent(entry -> cleanUp(line, command.group(1), entry));
         } else if (command.usePattern(MAINTENANCE).matches()) {
             maintenance(line, command.group(1).equals("en"), command.group(2));
         } else if (command.usePattern(DISARM).matches()) {
@@ -55,6 +62,35 @@ final class CrmCommands {
             log.error("crm command error - no such service: " + line);
         }
         return Optional.ofNullable(entry);
+    }
+
+    /** The requested state stays {@code started}, so the start follows the stop by itself. */
+    private void restart(String line, String sid, ServiceEntry entry) {
+        if (entry.state != ServiceState.STARTED || status.disarm != null || !entry.command.isEmpty()) {
+            log.error("crm command error - service is not started, or has another command: " + line);
+            return;
+        }
+        log.info("got crm command: " + line);
+        entry.restarts++;
+        round.change(sid, entry, ServiceState.REQUEST_STOP);
+    }
+
+    /** A service in the error state may still run, so it goes on only after its node has reported a stop or has been fenced. */
+    private void cleanUp(String line, String sid, ServiceEntry entry) {
+        if (status.disarm != null) {
+            log.error("crm command error - HA stack is disarmed: " + line);
+            return;
+        }
+        log.info("got crm command: " + line);
+        entry.cleanups++;
+        entry.failedNodes = List.of();
+        if (entry.state == ServiceState.ERROR) {
+            round.change(sid, entry, ServiceState.REQUEST_STOP);
+        } else if (entry.isFailing) {
+            // The result under the old uid is the failure that is to be forgotten.
+            entry.isFailing = false;
+            entry.uid = Round.newUid(round.env);
+        }
     }
 
     private void move(String line, String task, String sid, String target) {

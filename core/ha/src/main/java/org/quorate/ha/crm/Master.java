@@ -50,6 +50,7 @@ final class Master {
     private final ManagerStatus status;
     private final NodeStates nodes;
     private final LrmReports reports;
+    private final ReportWatch watch;
     private final GroupMigration groupMigration;
     private final TakeoverJudge judge;
     private final Fencing fencing;
@@ -89,6 +90,7 @@ final class Master {
         isReplaceable = status.isMasterReplaceable() && leases.isPossible();
         status.fencing = null;
         reports = new LrmReports(env);
+        watch = new ReportWatch(env, status, reports);
         devices = new FenceDeviceMonitor(env, status, leases);
         nodes = new NodeStates(
                 env,
@@ -120,6 +122,15 @@ final class Master {
     /** Returns whether a round would now recover a service. */
     boolean canRecover() {
         return wantsToMoveGuests || fencing.hasNewProof() || devices.hasNews();
+    }
+
+    /** Returns whether a round would now take the next step for a host service. */
+    boolean hasNews() {
+        return watch.hasNews();
+    }
+
+    ManagerStatus status() {
+        return status;
     }
 
     boolean isFullyDisarmed() {
@@ -165,6 +176,7 @@ final class Master {
             return;
         }
         wantsToMoveGuests = round.wantsToMoveGuests;
+        watch.noteHandled(round.configured);
         isBusy = round.hasChanged || !unprobed.isEmpty() || fencing.waiting().containsValue(FenceWait.POWER);
         write(renewedAtMillis);
     }

@@ -33,6 +33,7 @@ final class Round {
     final SortedMap<String, Resource> resources;
     final Resources configured;
     final NodeSelector selector;
+    final FailureAvoidance avoidance;
     final LeaseMode leases;
 
     /** Whether a successor waits for this master's watchdog, as it must if the master renames the files of guests. */
@@ -64,7 +65,8 @@ final class Round {
         this.reports = reports;
         this.settings = settings;
         this.resources = resources;
-        this.selector = selector;
+        avoidance = new FailureAvoidance(selector, reports);
+        this.selector = avoidance.strictSelector();
         log = env.log();
         status = selector.status();
     }
@@ -97,7 +99,7 @@ final class Round {
     }
 
     Optional<String> select(String sid, ServiceEntry entry, NodeSelector.Preference preference) {
-        return selector.select(sid, entry, resource(sid).failback(), preference);
+        return avoidance.select(sid, entry, resource(sid).failback(), preference);
     }
 
     /** Returns the state in which a service goes on after a move, a recovery or a freeze. */

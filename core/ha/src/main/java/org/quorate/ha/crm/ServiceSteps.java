@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
@@ -12,6 +13,7 @@ import org.quorate.ha.placement.NodeSelector;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.NodeState;
@@ -31,6 +33,9 @@ final class ServiceSteps {
             "snapshot-delete",
             "suspending",
             "suspended");
+
+    /** How long a host service stays on a node after it has used up {@code max_relocate}. */
+    private static final long SERIES_PAUSE_MILLIS = 20_000;
 
     private final Round round;
     private final HaLog log;
@@ -157,6 +162,11 @@ final class ServiceSteps {
                     round.changeOn(sid, entry, round.onward(sid), entry.node);
                 }
                 default -> {
+                    if (result.getAsInt() == JobResult.FAILURE
+                            && failureReport().filter(FailureReport::hasGivenUp).isPresent()) {
+                        round.fail(sid, entry, "service '" + sid + "' has failed, and so has its stop");
+                        return;
+                    }
                     log.error("service '" + sid + "' - migration failed (exit code " + result.getAsInt() + ")");
                     round.changeOn(sid, entry, round.onward(sid), entry.node);
                     return;
@@ -260,11 +270,14 @@ final class ServiceSteps {
             reportIgnored();
         } else if (!entry.command.isEmpty()) {
             obey(true);
+        } else if (hasHostServiceFailed()) {
+            hostServiceFailed();
         } else if (result.isEmpty() || result.getAsInt() == JobResult.SUCCESS) {
             result.ifPresent(_ -> noteRunning());
             place(NodeSelector.Preference.STAY);
         } else if (result.getAsInt() == JobResult.WAITING) {
             entry.running = false;
+            entry.isFailing = false;
             place(NodeSelector.Preference.STAY);
         } else {
             startFailed(result.getAsInt());
@@ -281,6 +294,7 @@ final class ServiceSteps {
             round.env.event(HaEvent.Kind.SERVICE_STARTED, sid, entry.node, sid + " runs on " + entry.node + ".");
         }
         entry.running = true;
+        entry.isFailing = false;
         if (entry.token == 0) {
             // The service was started by a master that gave it none.
             round.renewToken(sid, entry);
@@ -289,6 +303,54 @@ final class ServiceSteps {
 
     private String failedNodes() {
         return String.join(", ", entry.failedNodes);
+    }
+
+    private Optional<FailureReport> failureReport() {
+        return Optional.ofNullable(round.reports.of(entry.node).failures().get(sid));
+    }
+
+    private boolean hasHostServiceFailed() {
+        if (result.isEmpty()) {
+            return entry.isFailing
+                    && failureReport().filter(FailureReport::isBlocked).isPresent();
+        }
+        return ServiceIds.isHostService(sid)
+                && result.getAsInt() != JobResult.SUCCESS
+                && result.getAsInt() != JobResult.WAITING;
+    }
+
+    /** Moves the service if that can help. Otherwise it stays in the state {@code started}, and its LRM keeps trying. */
+    private void hostServiceFailed() {
+        long now = round.env.clock().monotonicMillis();
+        if (!entry.isFailing) {
+            entry.nextSeriesAtMillis = now + SERIES_PAUSE_MILLIS;
+            if (!entry.running) {
+                entry.failedNodes = Stream.concat(entry.failedNodes.stream(), Stream.of(entry.node))
+                        .distinct()
+                        .toList();
+            }
+        } else if (now >= entry.nextSeriesAtMillis) {
+            entry.failedNodes = List.of();
+        }
+        entry.running = false;
+        int maxRelocate = round.resource(sid).maxRelocate();
+        // A node that cannot tell whether the service runs could not report its stop either.
+        boolean mayMove = result.orElse(JobResult.FAILURE) == JobResult.FAILURE
+                && maxRelocate > 0
+                && entry.failedNodes.size() <= maxRelocate;
+        Optional<String> other = mayMove ? round.avoidance.selectOther(sid, entry) : Optional.empty();
+        if (other.isPresent()) {
+            log.warn("service " + sid + " has failed on node '" + entry.node + "', relocating service.");
+            moveTo(other.get(), NodeSelector.Preference.NEXT);
+            return;
+        }
+        if (!entry.isFailing) {
+            entry.isFailing = true;
+            String text = sid + " has failed on " + entry.node + " and cannot move now. It is tried again.";
+            log.error(text);
+            round.env.event(HaEvent.Kind.SERVICE_FAILED, sid, entry.node, text);
+        }
+        place(NodeSelector.Preference.STAY);
     }
 
     private void startFailed(int exitCode) {
@@ -332,7 +394,7 @@ final class ServiceSteps {
 
     private void moveTo(String node, NodeSelector.Preference preference) {
         String reason = preference == NodeSelector.Preference.NEXT
-                ? "it failed to start"
+                ? failureReport().map(FailureReport::reason).orElse("it failed to start")
                 : !round.status.isOnline(entry.node)
                         ? "its node is in maintenance"
                         : node.equals(entry.maintenanceNode)
@@ -352,12 +414,16 @@ final class ServiceSteps {
                         : "relocate service '" + sid + "' to node '" + node + "'");
         round.move(sid, entry, live ? ServiceState.MIGRATE : ServiceState.RELOCATE, node, reason);
         // The rule of a group would otherwise bring the service back to where most of the group is.
-        for (String partner : round.configured.order().group(sid)) {
+        Set<String> partners = new TreeSet<>(round.configured.order().group(sid));
+        if (ServiceIds.isHostService(sid)) {
+            partners.addAll(round.selector.rules().positivePartners(sid));
+        }
+        for (String partner : partners) {
             ServiceEntry other = round.status.services.get(partner);
             boolean isSettled =
                     other != null && (other.state == ServiceState.STARTED || other.state == ServiceState.STOPPED);
             if (other != null && isSettled && preference == NodeSelector.Preference.NEXT && !other.node.equals(node)) {
-                other.command = List.of("relocate", node);
+                other.command = List.of(ServiceIds.migratesLive(partner) ? "migrate" : "relocate", node);
             }
         }
     }

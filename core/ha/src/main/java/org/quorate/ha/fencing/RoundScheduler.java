@@ -2,8 +2,10 @@ package org.quorate.ha.fencing;
 
 import java.util.Set;
 import org.quorate.ha.HaTimes;
+import org.quorate.ha.ServiceIds;
 import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.status.ManagerStatus;
 
 /**
  * Shortens the rounds of a daemon while a failover may be under way. Rounds write to {@code /etc/pve}, so a calm cluster keeps Proxmox's
@@ -12,6 +14,12 @@ import org.quorate.ha.spi.HaEnvironment;
 public final class RoundScheduler {
     private static final long CALM_POLL_MILLIS = 1000;
     private static final long HURRIED_POLL_MILLIS = 200;
+
+    /** A poll only looks at the times of a few files, and writes nothing. */
+    private static final long ADDRESS_POLL_MILLIS = 250;
+
+    private static final long ANSWER_POLL_MILLIS = 50;
+    private static final long ANSWER_MILLIS = 2_000;
 
     /** What a failover takes after the lease has ended. */
     private static final long AFTERMATH_MILLIS = 15_000;
@@ -29,6 +37,9 @@ public final class RoundScheduler {
     private Set<Integer> renewing = Set.of();
     private long hurriedUntil;
     private long roundBeganAt;
+    private long servicePollMillis = Long.MAX_VALUE;
+    private long answerExpectedUntil;
+    private long guardAskedAt;
 
     public RoundScheduler(HaEnvironment env, LeaseMode leases, long hurriedRoundMillis) {
         this.env = env;
@@ -47,8 +58,33 @@ public final class RoundScheduler {
         }
     }
 
-    /** Returns how long to wait before the next call of {@link #isRoundDue}. */
+    /** Adapts the polls to the services of this status. Guests alone need none. */
+    public void follow(ManagerStatus status) {
+        servicePollMillis = Long.MAX_VALUE;
+        status.services.forEach((sid, entry) -> {
+            if (ServiceIds.isHostService(sid)) {
+                servicePollMillis =
+                        Math.min(servicePollMillis, ServiceIds.isAddress(sid) ? ADDRESS_POLL_MILLIS : CALM_POLL_MILLIS);
+                if (entry.state.isMove()) {
+                    expectAnswer();
+                }
+            }
+        });
+    }
+
+    /** Polls often for a moment, because the next step for a host service is about to follow. */
+    public void expectAnswer() {
+        answerExpectedUntil = env.clock().monotonicMillis() + ANSWER_MILLIS;
+    }
+
+    /** Returns how many milliseconds to wait before the next poll, or {@link Long#MAX_VALUE} if the regular rounds are enough. */
     public long pollMillis() {
+        return env.clock().monotonicMillis() < answerExpectedUntil
+                ? ANSWER_POLL_MILLIS
+                : Math.min(servicePollMillis, guardPollMillis());
+    }
+
+    private long guardPollMillis() {
         if (!leases.isOn()) {
             return Long.MAX_VALUE;
         }
@@ -57,6 +93,12 @@ public final class RoundScheduler {
 
     /** Asks the guard, and returns whether a round is due before its time. */
     public boolean isRoundDue() {
+        boolean isEarly =
+                pollMillis() < guardPollMillis() && env.clock().monotonicMillis() - guardAskedAt < guardPollMillis();
+        if (!leases.isOn() || isEarly) {
+            return false;
+        }
+        guardAskedAt = env.clock().monotonicMillis();
         GuardStatus guard = leases.query().orElse(null);
         long now = env.clock().monotonicMillis();
         if (guard != null && !(heard.equals(guard.heard()) && renewing.equals(guard.renewing()))) {

@@ -2,24 +2,24 @@ package org.quorate.ha.lrm;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import org.quorate.ha.HaException;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.store.FileWatch;
+import org.quorate.ha.store.PveStore;
 
 /** Notices between two rounds that the master has new work for this node. */
 final class InstructionWatch {
-    /** The time of a file has whole seconds, so it does not show a second write within one. */
-    private static final long REREAD_MILLIS = 1500;
-
     private final HaEnvironment env;
+    private final FileWatch files;
+    private final HealthMonitor health;
     private List<String> handled = List.of();
-    private OptionalLong written = OptionalLong.empty();
-    private long rereadUntil;
 
-    InstructionWatch(HaEnvironment env) {
+    InstructionWatch(HaEnvironment env, HealthMonitor health) {
         this.env = env;
+        this.health = health;
+        files = new FileWatch(env);
     }
 
     /** Notes the status with which a round begins. */
@@ -29,13 +29,7 @@ final class InstructionWatch {
 
     boolean hasNews() {
         try {
-            OptionalLong time = env.store().managerStatusTime();
-            long now = env.clock().monotonicMillis();
-            if (!time.equals(written)) {
-                written = time;
-                rereadUntil = now + REREAD_MILLIS;
-            }
-            return now <= rereadUntil
+            return files.mayHaveChanged(PveStore.MANAGER_STATUS)
                     && !instructions(env.store().readManagerStatus()).equals(handled);
         } catch (HaException unreadable) {
             // The next round reports this.
@@ -43,7 +37,7 @@ final class InstructionWatch {
         }
     }
 
-    /** The uids are left out, because the master renews them all the time. */
+    /** Most uids are left out, because the master renews them all the time. */
     private List<String> instructions(ManagerStatus status) {
         String node = env.node();
         List<String> all = new ArrayList<>();
@@ -52,6 +46,12 @@ final class InstructionWatch {
         status.services.forEach((sid, entry) -> {
             if (entry.node.equals(node) || node.equals(entry.target) || entry.custody == Custody.PROBING) {
                 all.add(sid + " " + entry.state + " " + entry.node + " " + entry.token);
+            }
+            if (health.owesResult(sid, entry)) {
+                all.add(entry.uid);
+            }
+            if (entry.cleanups != 0) {
+                all.add(sid + " " + entry.cleanups);
             }
         });
         return all;

@@ -1,6 +1,7 @@
 package org.quorate.ha.lrm;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Resources;
@@ -15,15 +16,24 @@ import org.quorate.ha.status.ServiceState;
  * @param mayStart whether the master wants all prerequisites to run on this node
  * @param prerequisites the configured services that this one needs
  * @param dependents the managed services that need this one, in the order in which they are stopped
+ * @param group the services that the start order connects with this one
+ * @param findings is filled in by the worker
  */
 record JobContext(
         long token,
         boolean mayStart,
         List<Resource> prerequisites,
         List<String> dependents,
-        HealthMonitor.Plan health) {
+        Set<String> group,
+        ServiceHealth.Plan plan,
+        JobFindings findings) {
     static JobContext of(
-            String sid, String node, ManagerStatus status, Resources resources, HealthMonitor.Plan health) {
+            String sid,
+            String node,
+            ManagerStatus status,
+            Resources resources,
+            ServiceHealth.Plan plan,
+            JobFindings findings) {
         StartOrder order = resources.order();
         ServiceEntry own = status.services.get(sid);
         List<Resource> prerequisites = order.prerequisites(sid).stream()
@@ -41,6 +51,7 @@ record JobContext(
                     return resource != null && resource.isManaged();
                 })
                 .toList();
-        return new JobContext(own == null ? 0 : own.token, mayStart, prerequisites, dependents, health);
+        return new JobContext(
+                own == null ? 0 : own.token, mayStart, prerequisites, dependents, order.group(sid), plan, findings);
     }
 }

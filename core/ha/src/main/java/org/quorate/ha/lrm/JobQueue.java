@@ -18,7 +18,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Resources;
 import org.quorate.ha.spi.HaEnvironment;
@@ -40,12 +42,17 @@ final class JobQueue {
     /** When a service's state is unknown in this many rounds in a row, the master is told, so that the operator sees an error. */
     private static final int MAX_FAILED_QUERIES = 12;
 
+    /** The limit of datacenter.cfg is meant for guests, whose migrations must not hold up the move of an address. */
+    private static final int MAX_HOST_WORKERS = 32;
+
     private static final class Slot {
         final Job job;
         int waits;
         int maxRestart;
         String group = "";
-        HealthMonitor.Plan health = HealthMonitor.Plan.NO_CHECK;
+        ServiceHealth.Plan plan = ServiceHealth.Plan.START;
+        int generation;
+        final JobFindings findings = new JobFindings();
 
         @Nullable
         Supplier<OptionalInt> outcome;
@@ -64,7 +71,8 @@ final class JobQueue {
     private final SortedMap<String, JobResult> results = new TreeMap<>();
     private final Map<String, Integer> retries = new HashMap<>();
     private final Map<String, Integer> failedQueries = new HashMap<>();
-    private final HealthMonitor health = new HealthMonitor();
+    private final HealthMonitor health;
+    private boolean hasNews;
     private boolean stopFailed;
     private boolean newResult;
 
@@ -72,6 +80,26 @@ final class JobQueue {
         this.env = env;
         this.workers = workers;
         agent = new ResourceAgent(env.node(), env.policy(), driver, env.log(), env.clock());
+        health = new HealthMonitor(env, agent, workers);
+    }
+
+    HealthMonitor health() {
+        return health;
+    }
+
+    /** Advances the health checks, and returns whether a host service has needed a round since {@link #takeNews}. */
+    boolean poll() {
+        hasNews |= health.poll(Stream.concat(waiting.values().stream(), begun.values().stream())
+                .map(slot -> slot.group)
+                .collect(Collectors.toSet()));
+        return hasNews;
+    }
+
+    /** Notes that a round begins, and returns whether a host service has asked for it. */
+    boolean takeNews() {
+        boolean had = hasNews;
+        hasNews = false;
+        return had;
     }
 
     SortedMap<String, JobResult> results() {
@@ -121,18 +149,23 @@ final class JobQueue {
     void fill(ManagerStatus status, Predicate<ServiceEntry> filter) {
         retries.keySet().retainAll(status.services.keySet());
         failedQueries.keySet().retainAll(status.services.keySet());
-        health.retain(status.services.keySet());
+
         status.servicesOn(env.node()).forEach((sid, entry) -> {
             boolean passive = entry.state == ServiceState.RECOVERY
                     || entry.state == ServiceState.FREEZE
                     || entry.state == ServiceState.REQUEST_START;
-            if (!passive
-                    && filter.test(entry)
-                    && !entry.uid.isEmpty()
-                    && (isOpen(entry.uid) || entry.state == ServiceState.STOPPED)) {
+            if (!passive && filter.test(entry) && !entry.uid.isEmpty() && needsJob(sid, entry)) {
                 add(Job.of(sid, entry));
             }
         });
+    }
+
+    private boolean needsJob(String sid, ServiceEntry entry) {
+        ServiceHealth service = health.of(sid).orElse(null);
+        if (service != null && entry.state == ServiceState.STARTED) {
+            return !service.isPausing() && (service.wantsJob() || isOpen(entry.uid));
+        }
+        return isOpen(entry.uid) || entry.state == ServiceState.STOPPED;
     }
 
     private boolean isOpen(String uid) {
@@ -164,12 +197,15 @@ final class JobQueue {
             if (left <= 0 || (next.isEmpty() && begun.isEmpty())) {
                 break;
             }
-            Slot slot = begun.size() >= maxWorkers ? null : takeNext(next);
+            Slot slot = takeNext(next, maxWorkers);
             if (slot != null) {
                 begin(slot, status, resources);
-            } else if (!begun.isEmpty()) {
+            } else if (!begun.isEmpty() || !next.isEmpty()) {
                 workers.awaitAny(isUrgent == null ? left : Math.min(left, POLL_MILLIS));
-                if (isUrgent != null && isUrgent.getAsBoolean()) {
+                // Quick jobs follow each other at once, which saves a round for each member of a group.
+                if (isUrgent != null
+                        && isUrgent.getAsBoolean()
+                        && !(hasFinishedJob() && RUN_MILLIS - left < POLL_MILLIS)) {
                     deadline = Long.MIN_VALUE / 2;
                 }
             }
@@ -186,12 +222,19 @@ final class JobQueue {
     }
 
     /** The services of a group start and stop each other, so only one of them has a worker at a time. */
-    private @Nullable Slot takeNext(Deque<Slot> next) {
+    private @Nullable Slot takeNext(Deque<Slot> next, int maxGuestWorkers) {
+        long hostWorkers =
+                begun.keySet().stream().filter(ServiceIds::isHostService).count();
+        Predicate<String> hasWorker = sid -> ServiceIds.isHostService(sid)
+                ? hostWorkers < MAX_HOST_WORKERS
+                : begun.size() - hostWorkers < maxGuestWorkers;
         for (Iterator<Slot> slots = next.iterator(); slots.hasNext(); ) {
             Slot slot = slots.next();
             if (begun.containsKey(slot.job.sid())) {
                 slots.remove();
-            } else if (begun.values().stream().noneMatch(busy -> busy.group.equals(slot.group))) {
+            } else if (hasWorker.test(slot.job.sid())
+                    && begun.values().stream().noneMatch(busy -> busy.group.equals(slot.group))
+                    && !health.isMonitoring(slot.group)) {
                 slots.remove();
                 return slot;
             }
@@ -209,10 +252,14 @@ final class JobQueue {
         }
         begun.put(slot.job.sid(), slot);
         slot.maxRestart = resource == null ? 0 : resource.maxRestart();
-        if (resource != null && slot.job.state() == ServiceState.STARTED && HealthMonitor.isChecked(resource)) {
-            slot.health = health.plan(resource, env.clock().monotonicMillis());
-        }
-        JobContext context = JobContext.of(slot.job.sid(), env.node(), status, resources, slot.health);
+        health.of(slot.job.sid()).ifPresent(service -> {
+            if (slot.job.state() != ServiceState.STARTED) {
+                service.unwatch();
+            }
+            slot.plan = service.plan();
+            slot.generation = service.generation();
+        });
+        JobContext context = JobContext.of(slot.job.sid(), env.node(), status, resources, slot.plan, slot.findings);
         slot.outcome = workers.begin(() -> agent.execute(slot.job, resource, context));
     }
 
@@ -220,24 +267,14 @@ final class JobQueue {
         for (Slot slot : List.copyOf(begun.values())) {
             requireNonNull(slot.outcome).get().ifPresent(exitCode -> {
                 begun.remove(slot.job.sid());
-                boolean isUnhealthy = exitCode == ResourceAgent.UNHEALTHY;
-                if (slot.health != HealthMonitor.Plan.NO_CHECK && exitCode != JobResult.NOT_EXECUTED) {
-                    health.note(
-                            slot.job.sid(),
-                            slot.health,
-                            !isUnhealthy,
-                            env.clock().monotonicMillis());
-                }
-                if (isUnhealthy && slot.health == HealthMonitor.Plan.GIVE_UP) {
-                    finish(slot.job, JobResult.FAILURE, 0);
-                } else {
-                    finish(slot.job, isUnhealthy ? JobResult.SUCCESS : exitCode, slot.maxRestart);
-                }
+                slot.findings.stoppedDependents.forEach(sid -> health.of(sid).ifPresent(ServiceHealth::unwatch));
+                finish(slot, exitCode);
             });
         }
     }
 
-    private void finish(Job job, int exitCode, int maxRestart) {
+    private void finish(Slot slot, int exitCode) {
+        Job job = slot.job;
         String sid = job.sid();
         if (job.uid().isEmpty()) {
             stopFailed |= exitCode != JobResult.SUCCESS;
@@ -252,19 +289,43 @@ final class JobQueue {
             return;
         }
         failedQueries.remove(sid);
-        if (job.state() == ServiceState.STARTED && exitCode == JobResult.FAILURE) {
+        ServiceHealth service = health.of(sid).orElse(null);
+        if (job.state() != ServiceState.STARTED) {
+            hasNews |= service != null && (job.state().isMove() || job.state() == ServiceState.REQUEST_STOP);
+        } else if (service == null
+                ? retriesGuest(sid, exitCode, slot.maxRestart)
+                : !isReported(slot, service, exitCode)) {
+            return;
+        }
+        results.put(job.uid(), new JobResult(sid, job.state().word(), exitCode));
+        newResult = true;
+    }
+
+    /** Applies the policy of host services, and returns whether the master gets the result. */
+    private boolean isReported(Slot slot, ServiceHealth service, int exitCode) {
+        if (slot.generation != service.generation()) {
+            return exitCode == JobResult.SUCCESS;
+        }
+        boolean isReported = service.noteJob(slot.plan, exitCode, slot.findings);
+        hasNews |= slot.generation != service.generation()
+                && (exitCode == JobResult.SUCCESS || exitCode == JobResult.FAILURE);
+        return isReported;
+    }
+
+    /** Applies Proxmox's restart policy, and returns whether the next round starts the service again. */
+    private boolean retriesGuest(String sid, int exitCode, int maxRestart) {
+        if (exitCode == JobResult.FAILURE) {
             int count = retries.getOrDefault(sid, 0);
             if (count < maxRestart) {
                 retries.put(sid, count + 1);
                 env.log().warn("restart policy: retry number " + (count + 1) + " for service '" + sid + "'");
-                return;
+                return true;
             }
             env.log().error("unable to start service " + sid + " on local node after " + count + " retries");
             retries.remove(sid);
-        } else if (job.state() == ServiceState.STARTED && exitCode == JobResult.SUCCESS) {
+        } else if (exitCode == JobResult.SUCCESS) {
             retries.remove(sid);
         }
-        results.put(job.uid(), new JobResult(sid, job.state().word(), exitCode));
-        newResult = true;
+        return false;
     }
 }

@@ -102,6 +102,9 @@ final class LeaseHold {
     private void note(GuardStatus status) {
 
         known = status;
+        if (status.isContained()) {
+            services.noteContainment();
+        }
     }
 
     private Optional<GuardStatus> send(GuardRequest request) {

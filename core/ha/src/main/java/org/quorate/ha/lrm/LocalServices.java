@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.StatusVersion;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.Resources;
 import org.quorate.ha.fencing.StatusReader;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.ResourceDriver;
@@ -46,6 +47,11 @@ final class LocalServices {
         if (sids.stream().anyMatch(absent::contains)) {
             absent.removeAll(sids);
         }
+    }
+
+    /** Notes that the guard has frozen or killed the services. */
+    void noteContainment() {
+        queue.health().suspend();
     }
 
     /** Returns the answers to the master's probes, as of the last {@link #confine}. */
@@ -129,7 +135,9 @@ final class LocalServices {
         inventoryTerm = 0;
         inventory = new TreeSet<>();
         probes = new TreeMap<>();
-        Collection<Resource> resources = env.store().readResources().bySid().values();
+        Resources configured = env.store().readResources();
+        queue.health().follow(status, configured);
+        Collection<Resource> resources = configured.bySid().values();
         boolean suspended = status.disarm != null && status.disarm.ignoresServices();
         SortedSet<String> units = new TreeSet<>();
         SortedMap<String, ServiceEntry> foreign = new TreeMap<>();

@@ -71,7 +71,7 @@ public final class Lrm implements LrmDaemon {
         gate = new RejoinGate(env, authority, leases);
         lease = new LeaseHold(env, leases, services, gate, statuses);
         scheduler = new RoundScheduler(env, leases, HURRIED_ROUND_MILLIS);
-        instructions = new InstructionWatch(env);
+        instructions = new InstructionWatch(env, queue.health());
         clusterShutdown = new ClusterShutdown(env);
         publisher = new StatusPublisher(env, authority, services, lease, statuses, this::statusWith);
         protection = new ProtectionSwitch(env, authority, services, lease, publisher);
@@ -79,7 +79,13 @@ public final class Lrm implements LrmDaemon {
     }
 
     private LrmStatus statusWith(GuardReport report) {
-        return new LrmStatus(state, mode, env.clock().epochSeconds(), queue.results(), report);
+        return new LrmStatus(
+                state,
+                mode,
+                env.clock().epochSeconds(),
+                queue.results(),
+                report,
+                queue.health().report());
     }
 
     @Override
@@ -161,17 +167,21 @@ public final class Lrm implements LrmDaemon {
 
     @Override
     public boolean isRoundDue() {
-        return scheduler.isRoundDue() || queue.hasFinishedJob() || isUrgent();
+        return isUrgent() || queue.hasFinishedJob();
     }
 
     private boolean isUrgent() {
-        return (lease.needsExtension() && scheduler.hasRested()) || instructions.hasNews();
+        return queue.poll()
+                || scheduler.isRoundDue()
+                || (lease.needsExtension() && scheduler.hasRested())
+                || instructions.hasNews();
     }
 
     @Override
     public long round() {
         long start = env.clock().monotonicMillis();
         scheduler.roundBegins(start);
+        boolean hadNews = queue.takeNews();
         boolean refreshed = env.refresh();
         lease.update();
         advance(
@@ -182,6 +192,13 @@ public final class Lrm implements LrmDaemon {
                     case Exit.Ended _ -> exit;
                 });
         protection.checkInvariants();
+        if (status.disarm != null && status.disarm.ignoresServices()) {
+            queue.health().suspend();
+        }
+        scheduler.follow(status);
+        if (queue.poll() || hadNews) {
+            scheduler.expectAnswer();
+        }
         if (isDraining() || lease.isContained()) {
             scheduler.hurry();
         }
@@ -348,7 +365,7 @@ public final class Lrm implements LrmDaemon {
                     protection
                             .permitsBy(status)
                             .and(job -> job.state() != ServiceState.STARTED || gate.admits(job.sid())),
-                    leases.isOn() ? () -> scheduler.isRoundDue() || isUrgent() : null);
+                    scheduler.pollMillis() == Long.MAX_VALUE ? null : this::isUrgent);
         } catch (HaException failure) {
             log.error("got unexpected error - " + failure.getMessage());
             return false;

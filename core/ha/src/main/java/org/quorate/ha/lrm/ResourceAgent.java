@@ -3,6 +3,7 @@ package org.quorate.ha.lrm;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
@@ -10,7 +11,6 @@ import org.quorate.ha.HaPolicy;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.spi.HaClock;
-import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.ha.status.JobResult;
@@ -18,8 +18,6 @@ import org.quorate.ha.status.ServiceState;
 
 /** Carries out jobs with the driver (spec 75 §7.5). It has no state, because it runs on the workers. */
 record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog log, HaClock clock) {
-    /** The service has failed its check, and has been dealt with as the plan says. The master never sees this code. */
-    static final int UNHEALTHY = 101;
 
     private static final long READY_POLL_MILLIS = 250;
     /** Does the job, and returns its exit code. */
@@ -57,7 +55,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             return JobResult.WRONG_NODE;
         }
         return switch (job.state()) {
-            case STARTED -> runs(sid) ? supervise(resource, context) : start(resource, context);
+            case STARTED -> isUp(sid) ? supervise(resource, context) : revive(resource, context);
             case REQUEST_STOP, STOPPED -> stopInOrder(sid, job.timeout(), context);
             case MIGRATE, RELOCATE, REQUEST_START_BALANCE -> move(job, context);
             default -> {
@@ -71,6 +69,10 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         return driver.running(List.of(sid)).contains(sid);
     }
 
+    private boolean isUp(String sid) {
+        return runs(sid) && !driver.isDegraded(sid);
+    }
+
     /** Logs a failure of the driver. What counts is the state of the service afterwards. */
     private boolean attempt(BooleanSupplier operation) {
         try {
@@ -81,52 +83,116 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         }
     }
 
+    /**
+     * Checks a running service between two jobs. The result is neither a success nor a failure if it says nothing about the service.
+     *
+     * @param isQuiet whether the service is known to fail, so that another failure is not logged
+     */
+    int check(Resource resource, Set<String> group, boolean isQuiet) {
+        try {
+            Optional<String> problem = driver.check(resource);
+            if (problem.isEmpty()) {
+                return JobResult.SUCCESS;
+            }
+            if (isRestarting(resource.sid(), group)) {
+                return JobResult.IGNORED;
+            }
+            if (!isQuiet) {
+                logFailedCheck(resource.sid(), problem.get());
+            }
+            return JobResult.FAILURE;
+        } catch (HaException failure) {
+            log.error(String.valueOf(failure.getMessage()));
+            return JobResult.NOT_EXECUTED;
+        }
+    }
+
+    private void logFailedCheck(String sid, String problem) {
+        log.warn("service " + sid + " has failed its health check - " + problem);
+    }
+
+    /** The check of an address usually tests another member of its group. */
+    private boolean isRestarting(String sid, Set<String> group) {
+        return driver.isRestarting(sid) || group.stream().anyMatch(driver::isRestarting);
+    }
+
+    /** Deals with a service that runs. An unhealthy one is not stopped for good here, because no other node may be better. */
     private int supervise(Resource resource, JobContext context) {
+        driver.retain(resource.sid());
+        boolean restarts = context.plan() == ServiceHealth.Plan.RESTART;
         Optional<String> problem =
-                context.health() == HealthMonitor.Plan.NO_CHECK ? Optional.empty() : driver.check(resource);
+                restarts || context.plan() == ServiceHealth.Plan.VERIFY ? driver.check(resource) : Optional.empty();
         if (problem.isEmpty()) {
             return JobResult.SUCCESS;
         }
         String sid = resource.sid();
-        log.warn("service " + sid + " has failed its health check - " + problem.get());
-        if (context.health() == HealthMonitor.Plan.COUNT) {
-            return UNHEALTHY;
+        if (isRestarting(sid, context.group()) || !hasPrerequisites(context)) {
+            context.findings().isExcused = true;
+            return JobResult.SUCCESS;
         }
-        boolean restarts = context.health() == HealthMonitor.Plan.RESTART;
-        log.event(new HaEvent(
-                HaEvent.Kind.SERVICE_UNHEALTHY,
-                sid,
-                node,
-                sid + " is " + (restarts ? "restarted" : "given up") + " on " + node
-                        + ", because its health check fails: " + problem.get()));
-        if (stopInOrder(sid, null, context) == JobResult.SUCCESS && restarts) {
-            // If this fails, the next job finds the service stopped.
-            int _ = start(resource, context);
+        if (restarts && !ServiceIds.isAddress(sid)) {
+            return stopInOrder(sid, null, context) == JobResult.SUCCESS
+                    ? start(resource, context)
+                    : fail(context, "it could not be stopped for a restart");
         }
-        return UNHEALTHY;
+        logFailedCheck(sid, problem.get());
+        return failCheck(context, problem.get());
+    }
+
+    /** Deals with a service that does not run. An exit is counted before a later job starts the service again. */
+    private int revive(Resource resource, JobContext context) {
+        if (context.plan() == ServiceHealth.Plan.START || context.plan() == ServiceHealth.Plan.RESTART) {
+            return start(resource, context);
+        }
+        if (!hasPrerequisites(context)) {
+            return JobResult.WAITING;
+        }
+        if (ServiceIds.isAddress(resource.sid())) {
+            return fail(context, "it has disappeared from its interface");
+        }
+        // If this fails, the next start or move tries it again.
+        boolean _ = stopDependents(context);
+        return fail(context, "it has exited");
+    }
+
+    private static int fail(JobContext context, String problem) {
+        context.findings().problem = problem;
+        return JobResult.FAILURE;
+    }
+
+    private static int failCheck(JobContext context, String problem) {
+        context.findings().isUnhealthy = true;
+        return fail(context, "its health check fails: " + problem);
+    }
+
+    private boolean hasPrerequisites(JobContext context) {
+        return context.mayStart() && context.prerequisites().stream().allMatch(this::isUsable);
     }
 
     private int start(Resource resource, JobContext context) {
         String sid = resource.sid();
-        if (!context.mayStart() || !context.prerequisites().stream().allMatch(this::isUsable)) {
+        if (!hasPrerequisites(context)) {
             return JobResult.WAITING;
         }
         // What has lost its file system or its database starts again with it. An address can come and go.
         if (!ServiceIds.isAddress(sid) && !stopDependents(context)) {
-            return JobResult.FAILURE;
+            return fail(context, "a service that depends on it could not be stopped");
         }
         log.info("starting service " + sid);
-        attempt(() -> {
+        String failure = "it has exited right after its start";
+        try {
             driver.start(sid, context.token());
-            return true;
-        });
-        if (resource.options().check() != null && !becomesReady(resource)) {
-            int _ = stop(sid, null);
-            return JobResult.FAILURE;
+        } catch (HaException refused) {
+            log.error(String.valueOf(refused.getMessage()));
+            failure = "its start has failed: " + refused.getMessage();
         }
-        if (!runs(sid)) {
+        Optional<String> problem = resource.options().check() == null ? Optional.empty() : awaitReadiness(resource);
+        if (!isUp(sid)) {
             log.warn("unable to start service " + sid);
-            return JobResult.FAILURE;
+            return fail(context, failure);
+        }
+        if (problem.isPresent()) {
+            return failCheck(context, problem.get());
         }
         log.info("service status " + sid + " started");
         return JobResult.SUCCESS;
@@ -134,30 +200,31 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
 
     /** An OCF resource counts as running until its stop has succeeded, so only its check shows that a file system is really there. */
     private boolean isUsable(Resource prerequisite) {
-        return runs(prerequisite.sid())
+        return isUp(prerequisite.sid())
                 && (!HealthMonitor.isChecked(prerequisite)
                         || driver.check(prerequisite).isEmpty());
     }
 
-    private boolean becomesReady(Resource resource) {
+    /** Waits until the service passes its check or exits, and returns why the check fails if it does neither in time. */
+    private Optional<String> awaitReadiness(Resource resource) {
         long deadline = clock.monotonicMillis() + resource.options().readySeconds() * 1000L;
-        for (long pause = READY_POLL_MILLIS; runs(resource.sid()); pause = Math.min(2 * pause, 8 * READY_POLL_MILLIS)) {
+        for (long pause = READY_POLL_MILLIS; isUp(resource.sid()); pause = Math.min(2 * pause, 8 * READY_POLL_MILLIS)) {
             Optional<String> problem = driver.check(resource);
             if (problem.isEmpty()) {
-                return true;
+                return problem;
             }
             if (clock.monotonicMillis() >= deadline) {
                 log.warn("service " + resource.sid() + " has not become ready within "
                         + resource.options().readySeconds() + " s - " + problem.get());
-                return false;
+                return problem;
             }
             clock.sleep(pause);
         }
-        log.warn("unable to start service " + resource.sid());
-        return false;
+        return Optional.empty();
     }
 
     private boolean stopDependents(JobContext context) {
+        context.findings().stoppedDependents.addAll(context.dependents());
         return context.dependents().stream().allMatch(dependent -> stop(dependent, null) == JobResult.SUCCESS);
     }
 

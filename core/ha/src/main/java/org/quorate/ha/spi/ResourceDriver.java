@@ -33,6 +33,14 @@ public interface ResourceDriver {
         return Optional.empty();
     }
 
+    /** Notes that the running service is to stay here, so that the operator may restart it in place. */
+    default void retain(String sid) {}
+
+    /** Returns whether the last {@link #running} found only a part of the service, such as a mount. It needs a stop, but is not up. */
+    default boolean isDegraded(String sid) {
+        return false;
+    }
+
     /** Returns whether an operator or a package upgrade is restarting the service. Its failed checks do not count meanwhile. */
     default boolean isRestarting(String sid) {
         return false;

@@ -14,15 +14,27 @@ import org.quorate.ha.StatusVersion;
  * @param timestamp the time of the write, in seconds since 1970
  * @param results by the uid of the instruction
  * @param guard null if Proxmox's LRM wrote the file
+ * @param failures by the id of the host service
  */
 public record LrmStatus(
         @Nullable LrmState state,
         @Nullable LrmMode mode,
         long timestamp,
         SortedMap<String, JobResult> results,
-        @Nullable GuardReport guard) {
+        @Nullable GuardReport guard,
+        SortedMap<String, FailureReport> failures) {
     /** Stands for a file that does not exist. */
     public static final LrmStatus MISSING = new LrmStatus(null, LrmMode.UNKNOWN, 0, Collections.emptySortedMap(), null);
+
+    /** Creates a status without failures. */
+    public LrmStatus(
+            @Nullable LrmState state,
+            @Nullable LrmMode mode,
+            long timestamp,
+            SortedMap<String, JobResult> results,
+            @Nullable GuardReport guard) {
+        this(state, mode, timestamp, results, guard, Collections.emptySortedMap());
+    }
 
     /** Returns the mode, which is {@code active} if the file has none. */
     public LrmMode effectiveMode() {

@@ -38,7 +38,20 @@ public final class LrmStatusJson {
                         : null,
                 root.path("timestamp").asLong(),
                 results,
-                root.has("quorate") ? parseReport(root.path("quorate")) : null);
+                root.has("quorate") ? parseReport(root.path("quorate")) : null,
+                parseFailures(root.at("/quorate/failures")));
+    }
+
+    private static SortedMap<String, FailureReport> parseFailures(JsonNode json) {
+        SortedMap<String, FailureReport> failures = new TreeMap<>();
+        json.forEachEntry((sid, each) -> failures.put(
+                sid,
+                new FailureReport(
+                        Math.max(0, each.path("count").asInt()),
+                        each.path("reason").asText(),
+                        each.path("given_up").asInt() != 0,
+                        each.path("blocked").asInt() != 0)));
+        return failures;
     }
 
     private static GuardReport parseReport(JsonNode json) {
@@ -148,6 +161,13 @@ public final class LrmStatusJson {
             guard.probes()
                     .forEach((uid, runs) -> report.withObjectProperty("probes").put(uid, runs ? 1 : 0));
             Json.putText(report, "boot", guard.boot().isEmpty() ? null : guard.boot());
+            status.failures()
+                    .forEach((sid, failure) -> report.withObjectProperty("failures")
+                            .putObject(sid)
+                            .put("count", failure.count())
+                            .put("reason", failure.reason())
+                            .put("given_up", failure.hasGivenUp() ? 1 : 0)
+                            .put("blocked", failure.isBlocked() ? 1 : 0));
             if (guard.testimony() != null) {
                 formatTestimony(guard.testimony(), report);
             }

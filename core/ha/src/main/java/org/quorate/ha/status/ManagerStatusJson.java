@@ -58,6 +58,9 @@ public final class ManagerStatusJson {
         entry.running = json.path("running").asInt() != 0;
         entry.custody = Json.keyword(Custody.class, json.path("quorate")).orElse(Custody.UNKNOWN);
         entry.token = json.path("token").asLong();
+        entry.isFailing = json.path("failing").asInt() != 0;
+        entry.cleanups = json.path("cleanups").asInt();
+        entry.restarts = json.path("restarts").asInt();
         return entry;
     }
 
@@ -136,6 +139,15 @@ public final class ManagerStatusJson {
         Json.putText(json, "quorate", entry.custody == Custody.UNKNOWN ? null : entry.custody.word());
         if (entry.token != 0) {
             json.put("token", entry.token);
+        }
+        if (entry.isFailing) {
+            json.put("failing", 1);
+        }
+        if (entry.cleanups != 0) {
+            json.put("cleanups", entry.cleanups);
+        }
+        if (entry.restarts != 0) {
+            json.put("restarts", entry.restarts);
         }
     }
 }

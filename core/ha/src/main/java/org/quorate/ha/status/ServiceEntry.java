@@ -34,6 +34,18 @@ public final class ServiceEntry {
     /** The fencing token, which grows whenever the service is handed to an LRM to be started, or 0. */
     public long token;
 
+    /** Whether a host service has failed on its node and cannot move. It stays {@code started}, so it is retried and protected. */
+    public boolean isFailing;
+
+    /** When a host service that is failing begins a new series of starts, on the master's monotonic clock. This is not stored. */
+    public long nextSeriesAtMillis;
+
+    /** Counts the operator's cleanups. Each LRM forgets the service's failures when this changes. */
+    public int cleanups;
+
+    /** Counts the operator's restarts, so that a command can tell when its own has begun. */
+    public int restarts;
+
     public ServiceEntry(ServiceState state, String node, String uid) {
         this.state = state;
         this.node = node;
@@ -50,6 +62,9 @@ public final class ServiceEntry {
         copy.running = running;
         copy.custody = custody;
         copy.token = token;
+        copy.isFailing = isFailing;
+        copy.cleanups = cleanups;
+        copy.restarts = restarts;
         return copy;
     }
 
@@ -59,5 +74,11 @@ public final class ServiceEntry {
         timeout = null;
         command = List.of();
         running = false;
+        isFailing = false;
+    }
+
+    /** Returns the state that operators are shown, which is {@code error} for a service that is failing. */
+    public ServiceState shownState() {
+        return isFailing ? ServiceState.ERROR : state;
     }
 }

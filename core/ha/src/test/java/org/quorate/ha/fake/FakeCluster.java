@@ -39,6 +39,7 @@ public final class FakeCluster {
     final SortedMap<String, FakeNode> nodes = new TreeMap<>();
     final Map<String, String> guestHomes = new HashMap<>();
     final RandomSource random = RandomSource.seeded(1);
+    final Map<String, Long> writtenAtSeconds = new HashMap<>();
     long nowMillis = 1_000_000;
 
     /** A directory, which may be a lock. */
@@ -51,6 +52,10 @@ public final class FakeCluster {
     /** Makes every lock count as expired, as a forward step of the clock does in Proxmox's pmxcfs. */
     public boolean locksExpireAtOnce;
 
+    /** The step of the clock, which must divide a second. */
+    public int tickMillis = 1000;
+
+    public int writes;
     public LoadFigures figures = LoadFigures.NONE;
     public @Nullable Roster roster;
 
@@ -98,6 +103,8 @@ public final class FakeCluster {
 
     public void write(String path, String content) {
         files.put(path, content);
+        writtenAtSeconds.put(path, nowMillis / 1000);
+        writes++;
     }
 
     /** Puts a service under management. A guest gets its file on {@code home}. */
@@ -133,9 +140,9 @@ public final class FakeCluster {
     }
 
     public void run(int seconds) {
-        for (int i = 0; i < seconds; i++) {
+        for (int i = 0; i < seconds * 1000 / tickMillis; i++) {
             nodes.values().forEach(FakeNode::tick);
-            nowMillis += 1000;
+            nowMillis += tickMillis;
         }
     }
 

@@ -22,6 +22,7 @@ import org.quorate.base.log.Level;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaPolicy;
 import org.quorate.ha.HaTimes;
+import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.crm.Crm;
 import org.quorate.ha.lease.Roster;
@@ -55,6 +56,13 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     /** The services that fail their health check on this node. */
     public final Set<String> unhealthy = new HashSet<>();
 
+    /** The services whose start fails on this node. */
+    public final Set<String> unstartable = new HashSet<>();
+
+    public final Set<String> unstoppable = new HashSet<>();
+    public final Set<String> restarting = new HashSet<>();
+    public boolean hasCarrier = true;
+
     /** The fencing token of each service's last start. */
     public final Map<String, Long> tokens = new HashMap<>();
 
@@ -82,6 +90,9 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     private long crmDue;
     private long lrmDue;
     private long fedAt;
+    private long crmPolledAt;
+    private long lrmPolledAt;
+    private boolean awaitsReadiness;
     private int boots;
 
     FakeNode(FakeCluster cluster, String name, HaPolicy policy) {
@@ -144,6 +155,14 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     void tick() {
         long now = cluster.nowMillis;
+        if (crm != null && now - crmPolledAt >= crm.pollMillis()) {
+            crmPolledAt = now;
+            crmDue = crm.isRoundDue() ? now : crmDue;
+        }
+        if (lrm != null && now - lrmPolledAt >= lrm.pollMillis()) {
+            lrmPolledAt = now;
+            lrmDue = lrm.isRoundDue() ? now : lrmDue;
+        }
         if (crm != null && now >= crmDue) {
             long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
             crmDue = now + Math.max(HaTimes.IDLE_ROUND, crm.round());
@@ -158,6 +177,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
         }
         if (lrm != null && now >= lrmDue) {
             lrmDue = now + lrm.round();
+            awaitsReadiness = false;
             if (lrm.hasEnded()) {
                 lrm = null;
                 requireNonNull(crm).requestExit();
@@ -240,7 +260,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     @Override
     public void rename(String from, String to) {
         require(cluster.files.containsKey(from));
-        cluster.files.put(to, requireNonNull(cluster.files.remove(from)));
+        cluster.write(to, requireNonNull(cluster.files.remove(from)));
         Matcher guest = GUEST_FILE.matcher(to);
         if (guest.matches()) {
             cluster.guestHomes.put((guest.group(2).equals("lxc") ? "ct:" : "vm:") + guest.group(3), guest.group(1));
@@ -263,6 +283,9 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     @Override
     public OptionalLong modificationTime(String path) {
+        if (cluster.files.containsKey(path)) {
+            return OptionalLong.of(cluster.writtenAtSeconds.getOrDefault(path, 0L));
+        }
         FakeCluster.Directory directory = cluster.directories.get(path);
         return directory == null ? OptionalLong.empty() : OptionalLong.of(directory.modificationTime());
     }
@@ -349,7 +372,8 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     @Override
     public void sleep(long millis) {
-        // Rounds take no time.
+        // Rounds take no time, but a wait for readiness must come to an end.
+        cluster.nowMillis += awaitsReadiness ? millis : 0;
     }
 
     @Override
@@ -384,6 +408,10 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     @Override
     public void start(String sid) {
         starts++;
+        if (unstartable.contains(sid) || lacksCarrier(sid)) {
+            throw new HaException("the start was refused");
+        }
+        awaitsReadiness = true;
         running.add(sid);
         if (cluster.runningOn(sid).size() > 1) {
             cluster.doubleRuns.add(sid);
@@ -396,19 +424,30 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
         start(sid);
     }
 
-    /** A check that fails takes a second, so that a wait for readiness comes to an end. */
     @Override
     public Optional<String> check(Resource resource) {
-        if (!unhealthy.contains(resource.sid())) {
-            return Optional.empty();
-        }
-        cluster.nowMillis += 1000;
-        return Optional.of("no answer");
+        return unhealthy.contains(resource.sid()) ? Optional.of("no answer") : obstacle(resource);
+    }
+
+    @Override
+    public Optional<String> obstacle(Resource resource) {
+        return lacksCarrier(resource.sid()) ? Optional.of("no carrier") : Optional.empty();
+    }
+
+    private boolean lacksCarrier(String sid) {
+        return !hasCarrier && ServiceIds.isAddress(sid);
+    }
+
+    @Override
+    public boolean isRestarting(String sid) {
+        return restarting.contains(sid);
     }
 
     @Override
     public void stop(String sid, OptionalInt timeoutSeconds) {
-        running.remove(sid);
+        if (!unstoppable.contains(sid)) {
+            running.remove(sid);
+        }
     }
 
     @Override

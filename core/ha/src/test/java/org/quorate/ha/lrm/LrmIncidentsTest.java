@@ -65,8 +65,14 @@ final class LrmIncidentsTest {
     @Test
     void aServiceWhoseStateStaysUnknownIsReportedAsFailed() {
         node.failingQueries = Integer.MAX_VALUE;
-        assertThat(cluster.runUntil(() -> cluster.stateOf(UNIT) == ServiceState.ERROR))
+        assertThat(cluster.runUntil(
+                        () -> requireNonNull(cluster.status().services.get(UNIT)).isFailing))
                 .isBetween(100, 150);
+        node.failingQueries = 0;
+        cluster.run(30);
+        assertThat(requireNonNull(cluster.status().services.get(UNIT)).shownState())
+                .isEqualTo(ServiceState.STARTED);
+        assertThat(cluster.runningOn(UNIT)).containsExactly("n3");
     }
 
     @Test

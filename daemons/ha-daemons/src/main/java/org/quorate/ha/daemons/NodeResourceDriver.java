@@ -56,7 +56,7 @@ record NodeResourceDriver(ResourceDriver units, ResourceDriver addresses, Resour
     public void define(Collection<Resource> resources) {
         for (ResourceDriver driver : all()) {
             driver.define(resources.stream()
-                    .filter(each -> driverOf(each.sid()).equals(driver))
+                    .filter(each -> driver.equals(units) || driverOf(each.sid()).equals(driver))
                     .toList());
         }
     }
@@ -68,6 +68,16 @@ record NodeResourceDriver(ResourceDriver units, ResourceDriver addresses, Resour
         return driverOf(resource.sid())
                 .check(resource)
                 .or(() -> check == null ? Optional.empty() : HealthChecks.run(check, timeout));
+    }
+
+    @Override
+    public void retain(String sid) {
+        driverOf(sid).retain(sid);
+    }
+
+    @Override
+    public boolean isDegraded(String sid) {
+        return driverOf(sid).isDegraded(sid);
     }
 
     @Override

@@ -2,6 +2,8 @@ package org.quorate.ha.daemons.address;
 
 import java.io.IOException;
 import java.net.NetworkInterface;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -9,12 +11,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
@@ -29,6 +33,16 @@ public final class AddressDriver implements ResourceDriver {
     /** When an address is announced after its start. A frame can be lost, and Linux ignores a change within 1 s of the last one. */
     private static final List<Integer> ANNOUNCEMENT_MILLIS = List.of(0, 300, 1_200, 2_500, 5_000);
 
+    private static final Duration ANNOUNCEMENT_INTERVAL = Duration.ofSeconds(10);
+
+    /** The LRM asks for the obstacles of all addresses in a row, and one list of the interfaces serves them all. */
+    private static final Duration LISTING_LIFETIME = Duration.ofSeconds(1);
+
+    private record Listing(List<InterfaceAddress> addresses, long atNanos) {}
+
+    private final LinkStates links = new LinkStates(Path.of("/sys/class/net"));
+    private final Map<String, Long> announcedAtNanos = new ConcurrentHashMap<>();
+    private volatile @Nullable Listing listing;
     private final Consumer<String> warnings;
     private final ScheduledExecutorService announcer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("announcements").factory());
@@ -49,6 +63,7 @@ public final class AddressDriver implements ResourceDriver {
         interfaces = resources.stream()
                 .collect(Collectors.toUnmodifiableMap(
                         Resource::sid, each -> each.options().networkInterface()));
+        announcedAtNanos.keySet().retainAll(interfaces.keySet());
     }
 
     @Override
@@ -76,14 +91,12 @@ public final class AddressDriver implements ResourceDriver {
         }
         try {
             IpAddress address = addressOf(sid);
-            FloatingAddresses.add(
-                    address, named.isEmpty() ? Subnets.interfaceFor(address, NetworkInterfaces.addresses()) : named);
-            // The JDK sees an interface only once it has an address.
-            Optional<String> problem = linkProblem(address);
+            String device = named.isEmpty() ? Subnets.interfaceFor(address, NetworkInterfaces.addresses()) : named;
+            Optional<String> problem = links.problem(device);
             if (problem.isPresent()) {
-                FloatingAddresses.remove(ServiceIds.name(sid));
                 throw new IOException(problem.get());
             }
+            FloatingAddresses.add(address, device);
             for (int delay : ANNOUNCEMENT_MILLIS) {
                 Future<?> _ = announcer.schedule(() -> announce(address), delay, TimeUnit.MILLISECONDS);
             }
@@ -98,13 +111,37 @@ public final class AddressDriver implements ResourceDriver {
         try {
             IpAddress address = addressOf(resource.sid());
             Optional<String> problem = linkProblem(address);
-            if (problem.isEmpty()) {
+            Long announced = announcedAtNanos.get(resource.sid());
+            if (problem.isPresent()) {
+                announcedAtNanos.remove(resource.sid());
+            } else if (announced == null || System.nanoTime() - announced >= ANNOUNCEMENT_INTERVAL.toNanos()) {
+                announcedAtNanos.put(resource.sid(), System.nanoTime());
                 announce(address);
             }
             return problem;
         } catch (IOException e) {
             throw new HaException("cannot check " + resource.sid() + " - " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public Optional<String> obstacle(Resource resource) {
+        String named = resource.options().networkInterface();
+        try {
+            return links.problem(
+                    named.isEmpty() ? Subnets.interfaceFor(addressOf(resource.sid()), recentAddresses()) : named);
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private List<InterfaceAddress> recentAddresses() throws IOException {
+        Listing last = listing;
+        if (last == null || System.nanoTime() - last.atNanos() > LISTING_LIFETIME.toNanos()) {
+            last = new Listing(NetworkInterfaces.addresses(), System.nanoTime());
+            listing = last;
+        }
+        return last.addresses();
     }
 
     @Override
@@ -125,18 +162,12 @@ public final class AddressDriver implements ResourceDriver {
     @Override
     public void block(Set<String> unitSids) {}
 
-    private static Optional<String> linkProblem(IpAddress address) throws IOException {
+    private Optional<String> linkProblem(IpAddress address) throws IOException {
         List<InterfaceAddress> places = FloatingAddresses.find(address);
         if (places.isEmpty()) {
             return Optional.of("no interface has the address " + address);
         }
-        String device = FloatingAddresses.device(places.getFirst());
-        NetworkInterface link = NetworkInterface.getByName(device);
-        if (link == null || !places.getFirst().isUp()) {
-            return Optional.of("the interface " + device + " is down");
-        }
-        // This asks for IFF_RUNNING as well as IFF_UP.
-        return link.isUp() ? Optional.empty() : Optional.of("the interface " + device + " has no carrier");
+        return links.problem(FloatingAddresses.device(places.getFirst()));
     }
 
     /** Looks the address up each time, so that a node never announces one that it has given up. */

@@ -1,6 +1,8 @@
 package org.quorate.ha.daemons.linux;
 
 import java.util.OptionalInt;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -15,6 +17,10 @@ public final class ThreadWorkers implements Workers {
     /** The result of a job that fails to execute (spec 75 §7.5). */
     private static final int FAILED = 255;
 
+    /** Health checks come every second, so the threads are reused. */
+    private final Executor threads = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("lrm-worker").factory());
+
     private final HaLog log;
     private final Semaphore ended = new Semaphore(0);
 
@@ -25,7 +31,7 @@ public final class ThreadWorkers implements Workers {
     @Override
     public Supplier<OptionalInt> begin(IntSupplier work) {
         AtomicReference<OptionalInt> result = new AtomicReference<>(OptionalInt.empty());
-        Thread.ofPlatform().daemon().name("lrm-worker").start(() -> {
+        threads.execute(() -> {
             int code = FAILED;
             try {
                 code = work.getAsInt();

@@ -1,0 +1,101 @@
+package org.quorate.ha.crm;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.ha.placement.NodeSelector;
+import org.quorate.ha.status.FailureReport;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+
+/** Keeps services off the nodes on which they or their positive partners have failed, as long as there is a better node. */
+final class FailureAvoidance {
+    /** The penalty of a node to which a move would not help. */
+    private static final int BLOCKED = Integer.MAX_VALUE;
+
+    private final NodeSelector selector;
+
+    /** By service and node, how much speaks against the node. Most services have no entry. */
+    private final Map<String, Map<String, Integer>> penalties = new HashMap<>();
+
+    FailureAvoidance(NodeSelector selector, LrmReports reports) {
+        this.selector = selector;
+        for (String node : selector.status().nodes.keySet()) {
+            reports.of(node).failures().forEach((sid, failure) -> note(sid, node, failure));
+        }
+    }
+
+    private void note(String sid, String node, FailureReport failure) {
+        ServiceEntry entry = selector.status().services.get(sid);
+        if (entry == null || !(failure.isBlocked() || failure.hasGivenUp())) {
+            return;
+        }
+        Set<String> affected = new HashSet<>(Set.of(sid));
+        if (entry.state != ServiceState.STOPPED) {
+            affected.addAll(selector.rules().positivePartners(sid));
+        }
+        affected.forEach(each -> penalties
+                .computeIfAbsent(each, _ -> new HashMap<>())
+                .merge(node, failure.isBlocked() ? BLOCKED : failure.count(), Math::max));
+    }
+
+    private int penalty(String sid, String node) {
+        return penalties.getOrDefault(sid, Map.of()).getOrDefault(node, 0);
+    }
+
+    private NodeSelector restrictedTo(BiPredicate<String, String> isAccepted) {
+        return new NodeSelector(
+                selector.status(),
+                selector.rules(),
+                selector.usage(),
+                selector.canHost().and(isAccepted));
+    }
+
+    /** Returns a selector for moves that are not necessary, which takes no node with a penalty. */
+    NodeSelector strictSelector() {
+        return restrictedTo((sid, node) -> penalty(sid, node) == 0);
+    }
+
+    /** Selects as {@link NodeSelector#select} does. A service takes even a blocked node if it would otherwise have none. */
+    Optional<String> select(String sid, ServiceEntry entry, boolean failback, NodeSelector.Preference preference) {
+        if (!penalties.containsKey(sid)) {
+            return selector.select(sid, entry, failback, preference);
+        }
+        // Old failures must not keep a service from joining its partners.
+        Set<String> withPartners = selector.rules().positivePartners(sid).stream()
+                .flatMap(partner -> Stream.ofNullable(selector.status().services.get(partner)))
+                .filter(other -> other.state.isActive())
+                .map(other -> Objects.requireNonNullElse(other.target, other.node))
+                .filter(node -> penalty(sid, node) != BLOCKED)
+                .collect(Collectors.toSet());
+        return limits(sid)
+                .flatMap(limit -> restrictedTo((_, node) -> penalty(sid, node) <= limit || withPartners.contains(node))
+                        .select(sid, entry, failback, preference)
+                        .stream())
+                .findFirst();
+    }
+
+    /** Returns the best other node for a service that has failed, or nothing if a move would not help. */
+    Optional<String> selectOther(String sid, ServiceEntry entry) {
+        Predicate<String> isUntried = node -> !node.equals(entry.node) && !entry.failedNodes.contains(node);
+        return limits(sid)
+                .filter(limit -> limit != BLOCKED)
+                .flatMap(limit -> restrictedTo((_, node) -> isUntried.test(node) && penalty(sid, node) <= limit)
+                        .select(sid, entry, true, NodeSelector.Preference.BEST)
+                        .stream())
+                .findFirst();
+    }
+
+    private Stream<Integer> limits(String sid) {
+        return Stream.concat(Stream.of(0), penalties.getOrDefault(sid, Map.of()).values().stream())
+                .distinct()
+                .sorted();
+    }
+}

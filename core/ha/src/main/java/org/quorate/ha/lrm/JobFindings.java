@@ -1,0 +1,19 @@
+package org.quorate.ha.lrm;
+
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What a worker has to say beside its exit code. The LRM's thread reads it only after the worker has ended. */
+final class JobFindings {
+    /** Why the service has failed, as a clause, or empty. */
+    String problem = "";
+
+    /** Whether the service had been started, and runs, but has failed its check. */
+    boolean isUnhealthy;
+
+    /** Whether a failed check does not count, because a prerequisite has failed or an operator restarts the group. */
+    boolean isExcused;
+
+    /** The services that do not run after the job, because they depend on its service. */
+    final Set<String> stoppedDependents = new TreeSet<>();
+}

@@ -1,0 +1,228 @@
+package org.quorate.ha.lrm;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.fake.FakeCluster;
+import org.quorate.ha.fake.FakeNode;
+import org.quorate.ha.status.FailureReport;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+
+/** Host services that fail on healthy nodes. They run on n1 at the start. */
+final class FailingServiceTest {
+    private static final String UNIT = "systemd:web.service";
+    private static final String ADDRESS = "ip:192.0.2.10";
+    private static final String LONE_UNIT = "systemd: web.service\n";
+    private static final String LONE_ADDRESS = "ip: 192.0.2.10\n\tcheck exec:true\n";
+    private static final String GROUP = LONE_UNIT + "\n" + LONE_ADDRESS + "\tafter " + UNIT + "\n";
+
+    private final FakeCluster cluster = FakeCluster.safe(3);
+    private final FakeNode first = cluster.node("n1");
+    private final List<FakeNode> nodes = List.of(first, cluster.node("n2"), cluster.node("n3"));
+
+    @AfterEach
+    void nothingRanTwiceAndNoNodeWasReset() {
+        assertThat(cluster.doubleRuns).as("%s", cluster.log).isEmpty();
+        assertThat(nodes).allMatch(node -> node.resets == 0);
+    }
+
+    private void start(String configuration) {
+        cluster.tickMillis = 50;
+        cluster.write(SectionFormat.UNITS.path(), configuration);
+        cluster.run(60);
+        assertThat(first.running)
+                .isNotEmpty()
+                .isEqualTo(cluster.status().services.keySet());
+        first.starts = 0;
+        cluster.writes = 0;
+    }
+
+    private ServiceEntry entry(String sid) {
+        return requireNonNull(cluster.status().services.get(sid));
+    }
+
+    private int failuresOnFirst(String sid) {
+        FailureReport report = cluster.store().readLrmStatus("n1").failures().get(sid);
+        return report == null ? 0 : report.count();
+    }
+
+    private int starts() {
+        return nodes.stream().mapToInt(node -> node.starts).sum();
+    }
+
+    private void assertRunsAfter(int seconds, String sid, String node) {
+        cluster.run(seconds);
+        assertThat(cluster.runningOn(sid))
+                .as("%s", String.join("\n", cluster.log))
+                .containsExactly(node);
+    }
+
+    private void crashTwice() {
+        first.running.remove(UNIT);
+        assertRunsAfter(4, UNIT, "n1");
+        first.running.remove(UNIT);
+    }
+
+    private void preferFirst() {
+        cluster.write("ha/rules.cfg", "node-affinity: home\n\tnodes n1\n\tresources " + UNIT + "\n");
+    }
+
+    @Test
+    void checksCauseNoWrites() {
+        start(GROUP);
+        cluster.run(100);
+        FakeCluster guests = FakeCluster.safe(3);
+        guests.add("vm:100", "n1");
+        guests.run(60);
+        guests.writes = 0;
+        guests.run(100);
+        assertThat(cluster.writes).isEqualTo(guests.writes);
+    }
+
+    @Test
+    void anAddressLeavesEachSickNodeWithinThreeSeconds() {
+        start(LONE_ADDRESS);
+        for (int move = 0; move < 12; move++) {
+            FakeNode sick = nodes.get(move % 3);
+            sick.unhealthy.add(ADDRESS);
+            assertRunsAfter(3, ADDRESS, nodes.get((move + 1) % 3).localNode());
+            sick.unhealthy.clear();
+            cluster.run(10);
+        }
+    }
+
+    @Test
+    void anAddressPassesASecondSickNode() {
+        start(LONE_ADDRESS);
+        nodes.subList(0, 2).forEach(node -> node.unhealthy.add(ADDRESS));
+        assertRunsAfter(4, ADDRESS, "n3");
+    }
+
+    @Test
+    void aGroupMovesStraightToTheNodeWithACarrier() {
+        start(GROUP);
+        nodes.subList(0, 2).forEach(node -> node.hasCarrier = false);
+        assertRunsAfter(3, ADDRESS, "n3");
+        assertRunsAfter(60, UNIT, "n3");
+        assertThat(starts()).isEqualTo(2);
+    }
+
+    @Test
+    void aRestartOfTheSwitchStopsNothing() {
+        start(GROUP);
+        nodes.forEach(node -> node.hasCarrier = false);
+        assertRunsAfter(70, ADDRESS, "n1");
+        assertThat(entry(ADDRESS).shownState()).isEqualTo(ServiceState.ERROR);
+        nodes.forEach(node -> node.hasCarrier = true);
+        assertRunsAfter(3, ADDRESS, "n1");
+        assertThat(entry(ADDRESS).running).isTrue();
+        assertThat(starts()).isZero();
+    }
+
+    @Test
+    void anAddressFollowsTheFirstCarrierThatReturns() {
+        start(LONE_ADDRESS);
+        nodes.forEach(node -> node.hasCarrier = false);
+        first.running.clear();
+        cluster.run(100);
+        cluster.node("n3").hasCarrier = true;
+        assertRunsAfter(4, ADDRESS, "n3");
+    }
+
+    @Test
+    void anAddressWhoseCheckFailsEverywhereStaysUp() {
+        start(LONE_ADDRESS);
+        nodes.forEach(node -> node.unhealthy.add(ADDRESS));
+        int secondsUp = 0;
+        for (int second = 0; second < 300; second++) {
+            cluster.run(1);
+            secondsUp += cluster.runningOn(ADDRESS).size();
+        }
+        assertThat(secondsUp).isGreaterThan(290);
+        assertThat(starts()).isLessThan(30);
+        nodes.forEach(node -> node.unhealthy.clear());
+        assertThat(cluster.runUntil(() -> entry(ADDRESS).running)).isLessThan(4);
+    }
+
+    @Test
+    void aUnitThatKeepsCrashingMovesAndFailsBackWhenItsFailuresExpire() {
+        preferFirst();
+        start(LONE_UNIT + "\tfailure-timeout 100\n");
+        crashTwice();
+        assertRunsAfter(6, UNIT, "n2");
+        assertRunsAfter(80, UNIT, "n2");
+        assertThat(failuresOnFirst(UNIT)).isEqualTo(2);
+        assertRunsAfter(35, UNIT, "n1");
+        assertThat(failuresOnFirst(UNIT)).isZero();
+    }
+
+    @Test
+    void aCleanupForgetsTheFailures() {
+        preferFirst();
+        start(LONE_UNIT);
+        crashTwice();
+        assertRunsAfter(20, UNIT, "n2");
+        cluster.store().queueCommand("cleanup " + UNIT);
+        assertRunsAfter(15, UNIT, "n1");
+        assertThat(failuresOnFirst(UNIT)).isZero();
+    }
+
+    @Test
+    void aUnitThatMayNotRelocateIsRetriedInPlace() {
+        start(LONE_UNIT + "\tmax_relocate 0\n");
+        crashTwice();
+        assertRunsAfter(10, UNIT, "n1");
+        assertThat(starts()).isEqualTo(2);
+    }
+
+    @Test
+    void aUnitThatStartsNowhereBacksOffAndReturnsByItself() {
+        start(LONE_UNIT);
+        nodes.forEach(node -> node.unstartable.add(UNIT));
+        first.running.clear();
+        cluster.run(300);
+        int before = starts();
+        cluster.run(300);
+        assertThat(starts() - before).isBetween(5, 36);
+        cluster.node("n3").unstartable.clear();
+        assertRunsAfter(90, UNIT, "n3");
+    }
+
+    @Test
+    void aFailedStopIsAnErrorUntilACleanupHasStoppedTheService() {
+        start(LONE_ADDRESS);
+        first.unhealthy.add(ADDRESS);
+        first.unstoppable.add(ADDRESS);
+        cluster.run(30);
+        cluster.store().queueCommand("cleanup " + ADDRESS);
+        cluster.run(30);
+        first.unstoppable.clear();
+        assertRunsAfter(100, ADDRESS, "n1");
+        assertThat(cluster.stateOf(ADDRESS)).isEqualTo(ServiceState.ERROR);
+        cluster.store().queueCommand("cleanup " + ADDRESS);
+        assertRunsAfter(90, ADDRESS, "n2");
+    }
+
+    @Test
+    void checksDoNotCountWhileAnOperatorRestartsAMemberOfTheGroup() {
+        start(GROUP);
+        first.restarting.add(UNIT);
+        first.unhealthy.add(ADDRESS);
+        assertRunsAfter(60, ADDRESS, "n1");
+        assertThat(failuresOnFirst(ADDRESS)).isZero();
+    }
+
+    @Test
+    void aRestartTakesTheDependentsAlongAndIsNoFailure() {
+        start(GROUP);
+        cluster.store().queueCommand("restart " + UNIT);
+        assertRunsAfter(4, ADDRESS, "n1");
+        assertThat(starts()).isEqualTo(2);
+        assertThat(cluster.store().readLrmStatus("n1").failures()).isEmpty();
+    }
+}
