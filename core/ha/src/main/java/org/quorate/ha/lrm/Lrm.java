@@ -85,7 +85,8 @@ public final class Lrm implements LrmDaemon {
                 env.clock().epochSeconds(),
                 queue.results(),
                 report,
-                queue.health().report());
+                queue.health().report(),
+                LrmStatus.FEATURE_LEVEL);
     }
 
     @Override

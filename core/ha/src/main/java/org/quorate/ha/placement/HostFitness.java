@@ -39,6 +39,13 @@ public final class HostFitness {
         return guard.canRunServices() ? Optional.empty() : Optional.of("has no watchdog");
     }
 
+    /** Returns why the master takes the node for this host service only as a last resort. */
+    public static Optional<String> failure(String sid, LrmStatus lrm) {
+        return Optional.ofNullable(lrm.failures().get(sid))
+                .filter(report -> report.isBlocked() || report.hasGivenUp())
+                .map(report -> "avoided, because " + report.reason());
+    }
+
     /** Estimates from the files' time stamps whether an LRM is silent. The master itself measures that on its own clock. */
     public static boolean seemsSilent(LrmStatus lrm, ManagerStatus status) {
         return Objects.requireNonNullElse(status.timestamp, 0L) - lrm.timestamp()

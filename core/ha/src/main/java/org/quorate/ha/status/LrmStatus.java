@@ -15,6 +15,7 @@ import org.quorate.ha.StatusVersion;
  * @param results by the uid of the instruction
  * @param guard null if Proxmox's LRM wrote the file
  * @param failures by the id of the host service
+ * @param featureLevel the {@link #FEATURE_LEVEL} of the writer, or 0 if it has none
  */
 public record LrmStatus(
         @Nullable LrmState state,
@@ -22,7 +23,11 @@ public record LrmStatus(
         long timestamp,
         SortedMap<String, JobResult> results,
         @Nullable GuardReport guard,
-        SortedMap<String, FailureReport> failures) {
+        SortedMap<String, FailureReport> failures,
+        int featureLevel) {
+    /** From this level on, a node's manager knows {@code restart}, {@code cleanup}, failure counts and negative node affinity. */
+    public static final int FEATURE_LEVEL = 1;
+
     /** Stands for a file that does not exist. */
     public static final LrmStatus MISSING = new LrmStatus(null, LrmMode.UNKNOWN, 0, Collections.emptySortedMap(), null);
 
@@ -33,7 +38,12 @@ public record LrmStatus(
             long timestamp,
             SortedMap<String, JobResult> results,
             @Nullable GuardReport guard) {
-        this(state, mode, timestamp, results, guard, Collections.emptySortedMap());
+        this(state, mode, timestamp, results, guard, Collections.emptySortedMap(), guard == null ? 0 : FEATURE_LEVEL);
+    }
+
+    /** Returns whether the node's manager understands all commands and properties of this release. */
+    public boolean hasCurrentFeatures() {
+        return featureLevel >= FEATURE_LEVEL;
     }
 
     /** Returns the mode, which is {@code active} if the file has none. */

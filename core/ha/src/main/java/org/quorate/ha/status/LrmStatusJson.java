@@ -39,7 +39,8 @@ public final class LrmStatusJson {
                 root.path("timestamp").asLong(),
                 results,
                 root.has("quorate") ? parseReport(root.path("quorate")) : null,
-                parseFailures(root.at("/quorate/failures")));
+                parseFailures(root.at("/quorate/failures")),
+                root.at("/quorate/features").asInt());
     }
 
     private static SortedMap<String, FailureReport> parseFailures(JsonNode json) {
@@ -161,6 +162,9 @@ public final class LrmStatusJson {
             guard.probes()
                     .forEach((uid, runs) -> report.withObjectProperty("probes").put(uid, runs ? 1 : 0));
             Json.putText(report, "boot", guard.boot().isEmpty() ? null : guard.boot());
+            if (status.featureLevel() != 0) {
+                report.put("features", status.featureLevel());
+            }
             status.failures()
                     .forEach((sid, failure) -> report.withObjectProperty("failures")
                             .putObject(sid)
