@@ -6,4 +6,5 @@ module org.quorate.host {
     requires static transitive org.jspecify;
 
     exports org.quorate.host;
+    exports org.quorate.host.systemd;
 }

@@ -22,9 +22,19 @@ public final class BlockedUnits {
 
     private BlockedUnits() {}
 
-    /** Returns the path of the drop-in for a unit whose name {@link ManageableUnit} accepts. */
+    /** Returns the path of the drop-in for a unit whose name {@link ManageableUnit} accepts, or for a part of it. */
     public static Path dropIn(Path unitDirectory, String unit) {
         return unitDirectory.resolve(unit + SUFFIX).resolve(DROP_IN);
+    }
+
+    /** Returns whether a file is such a drop-in. */
+    public static boolean isDropIn(String path) {
+        return path.endsWith('/' + DROP_IN);
+    }
+
+    /** The other types can be parts of a managed service. */
+    private static boolean isBlockable(String unit) {
+        return ManageableUnit.problem(unit).isEmpty() || unit.matches(".+\\.(mount|target|timer|path)");
     }
 
     /** Returns the names of the units that have the drop-in. The directory need not exist. */
@@ -33,7 +43,7 @@ public final class BlockedUnits {
             return entries.map(entry -> entry.getFileName().toString())
                     .filter(name -> name.endsWith(SUFFIX))
                     .map(name -> name.substring(0, name.length() - SUFFIX.length()))
-                    .filter(unit -> ManageableUnit.problem(unit).isEmpty() && Files.exists(dropIn(unitDirectory, unit)))
+                    .filter(unit -> isBlockable(unit) && Files.exists(dropIn(unitDirectory, unit)))
                     .collect(Collectors.toCollection(TreeSet::new));
         } catch (NoSuchFileException none) {
             return new TreeSet<>();

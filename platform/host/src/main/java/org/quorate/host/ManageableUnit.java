@@ -34,6 +34,11 @@ public final class ManageableUnit {
 
     private ManageableUnit() {}
 
+    /** Returns whether the HA manager needs this unit on every node. */
+    public static boolean isInfrastructure(String unit) {
+        return unit.endsWith(SUFFIX) && INFRASTRUCTURE.contains(unit.substring(0, unit.length() - SUFFIX.length()));
+    }
+
     /**
      * Returns why the HA manager cannot manage a unit, or nothing if it can.
      *
@@ -58,7 +63,7 @@ public final class ManageableUnit {
         if (stem.split("@", -1)[0].endsWith("-")) {
             return Optional.of("'" + unit + "' stands for all units that begin with its name; name one unit");
         }
-        if (INFRASTRUCTURE.contains(stem)) {
+        if (isInfrastructure(unit)) {
             return Optional.of(
                     "'" + unit + "' cannot be an HA resource, because the HA manager needs it on every node");
         }

@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.Resource;
 import org.quorate.ha.placement.NodeSelector;
 import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.ServiceEntry;
@@ -27,7 +29,8 @@ final class UnitAdoption {
                 .toList();
         round.status.services.forEach((sid, entry) -> {
             if (entry.custody == Custody.PROBING) {
-                List<String> silent = asked.stream()
+                List<String> silent = round.env.view().members().keySet().stream()
+                        .filter(node -> asked.contains(node) || mayStartAtBoot(round, sid, node))
                         .filter(node -> answer(round, node, entry).isEmpty())
                         .toList();
                 missing.addAll(silent);
@@ -43,6 +46,13 @@ final class UnitAdoption {
             }
         });
         return missing;
+    }
+
+    /** A node that is off runs nothing now. But it has not blocked the unit, and would start an enabled one before it hears of HA. */
+    private static boolean mayStartAtBoot(Round round, String sid, String node) {
+        Resource resource = round.resources.get(sid);
+        return ServiceIds.isUnit(sid)
+                && (resource == null || !resource.options().disabledOn().contains(node));
     }
 
     private static Optional<Boolean> answer(Round round, String node, ServiceEntry entry) {

@@ -3,12 +3,14 @@ package org.quorate.management.api;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.quorate.host.ManageableUnit;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ParameterSchema;
 import org.quorate.management.api.RequestTable.AccessLevel;
 import org.quorate.management.ha.HaHost;
 import org.quorate.management.ha.HaOperations;
 import org.quorate.management.ha.HaRequest;
+import org.quorate.management.ha.UnitReports;
 import org.quorate.management.host.ManagedHost;
 
 /** The routes of the HA manager (spec 75 §14.1). What needs the privilege Sys.Console on Proxmox VE is reserved to root here. */
@@ -28,6 +30,12 @@ final class HaRequests {
                 AccessLevel.LOGGED_IN,
                 ParameterSchema.NONE,
                 (_, _) -> index("name", "current", "manager_status", "disarm-ha", "arm-ha"));
+        table.add(
+                "GET " + UnitReports.PATH,
+                AccessLevel.ROOT,
+                ParameterSchema.NONE.required(
+                        "name", (_, name) -> ManageableUnit.problem(name).orElse(null)),
+                (parameters, _) -> new UnitReports(managedHost).answer(parameters.text("name")));
         for (HaRequest request : HaRequest.values()) {
             // Monitors poll the queries, and would repeat each warning about a file in the journal forever.
             HaOperations operations = new HaOperations(HaHost.of(managedHost), request.isChange() ? log : _ -> {});

@@ -53,7 +53,7 @@ public record HaHost(
                 machine.clusterLog(),
                 WatchdogAvailability::problem,
                 machine.ring()::members,
-                new LinuxHaAgents(),
+                new LinuxHaAgents(new UnitReports(machine)),
                 () -> bootIdOf(machine));
     }
 

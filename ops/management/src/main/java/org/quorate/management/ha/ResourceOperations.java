@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.PropertyValues;
+import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Resources;
 import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.Section;
@@ -19,6 +20,7 @@ import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.store.PveStore;
 import org.quorate.host.ManageableUnit;
+import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
 
 /** Reads and changes the resources. The checks are in Proxmox's order, and have its messages (spec 75 §13). */
@@ -71,6 +73,10 @@ record ResourceOperations(HaFiles files, HaHost host) {
     }
 
     void add(ValidatedParameters parameters) {
+        add(parameters, _ -> {});
+    }
+
+    void add(ValidatedParameters parameters, OperatorConsole console) {
         String sid = files.sid(parameters);
         if (!files.members.isQuorate()) {
             throw new HaException("cluster not ready - no quorum?");
@@ -86,12 +92,13 @@ record ResourceOperations(HaFiles files, HaHost host) {
         }
         checks.checkProperties(sid, parameters);
         if (files.store.readResources().bySid().isEmpty()
-                && !files.store.readFenceDevices().containsKey(files.members.localNode())) {
+                && !files.store.readFenceTopologies().containsKey(files.members.localNode())) {
             host.watchdogProblem().get().ifPresent(problem -> {
                 throw new HaException(
                         "cannot add the first HA resource, because this node has no usable watchdog: " + problem);
             });
         }
+        UnitChecks.Verdict verdict = examine(sid, parameters, true);
         files.change("create resource failed: ", () -> {
             SectionFile file = files.store.read(SectionFormat.ofService(sid));
             if (file.get(sid).isPresent()) {
@@ -100,17 +107,34 @@ record ResourceOperations(HaFiles files, HaHost host) {
             files.store
                     .readResources()
                     .requireRoomFor(sid, files.members.presence().keySet());
-            write(file, Section.of(ServiceIds.type(sid), ServiceIds.name(sid)), parameters);
+            write(file, Section.of(ServiceIds.type(sid), ServiceIds.name(sid)), parameters, verdict);
         });
+        verdict.notes().forEach(console::warn);
     }
 
-    private void write(SectionFile file, Section former, ValidatedParameters parameters) {
+    /** Examines a unit that comes under HA or gets another containment. That takes too long to hold the lock meanwhile. */
+    private UnitChecks.Verdict examine(String sid, ValidatedParameters parameters, boolean isAdded) {
+        Optional<Section> former =
+                files.store.read(SectionFormat.ofService(sid)).get(sid);
+        if (!ServiceIds.isUnit(sid) || former.isPresent() == isAdded) {
+            return UnitChecks.Verdict.NONE;
+        }
+        Section section = former.orElse(Section.of(ServiceIds.type(sid), ServiceIds.name(sid)));
+        Resource before = Resource.of(section, null);
+        Resource after = Resource.of(Sections.updated(section, parameters), null);
+        boolean isNew = isAdded || !before.isManaged();
+        return isNew || before.options().onIsolation() != after.options().onIsolation()
+                ? new UnitChecks(files, host).examine(after, isNew)
+                : UnitChecks.Verdict.NONE;
+    }
+
+    private void write(SectionFile file, Section former, ValidatedParameters parameters, UnitChecks.Verdict verdict) {
         if (file.format() == SectionFormat.RESOURCES) {
             writeGuest(file, former, parameters);
             return;
         }
         String sid = file.format().key(former);
-        Section section = Sections.updated(former, parameters);
+        Section section = verdict.applyTo(Sections.updated(former, parameters));
         new ServiceChecks(files, host).requireStoppedToRedefine(sid, former, section);
         SectionFile changed = file.with(section);
         Resources after = Resources.of(
@@ -184,6 +208,10 @@ record ResourceOperations(HaFiles files, HaHost host) {
     }
 
     void set(ValidatedParameters parameters) {
+        set(parameters, _ -> {});
+    }
+
+    void set(ValidatedParameters parameters, OperatorConsole console) {
         String sid = files.sid(parameters);
         checkTypeAndGroup(sid, parameters);
         if (parameters.has("group")
@@ -197,11 +225,13 @@ record ResourceOperations(HaFiles files, HaHost host) {
         if (parameters.text("state").equals("ignored")) {
             files.requireReleasable(sid::equals);
         }
+        UnitChecks.Verdict verdict = examine(sid, parameters, false);
         files.change("update resources config failed: ", () -> {
             SectionFile file = files.store.read(SectionFormat.ofService(sid));
             Sections.requireUnchanged(file, parameters);
-            write(file, find(file, sid), parameters);
+            write(file, find(file, sid), parameters, verdict);
         });
+        verdict.notes().forEach(console::warn);
     }
 
     void remove(ValidatedParameters parameters) {

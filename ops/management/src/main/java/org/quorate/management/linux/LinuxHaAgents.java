@@ -5,13 +5,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.quorate.ha.config.FenceDevice;
 import org.quorate.host.FenceAgent;
 import org.quorate.host.SharedStorageScan;
+import org.quorate.host.systemd.UnitReport;
+import org.quorate.management.ha.UnitReports;
 import org.quorate.management.spi.HaAgents;
 
 /** The resource agents and fence agents of this machine. */
 public final class LinuxHaAgents implements HaAgents {
+    private final @Nullable UnitReports reports;
+
+    /**
+     * Creates the agents.
+     *
+     * @param reports null for a local test cluster, whose units are not those of this machine
+     */
+    public LinuxHaAgents(@Nullable UnitReports reports) {
+        this.reports = reports;
+    }
+
+    @Override
+    public Optional<UnitReport> examineUnit(String node, String unit) throws IOException {
+        return reports == null ? Optional.empty() : reports.of(node, unit);
+    }
+
     @Override
     public boolean isExecutable(Path program) {
         return Files.isRegularFile(program) && Files.isExecutable(program);

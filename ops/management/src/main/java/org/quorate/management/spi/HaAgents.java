@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.quorate.ha.config.FenceDevice;
+import org.quorate.host.systemd.UnitReport;
 
 /** The resource agents and fence agents of a machine, and what its services have open. */
 public interface HaAgents {
@@ -16,6 +17,11 @@ public interface HaAgents {
 
     /** Asks a fence device whether its node has power, and throws if the device does not say. */
     boolean isOn(FenceDevice device) throws IOException;
+
+    /** Returns what a node of the cluster finds out about a unit, or nothing if its units are not run by systemd. */
+    default Optional<UnitReport> examineUnit(String node, String unit) throws IOException {
+        return Optional.empty();
+    }
 
     /** Describes shared storage that the service has open on this machine. */
     Optional<String> sharedStorageOf(String sid) throws IOException;

@@ -19,9 +19,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.address.FloatingAddresses;
+import org.quorate.ha.daemons.ocf.OcfDefinitions;
 import org.quorate.ha.daemons.systemd.Systemctl;
 import org.quorate.ha.daemons.systemd.UnitStatus;
 import org.quorate.ha.lease.GuardedService;
@@ -37,6 +39,7 @@ final class Containment {
     private final boolean canReset;
     private final Systemctl systemctl = Systemctl.LOCAL;
     private final SharedStorage storage = new SharedStorage(Path.of("/"));
+    private final EscapeCheck escapes = new EscapeCheck(systemctl, Path.of("/"));
     private final Consumer<String> progress;
     private final Consumer<String> log;
     private final boolean isIsolation;
@@ -91,9 +94,13 @@ final class Containment {
                 FloatingAddresses.remove(ServiceIds.name(service.sid()));
             }
         }
-        List<ServiceProcesses> running = ServiceProcesses.of(services, systemctl).stream()
-                .filter(ServiceProcesses::mayRun)
-                .toList();
+        List<ControlGroup> tasks = isIsolation ? GuestTaskGroup.capture(services, log) : List.of();
+        List<ServiceProcesses> all = ServiceProcesses.of(services, systemctl);
+        escapes.note(all.stream()
+                .filter(each -> each.mayRun() || each.service().mayContinue())
+                .toList());
+        List<ServiceProcesses> running =
+                all.stream().filter(ServiceProcesses::mayRun).toList();
         for (ControlGroup group : groupsOf(running)) {
             group.freeze();
         }
@@ -102,10 +109,14 @@ final class Containment {
         List<ServiceProcesses> doomed =
                 running.stream().filter(each -> !isSpared(each)).toList();
         doomed.forEach(each -> noteKilled(each.service()));
-        disconnect(doomed);
+        disconnect(Stream.concat(groupsOf(doomed).stream(), tasks.stream()).toList());
         park();
         stop(doomed);
+        GuestTaskGroup.kill(tasks);
         verify(doomed);
+        if (isIsolation && canReset) {
+            escapes.requireNone(groupsOf(all));
+        }
         // A service that is paused, or has just died by itself, may have left mounts and writes behind as well.
         long others = services.stream()
                         .filter(each -> !ServiceIds.isAddress(each.sid()))
@@ -162,6 +173,7 @@ final class Containment {
     /** systemd would give up a unit that is frozen halfway through its start. */
     private boolean isSpared(ServiceProcesses each) {
         return each.isSettled()
+                && each.delegation().isEmpty()
                 && staysFrozen.getOrDefault(each.service().sid(), each.service().onIsolation() == OnIsolation.FREEZE);
     }
 
@@ -187,8 +199,7 @@ final class Containment {
         }
     }
 
-    private void disconnect(List<ServiceProcesses> doomed) throws IOException {
-        List<ControlGroup> groups = groupsOf(doomed);
+    private void disconnect(List<ControlGroup> groups) throws IOException {
         // A process that hangs in the kernel is killed all the same. It keeps its cgroup from becoming empty.
         boolean _ = awaitFrozen(groups);
         List<ControlGroup> all = new ArrayList<>();
@@ -211,6 +222,11 @@ final class Containment {
 
     /** Kills the services in the reverse of the start order, because systemd then runs their stop commands, which unmount file systems. */
     private void stop(List<ServiceProcesses> doomed) throws IOException {
+        for (ServiceProcesses each : doomed) {
+            if (ServiceIds.isOcf(each.service().sid())) {
+                OcfDefinitions.LOCAL.hurryStop(ServiceIds.name(each.service().sid()));
+            }
+        }
         List<Integer> depths = doomed.stream()
                 .map(each -> each.service().depth())
                 .distinct()
@@ -226,19 +242,28 @@ final class Containment {
             }
             List<ServiceProcesses> level = doomed.stream()
                     .filter(each ->
-                            each.service().depth() == depth && !each.unit().isEmpty())
+                            each.service().depth() == depth && !each.units().isEmpty())
                     .toList();
-            if (!level.isEmpty()) {
-                List<String> units = level.stream().map(ServiceProcesses::unit).toList();
-                progress.accept("the stop commands of " + String.join(", ", units) + " have not ended");
-                List<String> words = new ArrayList<>(List.of("stop", "--job-mode=ignore-dependencies", "--"));
-                words.addAll(units);
-                systemctl.run(STOP_TIME, words);
+            int mostUnits =
+                    level.stream().mapToInt(each -> each.units().size()).max().orElse(0);
+            for (int position = 0; position < mostUnits; position++) {
+                stopUnitsAt(position, level);
             }
             for (ServiceProcesses each : level) {
                 stopAgent(each.service().sid());
             }
         }
+    }
+
+    /** Stops one unit of each service. systemd does not order these jobs, so the parts of one service go one after the other. */
+    private void stopUnitsAt(int position, List<ServiceProcesses> level) throws IOException {
+        List<String> units = level.stream()
+                .flatMap(each -> each.units().stream().skip(position).limit(1))
+                .toList();
+        progress.accept("the stop commands of " + String.join(", ", units) + " have not ended");
+        List<String> words = new ArrayList<>(List.of("stop", "--job-mode=ignore-dependencies", "--"));
+        words.addAll(units);
+        systemctl.run(STOP_TIME, words);
     }
 
     /** The agent runs outside of the guard's sandbox. */

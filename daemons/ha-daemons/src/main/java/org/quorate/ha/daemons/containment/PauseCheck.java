@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.systemd.Systemctl;
-import org.quorate.ha.daemons.systemd.UnitStatus;
+import org.quorate.host.systemd.UnitProperties;
 
 /** Decides which frozen services with {@code on-isolation auto} may stay frozen. Whatever is not known to be safe rules that out. */
 final class PauseCheck {
@@ -19,8 +18,7 @@ final class PauseCheck {
     private static final Duration TIME_LIMIT = Duration.ofSeconds(1);
 
     /** What systemd runs or stops when a unit dies. A paused unit dies while its successor runs on another node. */
-    private static final String STOP_PROPERTIES =
-            "Id,ExecStop,ExecStopPost,OnFailure,OnSuccess,BoundBy,PropagatesStopTo";
+    private static final String STOP_PROPERTIES = "ExecStop,ExecStopPost,OnFailure,OnSuccess,BoundBy,PropagatesStopTo";
 
     /** A property that is not set, or a stop command that only sends a signal to a local process. */
     private static final Pattern HARMLESS = Pattern.compile("Id=.*|\\w+=|ExecStop=\\{ path=((/usr)?/s?bin/)?"
@@ -41,7 +39,9 @@ final class PauseCheck {
         Map<String, String> obstacles = new HashMap<>();
         List<ServiceProcesses> units = new ArrayList<>();
         for (ServiceProcesses each : services) {
-            if (ServiceIds.isUnit(each.service().sid())) {
+            if (each.delegation().isPresent()) {
+                obstacles.put(each.service().sid(), each.delegation().get());
+            } else if (each.managedUnit().isPresent()) {
                 units.add(each);
             } else {
                 obstacles.put(
@@ -49,15 +49,21 @@ final class PauseCheck {
             }
         }
         try {
-            Map<String, String> properties = UnitStatus.show(
+            Map<String, UnitProperties> properties = UnitProperties.query(
                     systemctl,
                     TIME_LIMIT,
                     STOP_PROPERTIES,
-                    units.stream().map(ServiceProcesses::unit).toList());
+                    units.stream().flatMap(each -> each.units().stream()).toList());
             boolean _ = ControlGroup.awaitFrozen(ServiceProcesses.groupsOf(units));
             for (ServiceProcesses each : units) {
                 try {
-                    requireHarmlessStop(Objects.requireNonNull(properties.get(each.unit())));
+                    for (String unit : each.units()) {
+                        if (!unit.endsWith(".service")) {
+                            throw new IOException("its part " + unit + " cannot be frozen");
+                        }
+                        requireHarmlessStop(
+                                Objects.requireNonNull(properties.get(unit)).text());
+                    }
                     examine(each);
                 } catch (IOException e) {
                     obstacles.put(each.service().sid(), reason(e));

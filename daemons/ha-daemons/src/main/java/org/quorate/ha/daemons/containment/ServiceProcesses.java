@@ -8,36 +8,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.quorate.ha.ServiceIds;
-import org.quorate.ha.daemons.guest.GuestProcesses;
+import org.quorate.ha.daemons.guest.GuestContainment;
+import org.quorate.ha.daemons.ocf.OcfDefinitions;
+import org.quorate.ha.daemons.systemd.FamilyStatus;
 import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.ha.daemons.systemd.UnitRecords;
 import org.quorate.ha.daemons.systemd.UnitStatus;
 import org.quorate.ha.lease.GuardedService;
 import org.quorate.host.BlockedUnits;
 import org.quorate.host.ManageableUnit;
+import org.quorate.host.systemd.Confinement;
 
 /**
  * Where the processes of one service are at this moment.
  *
- * @param unit the unit that runs it, or empty for a guest or an address
+ * @param family the unit that runs it, with its parts, or null for a guest
  * @param isSettled whether systemd has nothing to do for the unit
  * @param runs whether the service is up, as opposed to starting, stopping or having left processes behind
  */
 record ServiceProcesses(
         GuardedService service,
-        String unit,
+        @Nullable FamilyStatus family,
         List<ControlGroup> groups,
         boolean isSettled,
         boolean mayRun,
         boolean runs) {
-    private static final Path OCF_DEFINITIONS = Path.of("/run/quorate/ha/ocf");
-
     /** Looks all services up, with one call of systemctl. */
     static List<ServiceProcesses> of(List<GuardedService> services, Systemctl systemctl) throws IOException {
         List<String> units = services.stream()
                 .flatMap(service -> unitOf(service.sid()).stream())
                 .toList();
-        Map<String, UnitStatus> states = UnitStatus.query(systemctl, units);
+        Map<String, FamilyStatus> states = FamilyStatus.query(systemctl, UnitRecords.LOCAL, units);
         List<ServiceProcesses> all = new ArrayList<>();
         for (GuardedService service : services) {
             Optional<String> unit = unitOf(service.sid());
@@ -64,37 +67,63 @@ record ServiceProcesses(
                         ServiceIds.isUnit(sid) && ManageableUnit.problem(name).isEmpty());
     }
 
-    private static ServiceProcesses ofUnit(GuardedService service, String unit, UnitStatus status) throws IOException {
+    private static ServiceProcesses ofUnit(GuardedService service, String unit, FamilyStatus status)
+            throws IOException {
         // The manager has refused such an alias, behind which there may be a unit that must not be touched.
-        if (!status.id().equals(unit) && !Files.exists(BlockedUnits.dropIn(BlockedUnits.UNIT_DIRECTORY, unit))) {
-            return new ServiceProcesses(service, "", List.of(), true, false, false);
+        if (!status.unit().id().equals(unit) && !Files.exists(BlockedUnits.dropIn(BlockedUnits.UNIT_DIRECTORY, unit))) {
+            return new ServiceProcesses(service, null, List.of(), true, false, false);
         }
-        List<ControlGroup> groups =
-                status.controlGroup().isEmpty() ? List.of() : List.of(ControlGroup.of(status.controlGroup()));
         return new ServiceProcesses(
                 service,
-                unit,
-                groups,
-                status.isInactive() || status.activeState().equals("active"),
-                !status.isInactive() || isPopulated(groups) || needsAgent(service.sid()),
-                List.of("active", "reloading").contains(status.activeState()));
+                status,
+                groups(status.members().stream()
+                        .map(UnitStatus::controlGroup)
+                        .filter(path -> !path.isEmpty())
+                        .toList()),
+                status.members().stream()
+                        .allMatch(
+                                each -> each.isInactive() || each.activeState().equals("active")),
+                status.mayRun(Path.of("/sys/fs/cgroup")) || needsAgent(service.sid()),
+                status.isUp()
+                        && status.essential().stream()
+                                .allMatch(each -> each.activeState().matches("active|reloading")));
+    }
+
+    /** Returns the unit that runs the service and its parts, in the order in which they are stopped. A guest has none. */
+    List<String> units() {
+        return family == null ? List.of() : family.record().members();
+    }
+
+    /** Returns the unit of a {@code systemd} resource. An OCF resource is contained by its agent's stop, wherever it runs. */
+    Optional<FamilyStatus> managedUnit() {
+        return Optional.ofNullable(family).filter(_ -> ServiceIds.isUnit(service.sid()));
+    }
+
+    /** Returns why no kill of its cgroups ends the service. */
+    Optional<String> delegation() {
+        return managedUnit()
+                .map(unit -> unit.record().confinement())
+                .filter(confinement -> confinement.level().delegates())
+                .map(Confinement::reason);
+    }
+
+    private static List<ControlGroup> groups(List<String> paths) throws IOException {
+        List<ControlGroup> groups = new ArrayList<>();
+        for (String path : paths) {
+            groups.add(ControlGroup.of(path));
+        }
+        return groups;
     }
 
     private static ServiceProcesses ofGuest(GuardedService service) throws IOException {
-        String id = ServiceIds.name(service.sid());
-        boolean isVm = ServiceIds.type(service.sid()).equals("vm");
-        List<ControlGroup> groups = isVm
-                ? List.of(ControlGroup.of("/qemu.slice/" + id + ".scope"))
-                : List.of(ControlGroup.of("/lxc/" + id), ControlGroup.of("/lxc.monitor/" + id));
-        boolean runs = isVm
-                ? GuestProcesses.LOCAL.hasQemu(id)
-                : GuestProcesses.LOCAL.containers().contains(id);
+        List<ControlGroup> groups = groups(GuestContainment.controlGroups(service.sid()));
+        boolean runs = GuestContainment.LOCAL.hasProcess(service.sid());
         // A guest that runs outside of its cgroup cannot be frozen, and its kill is never verified.
         return new ServiceProcesses(
-                service, "", groups, !runs || isPopulated(groups), runs || isPopulated(groups), runs);
+                service, null, groups, !runs || isPopulated(groups), runs || isPopulated(groups), runs);
     }
 
-    private static boolean isPopulated(List<ControlGroup> groups) throws IOException {
+    static boolean isPopulated(List<ControlGroup> groups) throws IOException {
         for (ControlGroup group : groups) {
             if (group.isPopulated()) {
                 return true;
@@ -105,6 +134,6 @@ record ServiceProcesses(
 
     /** Returns whether the service has a resource agent whose stop has not succeeded yet. */
     static boolean needsAgent(String sid) {
-        return ServiceIds.isOcf(sid) && Files.exists(OCF_DEFINITIONS.resolve(ServiceIds.name(sid)));
+        return ServiceIds.isOcf(sid) && OcfDefinitions.LOCAL.mayRun(ServiceIds.name(sid));
     }
 }

@@ -7,17 +7,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import org.quorate.host.BlockedUnits;
 import org.quorate.host.ManageableUnit;
+import org.quorate.host.systemd.Confinement;
 
 /**
- * Starts, stops and blocks the units that are HA resources. Any thread may call it, but only one at a time for each
- * unit.
+ * Starts and stops the units that are HA resources, with their parts. Any thread may call it, but only one at a time starts or stops
+ * each unit.
  *
  * <p>A unit is <em>refused</em> if {@link ManageableUnit} rejects its name, or if the name is an alias, behind which
  * there could be another resource or a unit of the cluster itself. A refused unit is never touched: it does not count as
@@ -28,117 +26,141 @@ final class ManagedUnits {
     /** How long a start may take. After that the unit's own timeouts decide, and it counts as running meanwhile. */
     private static final Duration START_TIME = Duration.ofMinutes(15);
 
+    /** The unit of a resource agent enforces the resource's own timeout. */
+    private static final Duration AGENT_START_TIME = Duration.ofDays(365);
+
     /** How long a stop is awaited before its job is examined again. */
     private static final Duration STOP_SLICE = Duration.ofSeconds(5);
-
-    private static final Duration RELOAD_TIME = Duration.ofSeconds(15);
-
-    /** How long one call may write drop-ins. The LRM waits for it, and has a watchdog to update. */
-    private static final Duration WRITE_TIME = Duration.ofSeconds(5);
 
     /** How often the processes that outlive their unit are killed before the stop counts as failed. */
     private static final int KILL_ATTEMPTS = 50;
 
     private static final Duration KILL_PAUSE = Duration.ofMillis(100);
 
+    private final UnitHost host;
     private final Systemctl systemctl;
-    private final Path unitDirectory;
-    private final Path cgroupRoot;
     private final UnitBlocker blocker;
+    private final UnitMonitor monitor;
 
-    private boolean needsReload;
-    private boolean hasReloaded;
-
-    ManagedUnits(Systemctl systemctl, Path unitDirectory, Path permits, Path tokens, Path cgroupRoot) {
-        this.systemctl = systemctl;
-        this.unitDirectory = unitDirectory;
-        this.cgroupRoot = cgroupRoot;
-        this.blocker = new UnitBlocker(unitDirectory, permits, tokens);
+    ManagedUnits(UnitHost host) {
+        this.host = host;
+        this.systemctl = host.systemctl();
+        this.blocker = new UnitBlocker(host);
+        this.monitor = new UnitMonitor(host);
     }
 
-    /** Blocks these units and unblocks all others. Whatever runs keeps running. */
-    synchronized void blockExactly(Set<String> units) throws IOException {
-        List<String> missing = new ArrayList<>();
-        for (String unit : wellNamed(units)) {
-            if (!blocker.isBlocked(unit)) {
-                missing.add(unit);
-            }
-        }
-        Map<String, UnitStatus> states = UnitStatus.query(systemctl, missing);
-        long began = System.nanoTime();
-        for (Map.Entry<String, UnitStatus> entry : states.entrySet()) {
-            if (System.nanoTime() - began > WRITE_TIME.toNanos()) {
-                throw new IOException("the disk is slow, so the next round writes the remaining drop-ins");
-            }
-            if (entry.getValue().id().equals(entry.getKey())) {
-                needsReload = true;
-                blocker.block(entry.getKey());
-            }
-        }
-        Set<String> blocked = BlockedUnits.list(unitDirectory);
-        for (String unit : blocked) {
-            if (!units.contains(unit)) {
-                needsReload = true;
-                blocker.unblock(unit);
-            }
-        }
-        // An earlier process may have died between a change of the drop-ins and the reload.
-        if (needsReload || (!hasReloaded && !blocked.isEmpty())) {
-            systemctl.run(RELOAD_TIME, List.of("daemon-reload"));
-            needsReload = false;
-            hasReloaded = true;
-        }
+    /** See {@link UnitBlocker#blockExactly}. */
+    void blockExactly(Collection<String> units, Set<String> agentMounts) throws IOException {
+        blocker.blockExactly(wellNamed(units), agentMounts);
     }
 
     /** Returns those of the units of which anything may run on this node. */
     Set<String> running(Collection<String> units) throws IOException {
-        Set<String> running = new TreeSet<>();
-        for (Map.Entry<String, UnitStatus> entry :
-                UnitStatus.query(systemctl, wellNamed(units)).entrySet()) {
-            UnitStatus status = entry.getValue();
-            if ((status.id().equals(entry.getKey()) || wasRenamed(entry.getKey(), status))
-                    && status.mayRun(cgroupRoot)) {
-                running.add(entry.getKey());
+        return monitor.running(wellNamed(units));
+    }
+
+    boolean isDegraded(String unit) {
+        return monitor.isDegraded(unit);
+    }
+
+    boolean isRestarting(String unit, Duration readyTime) throws IOException {
+        return ManageableUnit.problem(unit).isEmpty() && monitor.isRestarting(unit, readyTime);
+    }
+
+    /** Gives a unit that runs here its permit, which it lacks if it was adopted or the manager has restarted. */
+    void retain(String unit) throws IOException {
+        if (!host.permits().isGranted(unit) && noteStart(unit, host.status(unit).firstStartMicros())) {
+            host.permits().grant(unit);
+        }
+    }
+
+    private boolean noteStart(String unit, long micros) throws IOException {
+        if (host.records().of(unit).confinement().level() == Confinement.Level.UNSTOPPABLE) {
+            host.records().setUnstopped(unit, true);
+        }
+        return blocker.noteStart(unit, micros);
+    }
+
+    /** Starts a unit, or what is missing of it, and waits for that. A start that fails leaves no part behind. */
+    void start(String unit, long token) throws IOException {
+        requireWellNamed(unit);
+        blocker.prepareStart(unit);
+        FamilyStatus before = host.status(unit);
+        if (!before.unit().id().equals(unit)) {
+            throw alias(before);
+        }
+        for (UnitStatus member : before.members()) {
+            if (member.isInactive() && member.mayRun(host.cgroupRoot())) {
+                killLeftovers(member.id());
+            }
+            if (member.hasFailed()) {
+                // The manager counts the restarts itself, so systemd's start limit must not refuse one.
+                systemctl.run(Systemctl.ANSWER_TIME, List.of("reset-failed", "--", member.id()));
             }
         }
-        return running;
-    }
-
-    /** An upgrade can turn the name into an alias while the unit runs. The drop-in shows that the name was the unit's own. */
-    private boolean wasRenamed(String unit, UnitStatus status) {
-        return Files.exists(BlockedUnits.dropIn(unitDirectory, unit))
-                && ManageableUnit.problem(status.id()).isEmpty();
-    }
-
-    /**
-     * Starts a unit and waits for its job. The permit exists only during this call. If it lasted while the unit is
-     * assigned here, a socket or a timer could start the unit again after the manager has seen it stopped.
-     */
-    void start(String unit, long token) throws IOException {
-        UnitStatus status = accept(unit);
-        if (status.activeState().equals("failed")) {
-            // The manager counts the restarts itself, so systemd's start limit must not refuse one.
-            systemctl.run(Systemctl.ANSWER_TIME, List.of("reset-failed", "--", unit));
-        }
-        blocker.permit(unit, token);
         try {
-            systemctl.run(START_TIME, List.of("start", "--", unit));
+            startWithPermit(before.record(), token);
+        } catch (IOException e) {
+            if (!before.record().parts().isEmpty() && !host.status(unit).isUp()) {
+                stop(unit, Optional.empty());
+            }
+            throw e;
+        }
+    }
+
+    private void startWithPermit(UnitRecord record, long token) throws IOException {
+        String unit = record.unit();
+        boolean keepsPermit = false;
+        monitor.setStarting(unit, true);
+        try {
+            boolean isResource = noteStart(unit, host.nanoTime().getAsLong() / 1000);
+            host.permits().setToken(unit, token);
+            host.permits().grant(unit);
+            List<String> words = new ArrayList<>(List.of("start", "--", unit));
+            words.addAll(record.daemons());
+            systemctl.run(isResource ? START_TIME : AGENT_START_TIME, words);
+            keepsPermit = isResource;
         } finally {
-            blocker.revoke(unit);
+            monitor.setStarting(unit, false);
+            if (!keepsPermit) {
+                host.permits().revoke(unit);
+            }
         }
     }
 
     /**
-     * Stops a unit, and kills the processes that it leaves behind.
+     * Stops a unit and its parts, and kills the processes that they leave behind.
      *
-     * @param grace the time after which the unit is killed, rounded up to a multiple of 5 s; if it is empty, the unit's
-     *     own TimeoutStopSec= decides
+     * @param grace the time after which each is killed, rounded up to a multiple of 5 s; if it is empty, its own TimeoutStopSec= decides
+     * @throws IOException also if work that the unit has handed to another cgroup may go on, and it still counts as running then
      */
     void stop(String unit, Optional<Duration> grace) throws IOException {
-        if (ManageableUnit.problem(unit).isPresent() || !wasRenamed(unit, status(unit))) {
-            accept(unit);
+        requireWellNamed(unit);
+        host.permits().revoke(unit);
+        FamilyStatus before = host.status(unit);
+        if (!host.isOwnName(unit, before.unit().id())) {
+            throw alias(before);
         }
-        blocker.revoke(unit);
+        Confinement confinement = before.record().confinement();
+        boolean needsProof = confinement.level().delegates() && before.isUp();
+        for (String member : before.record().members()) {
+            stopMember(member, grace);
+        }
+        if (needsProof) {
+            host.records()
+                    .setUnstopped(
+                            unit,
+                            confinement.level() == Confinement.Level.UNSTOPPABLE
+                                    || host.status(unit).members().stream().anyMatch(UnitStatus::hasFailedToStop));
+        }
+        Path marker = host.records().unstoppedMarker(unit);
+        if (Files.exists(marker)) {
+            throw new IOException(confinement.reason()
+                    + ", and no ExecStop= has ended that work; end it by hand, and delete " + marker);
+        }
+    }
+
+    private void stopMember(String unit, Optional<Duration> grace) throws IOException {
         Duration waited = Duration.ZERO;
         while (true) {
             // At a shutdown the unit's stop job waits for the manager's own, which waits for this call.
@@ -161,7 +183,7 @@ final class ManagedUnits {
     }
 
     private void killLeftovers(String unit) throws IOException {
-        for (int attempt = 0; status(unit).mayRun(cgroupRoot); attempt++) {
+        for (int attempt = 0; status(unit).mayRun(host.cgroupRoot()); attempt++) {
             if (attempt == KILL_ATTEMPTS) {
                 throw new IOException(
                         "processes of " + unit + " have survived SIGKILL; see 'systemctl status " + unit + "'");
@@ -181,24 +203,22 @@ final class ManagedUnits {
             systemctl.run(Systemctl.ANSWER_TIME, List.of("kill", "--signal=KILL", "--", unit));
         } catch (IOException e) {
             // The command also fails if the last process has just ended.
-            if (status(unit).mayRun(cgroupRoot)) {
+            if (status(unit).mayRun(host.cgroupRoot())) {
                 throw e;
             }
         }
     }
 
-    /** Returns the status of a unit, or throws if the unit is refused. */
-    private UnitStatus accept(String unit) throws IOException {
+    private static void requireWellNamed(String unit) throws IOException {
         Optional<String> problem = ManageableUnit.problem(unit);
         if (problem.isPresent()) {
             throw new IOException(problem.get());
         }
-        UnitStatus status = status(unit);
-        if (!status.id().equals(unit)) {
-            throw new IOException(
-                    unit + " is an alias; remove this resource and add systemd:" + status.id() + " instead");
-        }
-        return status;
+    }
+
+    private static IOException alias(FamilyStatus status) {
+        return new IOException(status.record().unit() + " is an alias; remove this resource and add systemd:"
+                + status.unit().id() + " instead");
     }
 
     private UnitStatus status(String unit) throws IOException {

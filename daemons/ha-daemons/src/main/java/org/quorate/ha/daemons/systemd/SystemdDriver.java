@@ -4,13 +4,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.Resources;
 import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.host.BlockedUnits;
 
@@ -20,6 +26,7 @@ public final class SystemdDriver implements ResourceDriver {
     private static final Path TOKENS = Path.of("/run/quorate/ha/tokens");
 
     private final ManagedUnits units;
+    private volatile Resources resources = new Resources(new TreeMap<>(), "");
 
     /**
      * Creates the driver.
@@ -27,8 +34,8 @@ public final class SystemdDriver implements ResourceDriver {
      * @param permits a directory that is emptied whenever the manager's process ends
      */
     public SystemdDriver(Path permits) {
-        units = new ManagedUnits(
-                Systemctl.LOCAL, BlockedUnits.UNIT_DIRECTORY, permits, TOKENS, Path.of("/sys/fs/cgroup"));
+        units = new ManagedUnits(new UnitHost(
+                Systemctl.LOCAL, Path.of("/"), new Permits(permits, TOKENS), UnitRecords.LOCAL, System::nanoTime));
     }
 
     @Override
@@ -44,6 +51,40 @@ public final class SystemdDriver implements ResourceDriver {
                     .collect(Collectors.toCollection(TreeSet::new));
         } catch (IOException e) {
             throw new HaException("cannot find out which units run - " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void define(Collection<Resource> hostServices) {
+        SortedMap<String, Resource> bySid = new TreeMap<>();
+        hostServices.forEach(each -> bySid.put(each.sid(), each));
+        resources = new Resources(bySid, "");
+    }
+
+    @Override
+    public boolean isDegraded(String sid) {
+        return units.isDegraded(ServiceIds.name(sid));
+    }
+
+    @Override
+    public boolean isRestarting(String sid) {
+        Resource resource = resources.bySid().get(sid);
+        try {
+            return resource != null
+                    && units.isRestarting(
+                            ServiceIds.name(sid),
+                            Duration.ofSeconds(resource.options().readySeconds()));
+        } catch (IOException e) {
+            throw new HaException("cannot find out whether " + sid + " is being restarted - " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void retain(String sid) {
+        try {
+            units.retain(ServiceIds.name(sid));
+        } catch (IOException e) {
+            throw new HaException("cannot permit restarts of " + sid + " - " + e, e);
         }
     }
 
@@ -81,8 +122,19 @@ public final class SystemdDriver implements ResourceDriver {
 
     @Override
     public void block(Set<String> unitSids) {
+        List<String> inStartOrder = unitSids.stream()
+                .sorted(Comparator.comparingInt(resources.order()::depth).thenComparing(Comparator.naturalOrder()))
+                .map(ServiceIds::name)
+                .toList();
+        Set<String> agentMounts = resources.bySid().values().stream()
+                .map(each -> each.options()
+                        .parameters()
+                        .getOrDefault("directory", "")
+                        .replaceFirst("/+$", ""))
+                .filter(directory -> !directory.isEmpty())
+                .collect(Collectors.toSet());
         try {
-            units.blockExactly(names(unitSids));
+            units.blockExactly(inStartOrder, agentMounts);
         } catch (IOException e) {
             throw new HaException("cannot update the drop-ins in " + BlockedUnits.UNIT_DIRECTORY + " - " + e, e);
         }

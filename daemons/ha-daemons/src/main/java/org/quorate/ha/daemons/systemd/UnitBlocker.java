@@ -6,88 +6,199 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.host.BlockedUnits;
+import org.quorate.host.systemd.Confinement;
+import org.quorate.host.systemd.UnitDefinition;
+import org.quorate.host.systemd.UnitFamily;
+import org.quorate.host.systemd.UnitGraph;
 import org.quorate.posix.file.DurableFile;
 
 /**
- * Keeps the files that decide whether systemd starts a managed unit. The unit's drop-in is on disk, and asserts that a
- * permit exists. The permit is in memory, so after a boot the unit is blocked before anything else is known.
+ * Examines the managed units, and keeps their records and drop-ins up to date. A drop-in is on disk, and asserts that the unit has its
+ * {@linkplain Permits permit}. The parts of a unit assert the same permit, so a refused start starts none of them.
  */
 final class UnitBlocker {
-    private final Path unitDirectory;
-    private final Path permits;
-    private final Path tokens;
+    private static final Duration RELOAD_TIME = Duration.ofSeconds(15);
 
-    UnitBlocker(Path unitDirectory, Path permits, Path tokens) {
-        this.unitDirectory = unitDirectory;
-        this.permits = permits;
-        this.tokens = tokens;
+    /** How long one call may write drop-ins. The LRM waits for it, and has a watchdog to update. */
+    private static final Duration WRITE_TIME = Duration.ofSeconds(5);
+
+    /** Scripts, accounts, and units that systemd has not loaded can change without a reload. */
+    private static final Duration EXAMINATION_INTERVAL = Duration.ofMinutes(1);
+
+    private final UnitHost host;
+    private List<String> units = List.of();
+    private Set<String> agentMounts = Set.of();
+    private Map<String, String> dropIns = Map.of();
+
+    /** The units whose drop-ins stay as they are: those that have become aliases, and former parts that may still run. */
+    private Set<String> kept = Set.of();
+
+    private boolean isExamined;
+    private long examinedNanos;
+    private String examinedGeneration = "";
+    private boolean needsReload;
+    private boolean hasReloaded;
+
+    UnitBlocker(UnitHost host) {
+        this.host = host;
     }
 
-    /** Returns whether the unit has a drop-in, and nobody has changed it. */
-    boolean isBlocked(String unit) throws IOException {
-        try {
-            return Arrays.equals(Files.readAllBytes(BlockedUnits.dropIn(unitDirectory, unit)), dropIn(unit));
-        } catch (NoSuchFileException absent) {
-            return false;
+    /**
+     * Blocks these units and their parts, and unblocks all others. Whatever runs keeps running.
+     *
+     * @param units in their start order; a part that several need belongs to the first
+     * @param agentMounts the directories on which other resources mount file systems, which are blocked but never stopped
+     */
+    synchronized void blockExactly(List<String> units, Set<String> agentMounts) throws IOException {
+        isExamined &= units.equals(this.units) && agentMounts.equals(this.agentMounts);
+        this.units = units;
+        this.agentMounts = agentMounts;
+        update();
+    }
+
+    /** Ensures that a unit which is about to start has the drop-ins and the record of its present definition. */
+    synchronized void prepareStart(String unit) throws IOException {
+        if (units.contains(unit)) {
+            isExamined &= host.since(examinedNanos).compareTo(WRITE_TIME) < 0;
+            update();
         }
     }
 
-    void block(String unit) throws IOException {
-        Path file = BlockedUnits.dropIn(unitDirectory, unit);
-        Files.createDirectories(file.resolveSibling(""));
-        DurableFile.replace(file, dropIn(unit), "rw-r--r--");
-        DurableFile.syncDirectory(unitDirectory);
+    /** Notes the first start of a unit in this boot, and returns false if the unit is not a resource of its own. */
+    synchronized boolean noteStart(String unit, long micros) throws IOException {
+        Optional<UnitRecord> record = host.records().find(unit);
+        if (record.isPresent() && record.get().firstStartMicros() == 0) {
+            host.records().write(record.get().startedAt(micros));
+        }
+        return record.isPresent();
     }
 
-    void unblock(String unit) throws IOException {
-        Path file = BlockedUnits.dropIn(unitDirectory, unit);
+    private void update() throws IOException {
+        String generation = generation();
+        if (!isExamined
+                || !generation.equals(examinedGeneration)
+                || host.since(examinedNanos).compareTo(EXAMINATION_INTERVAL) > 0) {
+            examine();
+            isExamined = true;
+            examinedNanos = host.nanoTime().getAsLong();
+            examinedGeneration = generation;
+        }
+        long began = host.nanoTime().getAsLong();
+        for (Map.Entry<String, String> dropIn : dropIns.entrySet()) {
+            if (host.since(began).compareTo(WRITE_TIME) > 0) {
+                throw new IOException("the disk is slow, so the next round writes the remaining drop-ins");
+            }
+            block(dropIn.getKey(), dropIn.getValue().getBytes(UTF_8));
+        }
+        Set<String> blocked = BlockedUnits.list(host.unitDirectory());
+        for (String unit : blocked) {
+            if (!dropIns.containsKey(unit) && !kept.contains(unit)) {
+                unblock(unit);
+            }
+        }
+        // An earlier process may have died between a change of the drop-ins and the reload.
+        if (needsReload || (!hasReloaded && !blocked.isEmpty())) {
+            host.systemctl().run(RELOAD_TIME, List.of("daemon-reload"));
+            needsReload = false;
+            hasReloaded = true;
+        }
+    }
+
+    /** systemd creates this directory anew at each reload. */
+    private String generation() throws IOException {
+        try {
+            return Files.getLastModifiedTime(host.root().resolve("run/systemd/generator"))
+                    .toString();
+        } catch (NoSuchFileException nothingIsGenerated) {
+            return "";
+        }
+    }
+
+    private void examine() throws IOException {
+        Map<String, String> texts = new LinkedHashMap<>();
+        Set<String> names = new HashSet<>(units);
+        for (Map.Entry<String, UnitFamily> entry :
+                new UnitGraph(host.systemctl()).families(units).entrySet()) {
+            String unit = entry.getKey();
+            UnitFamily family = entry.getValue();
+            if (family.unit().id().equals(unit)) {
+                names.addAll(record(family, part -> !texts.containsKey(part) && !units.contains(part))
+                        .parts());
+                for (UnitDefinition member : family.members()) {
+                    texts.putIfAbsent(
+                            member.id(),
+                            DropIns.of(
+                                    member,
+                                    family,
+                                    host.permits().file(unit),
+                                    host.permits().tokenFile(unit),
+                                    host.root()));
+                }
+            } else {
+                names.addAll(host.records().of(unit).parts());
+            }
+        }
+        dropIns = texts;
+        kept = names;
+    }
+
+    private UnitRecord record(UnitFamily family, Predicate<String> isFree) throws IOException {
+        String unit = family.unit().id();
+        List<UnitDefinition> parts = family.parts().stream()
+                .filter(part -> isFree.test(part.id()) && !agentMounts.contains(part.mountPoint()))
+                .toList();
+        Optional<UnitRecord> former = host.records().find(unit);
+        UnitRecord record = new UnitRecord(
+                unit,
+                parts.stream().map(UnitDefinition::id).toList(),
+                parts.stream()
+                        .filter(part -> family.isUmbrella() && part.isDaemon())
+                        .map(UnitDefinition::id)
+                        .toList(),
+                Confinement.of(family, host.root()),
+                former.map(UnitRecord::firstStartMicros).orElse(0L));
+        if (!former.equals(Optional.of(record))) {
+            if (former.isPresent() && host.status(unit).mayRun(host.cgroupRoot())) {
+                record = record.including(former.get(), isFree);
+            }
+            host.records().write(record);
+        }
+        return record;
+    }
+
+    private void block(String unit, byte[] text) throws IOException {
+        Path file = BlockedUnits.dropIn(host.unitDirectory(), unit);
+        if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), text)) {
+            needsReload = true;
+            Files.createDirectories(file.resolveSibling(""));
+            DurableFile.replace(file, text, "rw-r--r--");
+            DurableFile.syncDirectory(host.unitDirectory());
+        }
+    }
+
+    private void unblock(String unit) throws IOException {
+        needsReload = true;
+        host.permits().revoke(unit);
+        host.permits().setToken(unit, 0);
+        host.records().delete(unit);
+        Path file = BlockedUnits.dropIn(host.unitDirectory(), unit);
         Files.deleteIfExists(file);
-        Files.deleteIfExists(tokenFile(unit));
         Path directory = file.resolveSibling("");
         try (Stream<Path> others = Files.list(directory)) {
             if (others.findAny().isEmpty()) {
                 Files.delete(directory);
             }
         }
-    }
-
-    /** Lets the unit start with this fencing token, or with none if it is 0. The token stays, for the unit's reload and stop commands. */
-    void permit(String unit, long token) throws IOException {
-        if (token == 0) {
-            Files.deleteIfExists(tokenFile(unit));
-        } else {
-            Files.createDirectories(tokens);
-            Files.writeString(tokenFile(unit), "QUORATE_FENCING_TOKEN=" + token + "\n");
-        }
-        Files.createDirectories(permits);
-        Files.write(permits.resolve(unit), new byte[0]);
-    }
-
-    void revoke(String unit) throws IOException {
-        Files.deleteIfExists(permits.resolve(unit));
-    }
-
-    /** systemd takes the path for a pattern, in which a backslash is special. No unit has a plus sign in its name. */
-    private Path tokenFile(String unit) {
-        return tokens.resolve(unit.replace('\\', '+'));
-    }
-
-    private byte[] dropIn(String unit) {
-        return """
-                # Quorate's HA manager decides on which node this unit runs; use 'ha-manager set' to start or stop it. The manager
-                # deletes this file when the resource is removed or ignored. Without this file, the unit can run on two nodes at once.
-                [Unit]
-                AssertPathExists=%s
-                Before=quorate-ha-services.target
-                After=watchdog-mux.service
-                [Service]
-                EnvironmentFile=-%s
-                # The manager restarts the unit, and moves it if it keeps failing. systemd's restarts would hide the failures.
-                Restart=no
-                RestartForceExitStatus=
-                """.formatted(permits.resolve(unit), tokenFile(unit)).getBytes(UTF_8);
     }
 }

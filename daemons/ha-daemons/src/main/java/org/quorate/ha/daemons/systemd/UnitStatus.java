@@ -4,81 +4,91 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.host.systemd.UnitProperties;
 
-/**
- * What systemd says about a unit.
- *
- * @param id the unit's own name, which differs from the name asked for if that is an alias
- * @param controlGroup the unit's cgroup, or an empty string if it has none
- */
-public record UnitStatus(String id, String activeState, String controlGroup) {
+/** What systemd says about the state of a unit. */
+public record UnitStatus(UnitProperties properties) {
+    private static final String PROPERTIES = "ActiveState,ControlGroup,Job,InvocationID,Result,ExecStop,"
+            + "ConditionResult,ConditionTimestampMonotonic,InactiveExitTimestampMonotonic";
+
     /** The places of systemd's hierarchy below /sys/fs/cgroup, in the unified and in the hybrid layout. */
     private static final List<String> HIERARCHIES = List.of("", "unified");
 
     /** Asks for all units in one call, and returns their states by the names asked for. */
     public static Map<String, UnitStatus> query(Systemctl systemctl, Collection<String> units) throws IOException {
         Map<String, UnitStatus> states = new LinkedHashMap<>();
-        for (Map.Entry<String, String> answer : show(
-                        systemctl, Systemctl.ANSWER_TIME, "Id,ActiveState,ControlGroup", units)
+        for (Map.Entry<String, UnitProperties> answer : UnitProperties.query(
+                        systemctl, Systemctl.ANSWER_TIME, PROPERTIES, units)
                 .entrySet()) {
-            states.put(answer.getKey(), parse(answer.getKey(), answer.getValue()));
+            UnitStatus status = new UnitStatus(answer.getValue());
+            if (status.id().isEmpty() || status.activeState().isEmpty()) {
+                throw new IOException("systemctl show did not tell the state of " + answer.getKey());
+            }
+            states.put(answer.getKey(), status);
         }
         return states;
     }
 
-    /**
-     * Returns the lines that {@code systemctl show} prints for each unit.
-     *
-     * @param properties their names, separated by commas
-     */
-    public static Map<String, String> show(
-            Systemctl systemctl, Duration limit, String properties, Collection<String> units) throws IOException {
-        Map<String, String> lines = new LinkedHashMap<>();
-        if (units.isEmpty()) {
-            return lines;
-        }
-        List<String> words = new ArrayList<>(List.of("show", "--property=" + properties, "--"));
-        words.addAll(units);
-        String[] answers = systemctl.run(limit, words).strip().split("\n\n", -1);
-        if (answers.length != units.size()) {
-            throw new IOException("systemctl show described " + answers.length + " of " + units.size() + " units");
-        }
-        int next = 0;
-        for (String unit : units) {
-            lines.put(unit, answers[next++]);
-        }
-        return lines;
+    /** Returns the unit's own name, which differs from the name asked for if that is an alias. */
+    public String id() {
+        return properties.id();
     }
 
-    private static UnitStatus parse(String unit, String answer) throws IOException {
-        Map<String, String> properties = new HashMap<>();
-        answer.lines()
-                .map(line -> line.split("=", 2))
-                .filter(pair -> pair.length == 2)
-                .forEach(pair -> properties.put(pair[0], pair[1]));
-        String id = properties.get("Id");
-        String state = properties.get("ActiveState");
-        if (id == null || state == null) {
-            throw new IOException("systemctl show did not tell the state of " + unit);
-        }
-        return new UnitStatus(id, state, properties.getOrDefault("ControlGroup", ""));
+    public String activeState() {
+        return properties.get("ActiveState");
+    }
+
+    /** Returns the unit's cgroup, or an empty string if it has none. */
+    public String controlGroup() {
+        return properties.get("ControlGroup");
+    }
+
+    /** Returns an id that changes with each start. */
+    String invocation() {
+        return properties.get("InvocationID");
+    }
+
+    /** Returns when the last start began, in microseconds of the monotonic clock, or 0 if systemd does not remember one. */
+    long startMicros() {
+        String micros = properties.get("InactiveExitTimestampMonotonic");
+        return micros.isEmpty() ? 0 : Long.parseLong(micros);
+    }
+
+    boolean hasFailed() {
+        return activeState().equals("failed");
+    }
+
+    /** Returns whether the last stop has timed out, or one of its commands has failed. */
+    public boolean hasFailedToStop() {
+        return properties.get("Result").equals("timeout")
+                || properties.all("ExecStop").stream()
+                        .anyMatch(command -> command.matches(".* ; ignore_errors=no ; .* ; status=[1-9][^;]*"));
+    }
+
+    /** Returns whether a condition has prevented the last start. */
+    boolean wasSkipped() {
+        return isInactive()
+                && properties.get("ConditionResult").equals("no")
+                && !properties.get("ConditionTimestampMonotonic").equals("0");
+    }
+
+    /** Returns whether systemd has a job for the unit. One that dies by itself has none. */
+    boolean isChanging() {
+        return !properties.get("Job").isEmpty();
     }
 
     /** Returns whether systemd neither runs the unit, nor starts or stops it, nor waits to restart it. */
     public boolean isInactive() {
-        return activeState.equals("inactive") || activeState.equals("failed");
+        return activeState().equals("inactive") || hasFailed();
     }
 
     /** Returns whether anything of the unit may still run. KillMode= lets processes outlive an inactive unit. */
     boolean mayRun(Path cgroupRoot) throws IOException {
-        return !isInactive() || (!controlGroup.isEmpty() && hasProcesses(cgroupRoot));
+        return !isInactive() || (!controlGroup().isEmpty() && hasProcesses(cgroupRoot));
     }
 
     private boolean hasProcesses(Path cgroupRoot) throws IOException {
@@ -86,7 +96,7 @@ public record UnitStatus(String id, String activeState, String controlGroup) {
             Path top = cgroupRoot.resolve(hierarchy);
             if (Files.exists(top.resolve("cgroup.controllers"))) {
                 try {
-                    return !Files.readAllLines(Path.of(top + controlGroup, "cgroup.events"))
+                    return !Files.readAllLines(Path.of(top + controlGroup(), "cgroup.events"))
                             .contains("populated 0");
                 } catch (NoSuchFileException removed) {
                     return false;
@@ -94,6 +104,6 @@ public record UnitStatus(String id, String activeState, String controlGroup) {
             }
         }
         // The legacy layout has no such file. systemd keeps the cgroup of an inactive unit only if it was not empty.
-        return Files.exists(Path.of(cgroupRoot.resolve("systemd") + controlGroup));
+        return Files.exists(Path.of(cgroupRoot.resolve("systemd") + controlGroup()));
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,12 +24,16 @@ import org.quorate.host.BlockedUnits;
 class ManagedUnitsTest {
     private static final String WEB = "web.service";
     private static final String DB = "db.service";
+    private static final String MOUNT = "FragmentPath=/run/systemd/generator/data.mount\nWhere=/data\nType=ext4\n";
 
     @TempDir
     Path root;
 
     private final Map<String, String> states = new HashMap<>();
     private final List<String> calls = new ArrayList<>();
+    private final Map<String, String> properties = new HashMap<>();
+    private long nanos = Duration.ofMinutes(1).toNanos();
+    private Runnable afterShow = () -> {};
     private String jobs = "";
     private String failing = "";
     private boolean stopHangs;
@@ -37,13 +42,13 @@ class ManagedUnitsTest {
 
     @BeforeEach
     void createDriver() throws IOException {
-        Files.createFile(Files.createDirectory(root.resolve("cgroup")).resolve("cgroup.controllers"));
-        units = new ManagedUnits(
+        Files.createFile(Files.createDirectories(root.resolve("sys/fs/cgroup")).resolve("cgroup.controllers"));
+        units = new ManagedUnits(new UnitHost(
                 this::systemctl,
-                root.resolve("units"),
-                root.resolve("permits"),
-                root.resolve("tokens"),
-                root.resolve("cgroup"));
+                root,
+                new Permits(root.resolve("permits"), root.resolve("tokens")),
+                new UnitRecords(root.resolve("records")),
+                () -> nanos));
     }
 
     private Optional<String> systemctl(@SuppressWarnings("UnusedVariable") Duration limit, List<String> words)
@@ -55,14 +60,17 @@ class ManagedUnitsTest {
         String unit = words.getLast();
         switch (words.getFirst()) {
             case "show" -> {
-                return Optional.of(words.stream()
+                Optional<String> answer = Optional.of(words.stream()
                         .skip(words.indexOf("--") + 1L)
-                        .map(name -> "ControlGroup=/%s\nId=%s\nActiveState=%s\n"
+                        .map(name -> "ControlGroup=/%s\nId=%s\nActiveState=%s\nLoadState=loaded\n%s"
                                 .formatted(
                                         name,
                                         name.replace("alias", "corosync").replace("former", "renamed"),
-                                        states.getOrDefault(name, "inactive")))
+                                        states.getOrDefault(name, "inactive"),
+                                        properties.getOrDefault(name, "")))
                         .collect(Collectors.joining("\n")));
+                afterShow.run();
+                return answer;
             }
             case "list-jobs" -> {
                 return Optional.of(jobs);
@@ -84,7 +92,7 @@ class ManagedUnitsTest {
     }
 
     private void populate(String unit, int populated) throws IOException {
-        Path group = Files.createDirectories(root.resolve("cgroup").resolve(unit));
+        Path group = Files.createDirectories(root.resolve("sys/fs/cgroup").resolve(unit));
         Files.writeString(group.resolve("cgroup.events"), "populated " + populated + "\nfrozen 0\n");
     }
 
@@ -93,7 +101,8 @@ class ManagedUnitsTest {
         states.put("former.service", "active");
         assertThat(units.running(List.of("former.service"))).isEmpty();
 
-        new UnitBlocker(root.resolve("units"), root.resolve("permits"), root.resolve("tokens")).block("former.service");
+        write(dropIn("former.service"), "");
+        units.blockExactly(Set.of("former.service"), Set.of());
         assertThat(units.running(List.of("former.service"))).containsExactly("former.service");
         units.stop("former.service", Optional.empty());
         assertThat(units.running(List.of("former.service"))).isEmpty();
@@ -102,8 +111,8 @@ class ManagedUnitsTest {
     @Test
     void theTokenIsInTheFileThatTheDropInNames() throws IOException {
         Path token = root.resolve("tokens").resolve(WEB);
-        units.blockExactly(Set.of(WEB));
-        assertThat(BlockedUnits.dropIn(root.resolve("units"), WEB))
+        units.blockExactly(Set.of(WEB), Set.of());
+        assertThat(BlockedUnits.dropIn(root.resolve("etc/systemd/system"), WEB))
                 .content()
                 .contains("EnvironmentFile=-" + token + "\n");
         units.start(WEB, 42);
@@ -159,9 +168,9 @@ class ManagedUnitsTest {
 
     @Test
     void dropInsFollowTheResourcesWithOneReloadForEachChange() throws IOException {
-        Path directory = root.resolve("units");
-        units.blockExactly(Set.of(WEB, DB));
-        units.blockExactly(Set.of(WEB, DB));
+        Path directory = root.resolve("etc/systemd/system");
+        units.blockExactly(Set.of(WEB, DB), Set.of());
+        units.blockExactly(Set.of(WEB, DB), Set.of());
         assertThat(actions()).containsExactly("daemon-reload");
         assertThat(BlockedUnits.dropIn(directory, WEB))
                 .content()
@@ -169,11 +178,11 @@ class ManagedUnitsTest {
 
         Files.writeString(BlockedUnits.dropIn(directory, WEB), "edited");
         Path own = Files.createFile(directory.resolve(WEB + ".d/override.conf"));
-        units.blockExactly(Set.of(WEB));
+        units.blockExactly(Set.of(WEB), Set.of());
         assertThat(BlockedUnits.dropIn(directory, WEB)).content().contains("AssertPathExists");
         assertThat(directory.resolve(DB + ".d")).doesNotExist();
 
-        units.blockExactly(Set.of());
+        units.blockExactly(Set.of(), Set.of());
         assertThat(BlockedUnits.list(directory)).isEmpty();
         assertThat(own).exists();
         assertThat(actions()).containsExactly("daemon-reload", "daemon-reload", "daemon-reload");
@@ -183,16 +192,16 @@ class ManagedUnitsTest {
     void aFailedReloadIsRepeated() throws IOException {
         for (Set<String> wanted : List.of(Set.of(WEB), Set.<String>of())) {
             failing = "daemon-reload";
-            assertThatIOException().isThrownBy(() -> units.blockExactly(wanted));
+            assertThatIOException().isThrownBy(() -> units.blockExactly(wanted, Set.of()));
             failing = "";
             calls.clear();
-            units.blockExactly(wanted);
+            units.blockExactly(wanted, Set.of());
             assertThat(actions()).containsExactly("daemon-reload");
         }
     }
 
     @Test
-    void thePermitExistsOnlyDuringAStart() throws IOException {
+    void aUnitThatIsNoResourceOfItsOwnHasItsPermitOnlyDuringAStart() throws IOException {
         states.put(WEB, "failed");
         units.start(WEB, 0);
         assertThat(actions()).containsExactly("reset-failed -- web.service", "start -- web.service");
@@ -209,14 +218,14 @@ class ManagedUnitsTest {
         Set<String> refused = Set.of("alias.service", "corosync.service", "../a.service", "*.service");
         refused.forEach(unit -> states.put(unit, "active"));
 
-        units.blockExactly(refused);
+        units.blockExactly(refused, Set.of());
         assertThat(units.running(refused)).isEmpty();
         for (String unit : refused) {
             assertThatIOException().isThrownBy(() -> units.start(unit, 0)).withMessageContaining(unit);
             assertThatIOException().isThrownBy(() -> units.stop(unit, Optional.empty()));
         }
         assertThat(actions()).isEmpty();
-        assertThat(root.resolve("units")).doesNotExist();
+        assertThat(root.resolve("etc/systemd/system")).doesNotExist();
     }
 
     @Test
@@ -246,5 +255,162 @@ class ManagedUnitsTest {
         states.put(WEB, "active");
         units.stop(WEB, Optional.empty());
         assertThat(actions()).containsExactly("stop --job-mode=ignore-dependencies -- web.service");
+    }
+
+    @Test
+    void theOwnerMayRestartItsUnitUntilTheUnitIsReportedAsStopped() throws IOException {
+        adopt(WEB);
+        states.remove(WEB);
+        properties.put(WEB, "Job=17\n");
+        assertThat(units.running(List.of(WEB))).containsExactly(WEB);
+        assertThat(units.isDegraded(WEB)).isFalse();
+
+        states.put(WEB, "active");
+        properties.remove(WEB);
+        assertThat(units.isRestarting(WEB, Duration.ofSeconds(60))).isTrue();
+        nanos += Duration.ofSeconds(61).toNanos();
+        assertThat(units.isRestarting(WEB, Duration.ofSeconds(60))).isFalse();
+        assertThat(root.resolve("permits").resolve(WEB)).exists();
+
+        states.remove(WEB);
+        assertThat(units.running(List.of(WEB))).isEmpty();
+        assertThat(root.resolve("permits")).isEmptyDirectory();
+    }
+
+    @Test
+    void aUnitThatUsesItsPermitAtTheLastMomentCountsAsRunning() throws IOException {
+        adopt(WEB);
+        states.remove(WEB);
+        afterShow = () -> states.put(WEB, "activating");
+
+        assertThat(units.running(List.of(WEB))).containsExactly(WEB);
+    }
+
+    @Test
+    void aUnitThatItsPackageHasStoppedIsAwaitedForALimitedTime() throws IOException {
+        write(root.resolve("var/lib/dpkg/updates/0001"), "");
+        Files.setLastModifiedTime(root.resolve("var/lib/dpkg/updates"), FileTime.fromMillis(0));
+        Object inode = Files.getAttribute(Files.createFile(root.resolve("var/lib/dpkg/lock")), "unix:ino");
+        write(root.resolve("proc/locks"), "1: POSIX  ADVISORY  WRITE 77 fe:00:" + inode + " 0 EOF\n");
+        adopt(WEB, DB);
+        states.putAll(Map.of(WEB, "failed", DB, "inactive"));
+
+        assertThat(units.running(List.of(WEB, DB))).containsExactly(DB);
+        nanos += UnitMonitor.RESTART_TIME.toNanos();
+        assertThat(units.running(List.of(DB))).isEmpty();
+
+        write(root.resolve("proc/locks"), "");
+        assertThat(PackageUpgrade.isUnderWay(root)).isFalse();
+    }
+
+    @Test
+    void aUnitThatStaysUpIsWatchedWithoutAProcess() throws IOException {
+        properties.put(WEB, "InvocationID=abc\n");
+        Path link = Files.createDirectories(root.resolve("run/systemd/units")).resolve("invocation:" + WEB);
+        Files.createSymbolicLink(link, Path.of("abc"));
+        adopt(WEB);
+
+        assertThat(units.running(List.of(WEB))).containsExactly(WEB);
+        assertThat(calls).isEmpty();
+
+        Files.delete(link);
+        states.remove(WEB);
+        assertThat(units.running(List.of(WEB))).isEmpty();
+    }
+
+    @Test
+    void thePartsOfAnUmbrellaAreBlockedWatchedAndStoppedWithIt() throws IOException {
+        properties.put(WEB, "Type=oneshot\nWants=db.service\n");
+        properties.put(DB, "PartOf=web.service\nRequires=data.mount\n");
+        properties.put("data.mount", MOUNT);
+        states.putAll(Map.of(DB, "active", "data.mount", "active"));
+        adopt(WEB);
+        assertThat(List.of(DB, "data.mount"))
+                .allSatisfy(part -> assertThat(dropIn(part))
+                        .content()
+                        .contains("AssertPathExists=" + root.resolve("permits").resolve(WEB)));
+
+        states.put(DB, "failed");
+        assertThat(units.running(List.of(WEB))).containsExactly(WEB);
+        assertThat(units.isDegraded(WEB)).isTrue();
+
+        states.put(DB, "active");
+        units.stop(WEB, Optional.empty());
+        assertThat(actions()).map(call -> call.replaceFirst(".* ", "")).containsExactly(WEB, DB, "data.mount");
+        states.put(WEB, "active");
+        assertThat(units.running(List.of(WEB))).isEmpty();
+
+        units.blockExactly(List.of(), Set.of());
+        assertThat(root.resolve("etc/systemd/system")).isEmptyDirectory();
+    }
+
+    @Test
+    void aMountStaysAPartUntilTheInstanceThatMountedItHasStopped() throws IOException {
+        properties.putAll(Map.of(WEB, "Requires=data.mount\n", "data.mount", MOUNT));
+        states.put("data.mount", "active");
+        adopt(WEB);
+        properties.remove(WEB);
+        nanos += Duration.ofMinutes(2).toNanos();
+        units.blockExactly(List.of(WEB), Set.of());
+
+        units.stop(WEB, Optional.empty());
+
+        assertThat(states).isEmpty();
+    }
+
+    @Test
+    void aFailedStartUnmountsButTheMountOfAnotherResourceIsOnlyBlocked() throws IOException {
+        properties.putAll(Map.of(WEB, "Requires=data.mount\n", "data.mount", MOUNT));
+        states.put("data.mount", "active");
+        units.blockExactly(List.of(WEB), Set.of("/data"));
+        assertThat(units.running(List.of(WEB))).isEmpty();
+        assertThat(dropIn("data.mount")).exists();
+
+        units.blockExactly(List.of(WEB), Set.of());
+        failing = "start";
+        assertThatIOException().isThrownBy(() -> units.start(WEB, 0));
+        assertThat(states).isEmpty();
+    }
+
+    @Test
+    void delegatedWorkCountsAsRunningUntilAStopCommandHasEndedIt() throws IOException {
+        String start = "FragmentPath=/web\nExecStartEx={ path=docker ; argv[]=docker run app ; flags= ; pid=0 }\n";
+        String stop =
+                "ExecStop={ path=docker ; argv[]=docker stop app ; ignore_errors=no ; code=exited ; status=%d }\n";
+        write(root.resolve("web"), "[Service]\nExecStop=old\nExecStop=\nExecStop = docker stop \\\n'a p'\n");
+        for (String failure : List.of("", stop.formatted(1))) {
+            properties.put(WEB, start + failure);
+            adopt(WEB);
+            assertThatIOException()
+                    .isThrownBy(() -> units.stop(WEB, Optional.empty()))
+                    .withMessageContaining("docker run");
+            assertThat(units.running(List.of(WEB))).containsExactly(WEB);
+            nanos += Duration.ofMinutes(2).toNanos();
+        }
+
+        properties.put(WEB, start + stop.formatted(0));
+        adopt(WEB);
+        units.stop(WEB, Optional.empty());
+        assertThat(units.running(List.of(WEB))).isEmpty();
+        assertThat(dropIn(WEB)).content().endsWith("goes on.\nExecStopPost=-docker stop  'a p'\n");
+    }
+
+    private void adopt(String... names) throws IOException {
+        units.blockExactly(List.of(names), Set.of());
+        for (String unit : names) {
+            states.put(unit, "active");
+            assertThat(units.running(List.of(unit))).containsExactly(unit);
+            units.retain(unit);
+        }
+        calls.clear();
+    }
+
+    private Path dropIn(String unit) {
+        return BlockedUnits.dropIn(root.resolve("etc/systemd/system"), unit);
+    }
+
+    private static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.resolveSibling(""));
+        Files.writeString(file, text);
     }
 }

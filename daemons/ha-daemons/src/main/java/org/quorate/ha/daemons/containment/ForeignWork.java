@@ -1,0 +1,118 @@
+package org.quorate.ha.daemons.containment;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.host.ManageableUnit;
+import org.quorate.host.systemd.UnitProperties;
+
+/**
+ * Looks for work that a privileged unit may have started outside of its own cgroups. A container, a virtual machine, a transient unit
+ * and a session of {@code su} each get a new cgroup. So every cgroup that is younger than the unit is suspect, unless its origin is known.
+ *
+ * @param root the root directory of the machine
+ * @param guarded the cgroups that the guard contains anyway
+ */
+record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) {
+    /** The kernel gives the start of a process in these units, on all architectures that have a JDK. */
+    private static final long MICROS_PER_TICK = 10_000;
+
+    /** What systemd starts on demand, and the processes of the HA manager's own jobs. */
+    private static final Pattern SYSTEM_UNIT = Pattern.compile(
+            "init\\.scope|.*\\.(mount|socket|swap)|(systemd-(?!nspawn)|quorate-|(serial-|container-)?getty@|user-runtime-dir@).*");
+
+    private static final Pattern SESSION = Pattern.compile("session-(\\w+)\\.scope");
+
+    /**
+     * Returns a suspect cgroup.
+     *
+     * @param sinceMicros when the unit first started, by the monotonic clock. That is behind the clock of processes after a suspend,
+     *     which makes more of them suspect.
+     */
+    Optional<String> find(long sinceMicros) throws IOException {
+        Path top = root.resolve("sys/fs/cgroup");
+        top = Files.exists(top.resolve("cgroup.controllers")) ? top : top.resolve("unified");
+        List<Path> young = new ArrayList<>();
+        collect(top, sinceMicros / MICROS_PER_TICK, young);
+        List<String> services = new ArrayList<>();
+        for (Path group : young) {
+            String name = group.getFileName().toString();
+            if (!name.endsWith(".service") || group.toString().contains("/user@")) {
+                return Optional.of(top.relativize(group).toString());
+            }
+            services.add(name);
+        }
+        return UnitProperties.query(
+                        systemctl, Systemctl.ANSWER_TIME, "Transient,WantedBy,RequiredBy,TriggeredBy,BusName", services)
+                .values()
+                .stream()
+                .filter(unit -> !isStartedBySystemd(unit))
+                .map(UnitProperties::id)
+                .findFirst();
+    }
+
+    private static boolean isStartedBySystemd(UnitProperties unit) {
+        return !unit.get("Transient").equals("yes")
+                && Stream.of("WantedBy", "RequiredBy", "TriggeredBy", "BusName")
+                        .anyMatch(name -> !unit.get(name).isEmpty());
+    }
+
+    private void collect(Path directory, long sinceTicks, List<Path> young) throws IOException {
+        for (ControlGroup group : new ControlGroup(directory).children()) {
+            String name = group.directory().getFileName().toString();
+            if (guarded.contains(group.directory()) || !group.isPopulated() || hasKnownOrigin(name)) {
+                continue;
+            }
+            // These hold one cgroup for each unit or container.
+            if (name.matches(".*\\.slice|user@.*|docker|libpod_parent|machine|lxc|lxc\\.monitor")) {
+                collect(group.directory(), sinceTicks, young);
+            } else if (isYoung(group, sinceTicks)) {
+                young.add(group.directory());
+            }
+        }
+    }
+
+    private boolean hasKnownOrigin(String name) throws IOException {
+        Matcher session = SESSION.matcher(name);
+        if (session.matches()) {
+            return read(root.resolve("run/systemd/sessions/" + session.group(1)))
+                    .lines()
+                    .anyMatch(line -> line.matches("SERVICE=(sshd|login|cron)"));
+        }
+        return SYSTEM_UNIT.matcher(name).matches() || ManageableUnit.isInfrastructure(name);
+    }
+
+    private boolean isYoung(ControlGroup group, long sinceTicks) throws IOException {
+        for (String pid : group.pids()) {
+            String stat = read(root.resolve("proc").resolve(pid).resolve("stat"));
+            // The start is the 20th field after the name, which can contain anything.
+            if (!stat.isEmpty()
+                    && Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[19]) < sinceTicks) {
+                return false;
+            }
+        }
+        return group.isPopulated();
+    }
+
+    /** Returns an empty string if the process or the session has ended. */
+    private static String read(Path file) throws IOException {
+        try {
+            return Files.readString(file, ISO_8859_1);
+        } catch (IOException e) {
+            if (Files.exists(file)) {
+                throw e;
+            }
+            return "";
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package org.quorate.ha.daemons.systemd;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import org.quorate.host.BlockedUnits;
+import org.quorate.host.ManageableUnit;
+
+/**
+ * The machine on which units are managed.
+ *
+ * @param root its root directory
+ * @param nanoTime its monotonic clock, which systemd uses too
+ */
+record UnitHost(Systemctl systemctl, Path root, Permits permits, UnitRecords records, LongSupplier nanoTime) {
+    Path unitDirectory() {
+        return Path.of(root.toString(), BlockedUnits.UNIT_DIRECTORY.toString());
+    }
+
+    Path cgroupRoot() {
+        return root.resolve("sys/fs/cgroup");
+    }
+
+    Duration since(long nanos) {
+        return Duration.ofNanos(nanoTime.getAsLong() - nanos);
+    }
+
+    FamilyStatus status(String unit) throws IOException {
+        return Objects.requireNonNull(
+                FamilyStatus.query(systemctl, records, List.of(unit)).get(unit));
+    }
+
+    /** An upgrade can turn the name into an alias while the unit runs. The drop-in shows that the name was the unit's own. */
+    boolean isOwnName(String unit, String id) {
+        return id.equals(unit)
+                || (Files.exists(BlockedUnits.dropIn(unitDirectory(), unit))
+                        && ManageableUnit.problem(id).isEmpty());
+    }
+}

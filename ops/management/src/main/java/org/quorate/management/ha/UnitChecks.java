@@ -1,0 +1,164 @@
+package org.quorate.management.ha;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.quorate.ha.HaException;
+import org.quorate.ha.OnIsolation;
+import org.quorate.ha.ResourceOption;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.Section;
+import org.quorate.host.systemd.Confinement;
+import org.quorate.host.systemd.UnitReport;
+
+/** Examines a unit on all nodes before HA manages it, refuses one that could run twice, and chooses its containment. */
+record UnitChecks(HaFiles files, HaHost host) {
+    /**
+     * The result of an examination.
+     *
+     * @param needsReset whether only a reset of the node contains the unit
+     * @param notes sentences for the operator
+     */
+    record Verdict(boolean needsReset, List<String> notes) {
+        static final Verdict NONE = new Verdict(false, List.of());
+
+        Section applyTo(Section section) {
+            return needsReset ? section.with(ResourceOption.ON_ISOLATION.key(), OnIsolation.RESET.word()) : section;
+        }
+    }
+
+    /**
+     * Examines the unit of a resource, unless it is ignored.
+     *
+     * @param isNew whether HA does not manage it yet
+     * @throws HaException if the unit is refused
+     */
+    Verdict examine(Resource resource, boolean isNew) {
+        if (!resource.isManaged()) {
+            return Verdict.NONE;
+        }
+        List<String> notes = new ArrayList<>();
+        SortedMap<String, UnitReport> reports = ask(resource.sid(), notes);
+        if (isNew) {
+            reports.forEach((node, report) -> requireNoHazard(resource, node, report));
+            checkAbsentNodes(resource, reports.values()).ifPresent(notes::add);
+        }
+        if (reports.isEmpty()) {
+            return new Verdict(false, notes);
+        }
+        List<String> parts = reports.values().stream()
+                .flatMap(report -> report.parts().stream())
+                .distinct()
+                .toList();
+        if (!parts.isEmpty()) {
+            notes.add("These units are started, stopped and contained with it: " + String.join(", ", parts) + '.');
+        }
+        Map.Entry<String, UnitReport> weakest = Collections.max(
+                reports.entrySet(),
+                Comparator.comparing(each -> each.getValue().confinement().level()));
+        Confinement confinement = weakest.getValue().confinement();
+        boolean isEverywhere = reports.values().stream()
+                .allMatch(report -> report.confinement().level() == confinement.level());
+        notes.add("Containment: "
+                + containment(
+                        resource,
+                        confinement.level(),
+                        confinement.reason() + (isEverywhere ? "" : " on " + weakest.getKey())));
+        return new Verdict(confinement.level().delegates(), notes);
+    }
+
+    /** Returns the reports of the nodes that have the unit. Each manager examines it again, so a missing answer is only noted. */
+    private SortedMap<String, UnitReport> ask(String sid, List<String> notes) {
+        SortedMap<String, UnitReport> reports = new TreeMap<>();
+        List<String> lacking = new ArrayList<>();
+        for (String node : nodes(true)) {
+            try {
+                host.agents().examineUnit(node, ServiceIds.name(sid)).ifPresent(report -> {
+                    if (report.installed()) {
+                        reports.put(node, report);
+                    } else {
+                        lacking.add(node);
+                    }
+                });
+            } catch (IOException e) {
+                notes.add("The unit could not be examined on " + node + ", which may be reset to contain it: "
+                        + e.getMessage());
+            }
+        }
+        if (!lacking.isEmpty()) {
+            notes.add("The unit cannot start on " + String.join(", ", lacking)
+                    + ", where it is missing, masked or invalid.");
+        }
+        return reports;
+    }
+
+    private List<String> nodes(boolean arePresent) {
+        return files.members.presence().entrySet().stream()
+                .filter(node -> node.getValue() == arePresent)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static void requireNoHazard(Resource resource, String node, UnitReport report) {
+        if (!report.hazards().isEmpty()) {
+            throw refusal(resource, "on " + node + ", " + report.hazards().getFirst());
+        }
+        report.sharedMounts().forEach((mount, unit) -> {
+            String other = ServiceIds.UNIT_TYPE + ':' + unit;
+            if (!resource.options().after().contains(other)) {
+                throw refusal(
+                        resource,
+                        other + " needs " + mount + " too, which only one node may mount; pass --after " + other);
+            }
+        });
+    }
+
+    private Optional<String> checkAbsentNodes(Resource resource, Collection<UnitReport> reports) {
+        if (resource.options().disabledOn().containsAll(nodes(false))) {
+            return Optional.empty();
+        }
+        String absent = String.join(",", nodes(false));
+        if (reports.stream().anyMatch(UnitReport::startsAtBoot)) {
+            throw refusal(
+                    resource,
+                    "it starts at boot, and cannot be blocked on the absent " + absent
+                            + "; bring the cluster together first, or pass --disabled-on " + absent
+                            + " if it does not start at boot there");
+        }
+        return Optional.of("It is not started while " + absent
+                + " is absent, where it may be enabled. If it does not start at boot there," + " run 'ha-manager set "
+                + resource.sid() + " --disabled-on " + absent + "'.");
+    }
+
+    private static String containment(Resource resource, Confinement.Level level, String reason) {
+        OnIsolation chosen = resource.options().onIsolation();
+        if (level.delegates()) {
+            if (chosen == OnIsolation.KILL || chosen == OnIsolation.FREEZE) {
+                throw refusal(
+                        resource, reason + ", which on-isolation " + chosen.word() + " does not reach; use reset");
+            }
+            return "reset, because " + reason + '.';
+        }
+        if (chosen == OnIsolation.RESET || chosen == OnIsolation.FREEZE) {
+            return chosen.word() + ", because on-isolation says so.";
+        }
+        String action = chosen == OnIsolation.AUTO ? "pause or kill" : "kill";
+        return level == Confinement.Level.CONFINED
+                ? action + ", because " + reason + '.'
+                : action
+                        + ", or a reset if the node has a container, a guest or a transient unit that is younger than the unit, because "
+                        + reason + ". An unprivileged User= avoids that reset.";
+    }
+
+    private static HaException refusal(Resource resource, String reason) {
+        return new HaException("cannot manage '" + resource.sid() + "': " + reason);
+    }
+}

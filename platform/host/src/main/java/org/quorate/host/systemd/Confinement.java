@@ -1,0 +1,156 @@
+package org.quorate.host.systemd;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Whether the work of a unit stays in its cgroups, so that empty cgroups prove that it has ended.
+ *
+ * @param reason a clause that can follow "because"
+ */
+public record Confinement(Level level, String reason) {
+    /** The levels, from the most to the least confined. */
+    public enum Level {
+        /** The unit lacks the privileges to start anything elsewhere, or runs only programs that are known not to. */
+        CONFINED,
+        /** It could start something elsewhere, which only a look at the whole node can rule out. */
+        UNKNOWN,
+        /** It hands its work to another cgroup, and has a command that ends that work. */
+        DELEGATED,
+        /** It hands its work to another cgroup, and nothing ends that work. */
+        UNSTOPPABLE;
+
+        public boolean delegates() {
+            return this == DELEGATED || this == UNSTOPPABLE;
+        }
+    }
+
+    private static final Pattern KNOWN_PROGRAM = Pattern.compile(
+            "nginx|apache2|apache2?ctl|haproxy|pg_ctlcluster|mariadbd|mysqld|debian-start|redis-server|named|unbound|qemu-system-\\w+"
+                    + "|systemd-(fsck|makefs|growfs|cryptsetup)|true|sleep|test|install|mkdir|chown|chmod|rm|touch|mount");
+
+    /** A command with which another daemon runs something. Options may stand between the program and its verb. */
+    private static final Pattern DELEGATION = Pattern.compile("(?<![\\w.-])(?:(systemd-run|lxc-start)"
+            + "|(docker|podman|docker-compose|podman-compose|nerdctl|ctr|lxc|incus|machinectl|virsh|qm|pct|systemctl)"
+            + "[ \\t](?:[^\\n;&|]{0,200}?[ \\t])??(run|start|up|exec|launch))(?![\\w./-])");
+
+    /** Members of these groups may use a daemon that runs as root. */
+    private static final Set<String> PRIVILEGED_GROUPS =
+            Set.of("0", "root", "sudo", "wheel", "docker", "lxd", "incus", "incus-admin", "libvirt");
+
+    /**
+     * Returns the confinement of the least confined member.
+     *
+     * @param root the root directory of the machine
+     */
+    public static Confinement of(UnitFamily family, Path root) throws IOException {
+        List<Confinement> all = new ArrayList<>();
+        for (UnitDefinition member : family.isUmbrella() ? family.parts() : family.members()) {
+            all.add(of(member, root));
+        }
+        return Collections.max(all, Comparator.comparing(Confinement::level));
+    }
+
+    /** Returns the confinement of one unit, without its parts. */
+    public static Confinement of(UnitDefinition unit, Path root) throws IOException {
+        SmallFiles files = new SmallFiles(root);
+        Matcher delegation = DELEGATION.matcher(startText(unit, files));
+        if (delegation.find()) {
+            String command =
+                    delegation.group(1) != null ? delegation.group(1) : delegation.group(2) + ' ' + delegation.group(3);
+            return new Confinement(
+                    unit.hasStopCommand() ? Level.DELEGATED : Level.UNSTOPPABLE,
+                    unit.id() + " hands its work to another cgroup with '" + command + "'");
+        }
+        if (!unit.properties().get("PAMName").isEmpty()) {
+            return new Confinement(Level.UNKNOWN, "PAMName= may move " + unit.id() + " into a login session");
+        }
+        List<UnitDefinition.StartCommand> unknown = unknownCommands(unit);
+        if (unknown.isEmpty()) {
+            return new Confinement(
+                    Level.CONFINED, unit.id() + " runs only programs that are known to stay in their cgroup");
+        }
+        boolean isPrivileged = isPrivileged(unit.properties(), files);
+        return unknown.stream()
+                .filter(command -> isPrivileged || command.ignoresUser())
+                .findFirst()
+                .map(command -> new Confinement(
+                        Level.UNKNOWN,
+                        unit.id() + " runs '" + command.program()
+                                + "' with the privileges to start work in another cgroup"))
+                .orElse(new Confinement(
+                        Level.CONFINED, unit.id() + " runs as a user who cannot start work in another cgroup"));
+    }
+
+    private static List<UnitDefinition.StartCommand> unknownCommands(UnitDefinition unit) {
+        return unit.startCommands().stream()
+                .filter(command -> !KNOWN_PROGRAM.matcher(command.program()).matches())
+                .toList();
+    }
+
+    /** Returns the command lines of the unknown programs, and the scripts that they name, without comments and messages. */
+    static String startText(UnitDefinition unit, SmallFiles files) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (UnitDefinition.StartCommand command : unknownCommands(unit)) {
+            text.append(command.line()).append('\n');
+            for (String word : command.line().split("[\\s;&|]+")) {
+                if (word.startsWith("/")) {
+                    text.append(files.script(word)
+                                    .replaceAll("(?m)^[ \\t]*(#.*|(echo|printf)[ \\t][^\\n;&|]*)", "")
+                                    .replace("\\\n", " "))
+                            .append('\n');
+                }
+            }
+        }
+        return text.toString();
+    }
+
+    private static boolean isPrivileged(UnitProperties unit, SmallFiles files) throws IOException {
+        Set<String> groups = new HashSet<>(unit.names("Group", "SupplementaryGroups"));
+        String user = unit.get("User");
+        Optional<String[]> account = table(files, "/etc/passwd")
+                .filter(fields -> fields[0].equals(user) || fields[2].equals(user))
+                .findFirst();
+        if (account.isEmpty()) {
+            // This is root, or a user of a directory service, whose groups are not in the files.
+            return !unit.get("DynamicUser").equals("yes") || !Collections.disjoint(groups, PRIVILEGED_GROUPS);
+        }
+        String name = account.get()[0];
+        groups.add(account.get()[3]);
+        groups.addAll(table(files, "/etc/group")
+                .filter(fields -> groups.contains(fields[2])
+                        || List.of(fields[3].split(",")).contains(name))
+                .map(fields -> fields[0])
+                .toList());
+        return account.get()[2].equals("0")
+                || !Collections.disjoint(groups, PRIVILEGED_GROUPS)
+                || files.exists("/var/lib/systemd/linger/" + name)
+                || isSudoer(name, groups, files);
+    }
+
+    private static Stream<String[]> table(SmallFiles files, String path) throws IOException {
+        return files.text(path).lines().map(line -> line.split(":", -1)).filter(fields -> fields.length > 3);
+    }
+
+    private static boolean isSudoer(String user, Set<String> groups, SmallFiles files) throws IOException {
+        for (String file : Stream.concat(Stream.of("/etc/sudoers"), files.list("/etc/sudoers.d").stream())
+                .toList()) {
+            if (Stream.of(files.text(file).replaceAll("#.*", "").split("[\\s,=]+"))
+                    .anyMatch(word ->
+                            word.equals(user) || (word.startsWith("%") && groups.contains(word.substring(1))))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,139 @@
+package org.quorate.host.systemd;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.host.BlockedUnits;
+
+/** The settings of one unit that decide what belongs to it and where its work runs. */
+public record UnitDefinition(UnitProperties properties) {
+    private static final String PROPERTIES =
+            "LoadState,UnitFileState,FragmentPath,DropInPaths,DefaultDependencies,Type,Where,"
+                    + "Requires,Wants,BindsTo,Upholds,Triggers,PartOf,StopWhenUnneeded,RequiredBy,WantedBy,BoundBy,UpheldBy,TriggeredBy,"
+                    + "User,Group,DynamicUser,SupplementaryGroups,PermissionsStartOnly,PAMName,WorkingDirectory,"
+                    + "ExecConditionEx,ExecStartPreEx,ExecStartEx,ExecStartPostEx,ExecStop,ExecStopPost";
+
+    private static final Pattern COMMAND = Pattern.compile("\\{ path=(.*?) ; argv\\[]=(.*) ; flags=([^;]*);.*");
+
+    /**
+     * A command that runs at the unit's start.
+     *
+     * @param program the file name without its directory, or an empty string if systemctl's line cannot be read
+     * @param line the arguments, joined by spaces
+     * @param ignoresUser whether it runs as root in spite of {@code User=}
+     */
+    record StartCommand(String program, String line, boolean ignoresUser) {}
+
+    static Map<String, UnitDefinition> query(Systemctl systemctl, Collection<String> units) throws IOException {
+        Map<String, UnitDefinition> all = new LinkedHashMap<>();
+        UnitProperties.query(systemctl, Systemctl.ANSWER_TIME, PROPERTIES, units)
+                .forEach((unit, properties) -> all.put(unit, new UnitDefinition(properties)));
+        return all;
+    }
+
+    public String id() {
+        return properties.id();
+    }
+
+    boolean isLoaded() {
+        return properties.get("LoadState").equals("loaded");
+    }
+
+    boolean isEnabled() {
+        return properties.get("UnitFileState").startsWith("enabled");
+    }
+
+    boolean isMount() {
+        return id().endsWith(".mount");
+    }
+
+    /** Returns where the unit mounts a file system, or an empty string if it is no mount. */
+    public String mountPoint() {
+        return properties.get("Where");
+    }
+
+    /** Returns whether this is a service of the running system, as opposed to one of the early boot such as a file system check. */
+    public boolean isOrdinaryService() {
+        return id().endsWith(".service")
+                && !properties.get("DefaultDependencies").equals("no");
+    }
+
+    /** Returns whether this is a service that is meant to keep a process. */
+    public boolean isDaemon() {
+        return isOrdinaryService() && !properties.get("Type").equals("oneshot");
+    }
+
+    /** Returns whether the unit runs nothing but {@code true}, as one does that only stands for others. */
+    boolean doesNothing() {
+        return properties.get("Type").equals("oneshot")
+                && startCommands().stream()
+                        .allMatch(command -> command.program().equals("true"));
+    }
+
+    /** Returns whether the operator has defined the unit, in a file of its own or in a table such as /etc/fstab. */
+    boolean isLocal() {
+        return properties.get("FragmentPath").matches("(?!(/usr)?/lib/|/run/systemd/generator.late/).+");
+    }
+
+    boolean hasStopCommand() {
+        return !properties.get("ExecStop").isEmpty()
+                || !properties.get("ExecStopPost").isEmpty();
+    }
+
+    /** Returns the units that a start of this one starts. */
+    List<String> pulls() {
+        return properties.names("Requires", "Wants", "BindsTo", "Upholds", "Triggers");
+    }
+
+    /** Returns the units that start this one, as far as systemd has loaded them. It has loaded all that start at boot. */
+    List<String> pulledBy() {
+        return properties.names("RequiredBy", "WantedBy", "BoundBy", "UpheldBy", "TriggeredBy");
+    }
+
+    List<StartCommand> startCommands() {
+        List<StartCommand> commands = new ArrayList<>();
+        for (String phase : List.of("ExecConditionEx", "ExecStartPreEx", "ExecStartEx", "ExecStartPostEx")) {
+            boolean isRootPhase = !phase.equals("ExecStartEx")
+                    && properties.get("PermissionsStartOnly").equals("yes");
+            for (String value : properties.all(phase)) {
+                Matcher command = COMMAND.matcher(value);
+                commands.add(
+                        command.matches()
+                                ? new StartCommand(
+                                        command.group(1).replaceFirst(".*/", ""),
+                                        command.group(2),
+                                        isRootPhase || command.group(3).matches(".*(privileged|no-setuid|ambient).*"))
+                                : new StartCommand("", value, true));
+            }
+        }
+        return commands;
+    }
+
+    /**
+     * Returns the assignments in the unit's files as {@code KEY=VALUE}, in the order in which they apply, without the HA manager's. This
+     * is for what systemctl does not show, or not with its quoting.
+     */
+    public List<String> assignments(Path root) throws IOException {
+        List<String> assignments = new ArrayList<>();
+        for (String file : Stream.concat(properties.members("FragmentPath"), properties.members("DropInPaths"))
+                .toList()) {
+            if (!BlockedUnits.isDropIn(file)) {
+                new SmallFiles(root)
+                        .text(file)
+                        .replaceAll("(?m)^[ \\t]*[#;].*\\R?", "")
+                        .replaceAll("\\\\\\r?\\n", " ")
+                        .lines()
+                        .map(line -> line.strip().replaceFirst("\\s*=\\s*", "="))
+                        .forEach(assignments::add);
+            }
+        }
+        return assignments;
+    }
+}

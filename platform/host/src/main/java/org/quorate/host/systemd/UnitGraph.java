@@ -1,0 +1,143 @@
+package org.quorate.host.systemd;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.quorate.host.ManageableUnit;
+import org.quorate.host.NodeStorage;
+
+/** Follows systemd's dependencies to find the parts of units. It asks about each unit once, so an instance serves one examination. */
+public final class UnitGraph {
+    /** Other types of units run nothing. These targets and the root are needed by most units, and are never a part. */
+    private static final Pattern POSSIBLE_PART = Pattern.compile(
+            "(?!(sysinit|basic|network|network-online)\\.target|-\\.mount).*\\.(service|mount|target|timer|path)");
+
+    /** What systemd runs on a device before or after it mounts it. */
+    private static final Pattern MOUNT_HELPER = Pattern.compile("systemd-(fsck|makefs|growfs)@.*");
+
+    private final Systemctl systemctl;
+    private final Map<String, UnitDefinition> known = new HashMap<>();
+
+    public UnitGraph(Systemctl systemctl) {
+        this.systemctl = systemctl;
+    }
+
+    /**
+     * Returns the family of each unit, by the names asked for. None of these units is a part of another, and a mount that several need
+     * is a part of each.
+     */
+    public Map<String, UnitFamily> families(Collection<String> units) throws IOException {
+        Map<String, UnitFamily> families = new LinkedHashMap<>();
+        List<UnitDefinition> roots = load(units);
+        // One call for all saves one for each.
+        List<UnitDefinition> _ = pulledBy(roots);
+        Map<String, Integer> users = new HashMap<>();
+        roots.forEach(root -> root.pulls().forEach(name -> users.merge(name, 1, Integer::sum)));
+        Set<String> managed = Set.copyOf(units);
+        for (String unit : units) {
+            families.put(unit, family(Objects.requireNonNull(known.get(unit)), managed, users));
+        }
+        return families;
+    }
+
+    private UnitFamily family(UnitDefinition unit, Set<String> managed, Map<String, Integer> users) throws IOException {
+        Map<String, UnitDefinition> members = new LinkedHashMap<>(Map.of(unit.id(), unit));
+        List<UnitDefinition> prerequisites = new ArrayList<>();
+        for (int before = 0; before < members.size(); ) {
+            before = members.size();
+            prerequisites.clear();
+            for (UnitDefinition next : pulledBy(members.values())) {
+                if (members.containsKey(next.id()) || !next.isLoaded()) {
+                    continue;
+                }
+                boolean isShared = users.getOrDefault(next.id(), 0) > 1;
+                if (!managed.contains(next.id()) && isPart(next, unit, members.keySet(), managed, isShared)) {
+                    members.put(next.id(), next);
+                } else if (next.isOrdinaryService()) {
+                    prerequisites.add(next);
+                }
+            }
+        }
+        List<UnitDefinition> parts = members.values().stream()
+                .skip(1)
+                .sorted(Comparator.comparingInt(UnitGraph::stopRank)
+                        .thenComparing(UnitDefinition::mountPoint, Comparator.reverseOrder()))
+                .toList();
+        return new UnitFamily(unit, parts, prerequisites);
+    }
+
+    /** What starts services goes first, then the services, their mounts, and what the mounts need. */
+    private static int stopRank(UnitDefinition part) {
+        if (part.id().endsWith(".service")) {
+            return part.isOrdinaryService() ? 1 : 3;
+        }
+        return part.isMount() ? 2 : 0;
+    }
+
+    private boolean isPart(
+            UnitDefinition next, UnitDefinition unit, Set<String> members, Set<String> managed, boolean isShared)
+            throws IOException {
+        if (next.id().endsWith(".service") && ManageableUnit.problem(next.id()).isPresent()) {
+            return false;
+        }
+        if (next.properties().names("PartOf", "BindsTo").stream().anyMatch(members::contains)) {
+            return true;
+        }
+        if (next.isMount()) {
+            return next.isLocal() && !isNetworkFileSystem(next) && !startsAtBoot(next, members, managed);
+        }
+        boolean isPrivate = next.isLocal()
+                || MOUNT_HELPER.matcher(next.id()).matches()
+                || (unit.doesNothing() && next.isOrdinaryService());
+        return isPrivate && !isShared && !startsAtBoot(next, members, managed);
+    }
+
+    /** Several nodes may mount such a file system at once. */
+    private static boolean isNetworkFileSystem(UnitDefinition mount) {
+        return NodeStorage.isSharedType(mount.properties().get("Type"));
+    }
+
+    /** Returns whether something that HA does not control starts the unit on every node. */
+    private boolean startsAtBoot(UnitDefinition next, Set<String> members, Set<String> managed) throws IOException {
+        Set<String> seen = new HashSet<>(members);
+        List<UnitDefinition> level = List.of(next);
+        while (!level.isEmpty()) {
+            List<String> users = level.stream()
+                    .flatMap(each -> each.pulledBy().stream())
+                    // A timer, such as that of a backup, must not take a disk away from its owner.
+                    .filter(user -> !managed.contains(user) && !user.matches(".*\\.(timer|device)") && seen.add(user))
+                    .toList();
+            level = load(users);
+            if (level.stream().anyMatch(user -> user.id().endsWith(".target") && !user.isLocal())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<UnitDefinition> pulledBy(Collection<UnitDefinition> units) throws IOException {
+        return load(units.stream()
+                .flatMap(unit -> unit.pulls().stream())
+                .filter(POSSIBLE_PART.asMatchPredicate())
+                .distinct()
+                .toList());
+    }
+
+    private List<UnitDefinition> load(Collection<String> units) throws IOException {
+        known.putAll(UnitDefinition.query(
+                systemctl,
+                units.stream().filter(unit -> !known.containsKey(unit)).toList()));
+        return units.stream()
+                .map(unit -> Objects.requireNonNull(known.get(unit)))
+                .toList();
+    }
+}

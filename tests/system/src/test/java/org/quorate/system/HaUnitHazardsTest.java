@@ -1,0 +1,150 @@
+package org.quorate.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Instant;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Units that would run twice if only their own cgroup were blocked, stopped and contained. */
+@Tag("soak")
+class HaUnitHazardsTest extends HaLeaseTestBase {
+    private static final String MOUNTED = "mountpoint -q /srv/my-data";
+
+    @Test
+    @MachineTestStep(from = "fiveUnits", to = "fiveUnits")
+    @Order(1)
+    void aMountIsOnlyWhereItsUnitIsAndOnlyThatNodeRestartsIt() throws IOException {
+        String unit = "app1.service";
+        nodes().forEach(node -> node.output("echo 'tmpfs /srv/my-data tmpfs noauto' >>/etc/fstab"));
+        override(unit, "[Unit]\nRequiresMountsFor=/srv/my-data");
+        assertThat(add(unit)).contains("with it: srv-my\\x2ddata.mount.", "Containment: pause or kill");
+        BootedMachine first = awaitRunning(unit);
+        BootedMachine second = first.equals(two) ? three : two;
+
+        refused(second, "systemctl start " + unit);
+        second.output("! " + MOUNTED);
+        for (int i = 0; i < 3; i++) {
+            first.output("systemctl restart " + unit + " && " + MOUNTED);
+        }
+        assertThat(awaitRunning(unit)).isEqualTo(first);
+        assertThat(log.runs()).hasSizeLessThanOrEqualTo(4);
+
+        one.output("ha-manager relocate systemd:" + unit + ' ' + second);
+        second.await(MOUNTED);
+        first.output("! systemctl restart " + unit + " && ! " + MOUNTED);
+
+        isolateOwnerOf(unit);
+        second.output("! systemctl start " + unit + " && ! " + MOUNTED);
+        assertNoReset();
+        bringBack(second, unit);
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveUnits", to = "fiveUnits")
+    @Order(2)
+    void aTransientUnitNeedsAStopCommandAndAReset() throws IOException {
+        String unit = "app2.service";
+        override(unit, startThrough("systemd-run"));
+        assertThat(refused(one, "ha-manager add systemd:" + unit)).contains("systemd-run", "add an ExecStop=");
+        override(unit, "ExecStop=systemctl stop transient");
+        assertThat(add(unit)).contains("Containment: reset, because");
+
+        BootedMachine first = awaitRunning(unit);
+        int runs = log.runs().size();
+        first.output("systemctl kill -s KILL " + unit);
+        awaitHa("a restart", () -> log.runs().size() > runs);
+
+        BootedMachine victim = isolateOwnerOf(unit);
+        assertThat(victim.wasReset()).isTrue();
+        bringBack(victim, unit);
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveUnits", to = "fiveUnits")
+    @Order(3)
+    void aUnitThatIsEnabledOnAnAbsentNodeWaitsForThatNode() throws IOException {
+        String unit = "app3.service";
+        nodes().forEach(node -> node.output("systemctl enable " + unit));
+        two.output("sync -f /etc");
+        two.pullThePlug();
+        one.await("grep '\"" + two + "\".*\"online\": 0' /etc/pve/.members");
+        assertThat(refused(one, "ha-manager add systemd:" + unit)).contains("starts at boot", "absent " + two);
+
+        running().forEach(node -> node.output("systemctl disable " + unit));
+        assertThat(add(unit)).contains("not started while " + two);
+        one.await("ha-manager confirm-off " + two);
+        Deadline.in(FAILOVER_TIME).elapse();
+        assertThat(log.latest(unit)).isEmpty();
+
+        two.bootAgain();
+        assertThat(awaitRunning(unit)).isEqualTo(two);
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveUnits")
+    @Order(4)
+    void theGuardFindsWorkThatAnUnknownProgramHasHandedOver() {
+        String unit = "app4.service";
+        nodes().forEach(node -> node.output("cp /usr/bin/systemd-run /usr/local/bin/launcher"));
+        override(unit, startThrough("launcher"));
+        assertThat(add(unit)).contains("or a reset if");
+
+        assertThat(isolateOwnerOf(unit).isOn()).isFalse();
+    }
+
+    private static String startThrough(String program) {
+        return "[Service]\nExecStart=\nExecStart=" + program
+                + " --wait --collect --unit=transient /bin/bash /media/logging-service.sh %n";
+    }
+
+    private void override(String unit, String lines) {
+        nodes().forEach(node -> node.output(
+                "echo '" + lines + "' >>/etc/systemd/system/" + unit + " && systemctl daemon-reload && sync -f /etc"));
+    }
+
+    private String add(String unit) {
+        String output = one.output("ha-manager add systemd:" + unit + " 2>&1");
+        note("  " + output.strip());
+        assertThat(output).doesNotContain("could not be examined");
+        return output;
+    }
+
+    private BootedMachine awaitRunning(String unit) {
+        Instant since = Instant.now();
+        awaitHa(
+                unit + " to run",
+                () -> log.latest(unit)
+                        .filter(run -> run.last().isAfter(since) && running().contains(named(run.node())))
+                        .filter(run -> isStartedOn(run.node(), managerStatus().at("/service_status/systemd:" + unit)))
+                        .isPresent());
+        return nodeOf(unit);
+    }
+
+    /** Returns the isolated node, once the unit runs on another one. */
+    private BootedMachine isolateOwnerOf(String unit) {
+        BootedMachine owner = awaitRunning(unit);
+        owner.await(HaTestService.isLeased(owner));
+        awaitLeases();
+        owner.unplug();
+        assertThat(awaitRunning(unit)).isNotEqualTo(owner);
+        return owner;
+    }
+
+    private void bringBack(BootedMachine victim, String unit) throws IOException {
+        victim.plug();
+        if (!victim.isOn()) {
+            victim.bootAgain();
+        }
+        assertOneCluster(one, two, three);
+        one.output("ha-manager set systemd:" + unit + " --state stopped");
+        awaitHa(
+                unit + " to stop",
+                () -> managerStatus()
+                        .at("/service_status/systemd:" + unit + "/state")
+                        .asText()
+                        .equals("stopped"));
+    }
+}
