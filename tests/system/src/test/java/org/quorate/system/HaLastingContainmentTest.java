@@ -1,0 +1,92 @@
+package org.quorate.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A guest is started behind the manager's back. Proxmox's modules and QEMU are stand-ins; systemd and the cgroups are real. */
+@Tag("soak")
+class HaLastingContainmentTest extends HaLeaseTestBase {
+    private static final String RUNS = "grep -qs qemu-server/100.pid /proc/$(cat /run/qemu-server/100.pid)/cmdline";
+    private static final String CONTAINMENTS = "$(journalctl -q -b -u watchdog-mux | grep -c 'are contained')";
+
+    /** This start needs neither systemd nor the guest's file. */
+    private static final String START_BY_HAND = """
+            scope=$(findmnt -n -f -t cgroup2 -o TARGET)/qemu.slice/100.scope
+            mkdir -p /run/qemu-server $scope && echo $$ >$scope/cgroup.procs &&
+            exec qemu-system-x86_64 -pidfile /var/run/qemu-server/100.pid -qmp unix:/var/run/qemu-server/100.qmp
+            """;
+
+    void oneGuest() throws IOException {
+        threeNodes();
+        String standIns = JavaCommand.SOURCES + "/daemons/ha-daemons/src/test/resources/perl";
+        ExternalCommand.of("cp", "-r", standIns, room.media().toString()).output();
+        nodes().forEach(node -> node.output("""
+                mkdir -p /usr/share/perl5 && cp -r /media/perl/. /usr/share/perl5 && rm /usr/share/perl5/PVE/Notify.pm &&
+                sed /^alarm/d /media/perl/bin/fake-guest | install /dev/stdin /usr/bin/qemu-system-x86_64
+                """));
+        two.output("mkdir -p /etc/pve/local/qemu-server && echo 'cores: 1' >/etc/pve/local/qemu-server/100.conf");
+        two.output("ha-manager options " + clusterOptions() + " && ha-manager add vm:100");
+        await(two, RUNS);
+        await(two, HaTestService.isLeased(two));
+    }
+
+    private void await(BootedMachine machine, String condition) {
+        awaitHa(condition, () -> machine.run("if " + condition + "; then echo yes; fi").stdout().endsWith("yes\n"));
+    }
+
+    private static void startByHand(BootedMachine machine) {
+        machine.output("setsid --fork sh -c '" + START_BY_HAND + "' >/dev/null 2>&1");
+    }
+
+    @Test
+    @MachineTestStep(from = "oneGuest", to = "oneGuest")
+    @Order(1)
+    void aSecondCopyIsReportedAndKilled() {
+        startByHand(one);
+        await(one, RUNS);
+        await(one, "ha-manager status | grep -q 'second copy of vm:100'");
+        await(one, "! " + RUNS);
+        two.output(RUNS);
+    }
+
+    @Test
+    @MachineTestStep(from = "oneGuest", to = "oneGuest")
+    @Order(2)
+    void aGuestStartsInPlaceAfterAnOutageHasKilledItsBackup() {
+        two.output("systemd-run --unit=backup perl /usr/share/perl5/bin/vzdump 'sleep 999' 100 101");
+        two.await("grep -q 'lock: backup' /etc/pve/local/qemu-server/100.conf");
+        nodes().forEach(BootedMachine::unplug);
+        await(two, "[ " + CONTAINMENTS + " = 1 ]");
+        two.await("! systemctl is-active backup");
+        Deadline.seconds(5).elapse();
+        refused(two, "perl -MPVE::QemuServer -e 'PVE::QemuServer::launch(100)'");
+        assertThat(guardLog(two)).contains("task UPID:").doesNotContain("come back");
+
+        nodes().forEach(BootedMachine::plug);
+        await(two, RUNS);
+        assertThat(two.output("cat /etc/pve/local/qemu-server/100.conf")).isEqualTo("cores: 1\n");
+        assertNoReset();
+    }
+
+    @Test
+    @MachineTestStep(from = "oneGuest")
+    @Order(3)
+    void aGuestThatComesBackIsKilledAndItsSecondReturnResetsTheNode() {
+        int before = Integer.parseInt(two.output("echo " + CONTAINMENTS).strip());
+        two.unplug();
+        await(two, "[ " + CONTAINMENTS + " = " + (before + 1) + " ]");
+        Deadline.in(FAILOVER_TIME).elapse();
+        startByHand(two);
+        await(two, "[ " + CONTAINMENTS + " = " + (before + 2) + " ]");
+        two.output("! " + RUNS);
+        assertThat(guardLog(two)).contains("vm:100 has come back");
+        assertNoReset();
+
+        startByHand(two);
+        awaitHa("the reset", two::wasReset);
+    }
+}
