@@ -193,7 +193,7 @@ final class HaFileSummary {
                 : new HaClusterState.Service(
                         resource.sid(),
                         entry.node,
-                        entry.state.word(),
+                        entry.shownState().word(),
                         requested,
                         entry.running,
                         Objects.requireNonNullElse(entry.target, ""));
