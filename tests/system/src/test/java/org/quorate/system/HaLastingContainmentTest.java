@@ -35,7 +35,11 @@ class HaLastingContainmentTest extends HaLeaseTestBase {
     }
 
     private void await(BootedMachine machine, String condition) {
-        awaitHa(condition, () -> machine.run("if " + condition + "; then echo yes; fi").stdout().endsWith("yes\n"));
+        awaitHa(
+                condition,
+                () -> machine.run("if " + condition + "; then echo yes; fi")
+                        .stdout()
+                        .endsWith("yes\n"));
     }
 
     private static void startByHand(BootedMachine machine) {

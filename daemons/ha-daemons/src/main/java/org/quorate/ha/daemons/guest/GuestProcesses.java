@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds the guests that have a process on this node, without starting Perl (spec 75 §11.2). */
-public final class GuestProcesses {
+final class GuestProcesses {
     /** The guests of this machine. */
-    public static final GuestProcesses LOCAL =
+    static final GuestProcesses LOCAL =
             new GuestProcesses(Path.of("/proc"), Path.of("/run/qemu-server"), Path.of("/var/log/pve/tasks/active"));
 
     private static final Pattern CONTAINER_SOCKET =
@@ -41,10 +41,6 @@ public final class GuestProcesses {
 
     GuestTasks tasks() throws IOException {
         return new GuestTasks(HostProcess.list(proc), readIfPresent(activeTasks));
-    }
-
-    public boolean hasQemu(String id) throws IOException {
-        return qemu(id).isPresent();
     }
 
     /** Returns the process that the VM's pid file names, if it has this file as its own pid file. */
@@ -72,7 +68,7 @@ public final class GuestProcesses {
     }
 
     /** Returns the ids of all running containers. */
-    public Set<String> containers() throws IOException {
+    Set<String> containers() throws IOException {
         return CONTAINER_SOCKET
                 .matcher(Files.readString(proc.resolve("net/unix"), ISO_8859_1))
                 .results()
