@@ -18,6 +18,10 @@ public record FenceTopology(List<Level> levels) {
 
     /** Devices that together cut the power of a node: one BMC, or an outlet for each power supply. */
     public record Level(List<FenceDevice> devices) {
+        public String node() {
+            return devices.getFirst().node();
+        }
+
         /** Returns the names that a device gives as partners, but that are not configured. Such a level proves nothing. */
         public List<String> missing() {
             return devices.stream()

@@ -61,6 +61,7 @@ public final class Crm {
     private final StatusReader statuses;
     private final RoundScheduler scheduler;
     private final MasterSuccession succession;
+    private final FenceDeviceWitness witness;
 
     /** The present and former members. A removed node may have to be fenced too. */
     private final SortedSet<String> knownNodes = new TreeSet<>();
@@ -84,6 +85,7 @@ public final class Crm {
         lock = new ManagerLock(env, lockWatch);
 
         scheduler = new RoundScheduler(env, leases, HURRIED_ROUND_MILLIS);
+        witness = new FenceDeviceWitness(env);
         succession = new MasterSuccession(env, leases, lockWatch, authority);
         enter(State.WAIT_FOR_QUORUM);
     }
@@ -351,6 +353,8 @@ public final class Crm {
             log.notice("temporary inconsistent cluster state (cfs restart?), skip round");
         } else if (state == State.MASTER) {
             manage(requireNonNull(master));
+        } else if (state == State.SLAVE && env.policy().demandsProof()) {
+            witness.round();
         }
         ended = exitRequested;
     }

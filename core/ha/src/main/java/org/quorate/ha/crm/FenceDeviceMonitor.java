@@ -1,143 +1,222 @@
 package org.quorate.ha.crm;
 
-import static java.util.Objects.requireNonNull;
-
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Supplier;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.config.FenceDevice;
+import org.quorate.ha.config.FenceTopology;
+import org.quorate.ha.config.FenceTopology.Level;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.spi.HaEnvironment;
-import org.quorate.ha.spi.Machine;
+import org.quorate.ha.spi.Machine.PowerOutcome;
+import org.quorate.ha.status.FenceDeviceState;
+import org.quorate.ha.status.FenceDeviceStates;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
 
-/**
- * Asks the fence devices for the power of their nodes. A device is tested once it has reported its running node as on. Only then is it
- * believed, or used, in place of a lease.
- */
+/** Asks the fence devices for the power of their nodes. A device is used and believed only after it has reported its running node as on. */
 final class FenceDeviceMonitor {
-    private static final long RETEST_MILLIS = 600_000;
-    private static final long RETRY_MILLIS = 60_000;
+    static final long RETEST_MILLIS = 600_000;
+    static final long RETRY_MILLIS = 60_000;
     private static final int MAX_CONCURRENT_TESTS = 4;
 
     /**
-     * A call of an agent.
+     * A query for the power.
      *
-     * @param isTest whether the node was present when it began
-     * @param lrmTimestamp that of the node's lrm_status then; another one shows that the node has been back
+     * @param isTest whether the node was running when it began
      */
-    private record Query(
-            String fingerprint,
-            boolean isTest,
-            long lrmTimestamp,
-            long beganAtMillis,
-            Supplier<Optional<Machine.PowerOutcome>> outcome) {}
+    private record Query(PowerCall call, boolean isTest) {}
+
+    /** The timestamp of a node's lrm_status, and the time, at which a test has answered "off". */
+    private record Suspicion(long lrmTimestamp, long sinceMillis) {}
 
     private final HaEnvironment env;
     private final ManagerStatus status;
+    private final FenceDeviceStates states;
     private final LeaseMode leases;
-    private final Map<String, Query> pending = new HashMap<>();
-    private final Map<String, Query> ended = new HashMap<>();
+    private final Map<Level, Query> pending = new LinkedHashMap<>();
+    private final Map<Level, Query> ended = new LinkedHashMap<>();
+    private final Map<FenceDevice, Suspicion> suspects = new LinkedHashMap<>();
+    private Map<String, FenceTopology> topologies = Map.of();
 
     FenceDeviceMonitor(HaEnvironment env, ManagerStatus status, LeaseMode leases) {
         this.env = env;
         this.status = status;
+        this.states = status.fenceDevices;
         this.leases = leases;
     }
 
-    /** Returns whether an agent has ended since the last round. */
+    /** Returns whether a query has ended since the last round. */
     boolean hasNews() {
-        return pending.values().stream().anyMatch(query -> query.outcome().get().isPresent());
+        return pending.values().stream().anyMatch(query -> query.call().hasEnded());
     }
 
-    boolean isTested(String node) {
-        return status.testedDevices.containsKey(node);
+    FenceTopology topologyOf(String node) {
+        return topologies.getOrDefault(node, FenceTopology.NONE);
     }
 
-    /** Returns the timestamp of the node's lrm_status, if its tested device has reported it as off and it has not been back since. */
+    /** Returns the levels that may be used for the node, with those first that have passed their last test. */
+    List<Level> trustedLevels(String node) {
+        return states.levels(topologyOf(node), FenceDeviceState::isTrusted).stream()
+                .sorted(Comparator.comparing(level -> !isWorking(level)))
+                .toList();
+    }
+
+    boolean hasWorkingLevel(String node) {
+        return states.hasLevel(topologyOf(node), FenceDeviceState::isWorking);
+    }
+
+    private boolean isWorking(Level level) {
+        return level.devices().stream().allMatch(device -> states.of(device).isWorking());
+    }
+
+    private boolean isRunning(String node) {
+        return env.view().isPresent(node) || leases.isHeard(node);
+    }
+
+    /** Returns the timestamp of the node's lrm_status, if a trusted level has reported it as off and it has not been back since. */
     OptionalLong offSince(String node) {
-        Query query = ended.get(node);
-        if (query == null || query.isTest()) {
-            return OptionalLong.empty();
-        }
-        boolean isOff = query.fingerprint().equals(status.testedDevices.get(node))
-                && query.outcome().get().equals(Optional.of(Machine.PowerOutcome.OFF))
-                && !env.view().isPresent(node)
-                && !leases.isHeard(node)
-                && query.lrmTimestamp() == env.store().readLrmTimestamp(node);
-        return isOff ? OptionalLong.of(query.lrmTimestamp()) : OptionalLong.empty();
+        return trustedLevels(node).stream()
+                .map(ended::get)
+                .filter(query ->
+                        query != null && !query.isTest() && query.call().isOff() && !isRunning(node))
+                .mapToLong(query -> query.call().lrmTimestamp())
+                .filter(timestamp -> timestamp == env.store().readLrmTimestamp(node))
+                .findFirst();
     }
 
     /** Collects the answers, and begins the queries that are due. */
     void round() {
-        Map<String, FenceDevice> devices = env.store().readFenceDevices();
-        List.copyOf(pending.keySet()).forEach(this::collect);
-        status.testedDevices.entrySet().removeIf(tested -> {
-            FenceDevice device = devices.get(tested.getKey());
-            return device == null || !device.fingerprint().equals(tested.getValue());
-        });
-        devices.forEach((node, device) -> {
-            if (!pending.containsKey(node) && isDue(node, device)) {
-                begin(node, device);
+        topologies = env.store().readFenceTopologies();
+        List<Level> levels = topologies.values().stream()
+                .flatMap(topology -> topology.levels().stream())
+                .sorted(Comparator.comparingLong(this::lastBegan))
+                .toList();
+        List<FenceDevice> devices = devices();
+        states.retain(devices);
+        suspects.keySet().retainAll(devices);
+        pending.keySet().retainAll(levels);
+        ended.keySet().retainAll(levels);
+        for (Level level : levels) {
+            try {
+                advance(level);
+            } catch (HaException failure) {
+                env.log()
+                        .warn("unable to ask the fence device of node '" + level.node() + "' - "
+                                + failure.getMessage());
             }
-        });
+        }
     }
 
-    private void begin(String node, FenceDevice device) {
-        try {
+    /** Records the result of a {@link FenceDeviceWitness}. Returns false if the CRM command is of another kind. */
+    boolean accept(String command) {
+        for (FenceDevice device : devices()) {
+            // Only a master that reads the result itself knows that its node was running.
+            FenceDeviceWitness.resultIn(command, device)
+                    .filter(state -> state.isWorking() || device.node().equals(env.node()))
+                    .ifPresent(state -> change(device, state, ""));
+        }
+        return FenceDeviceWitness.isResult(command);
+    }
+
+    private List<FenceDevice> devices() {
+        return topologies.values().stream()
+                .flatMap(topology -> topology.devices().stream())
+                .toList();
+    }
+
+    /** The longest wait comes first, so that devices that time out cannot keep the others from their tests. */
+    private long lastBegan(Level level) {
+        Query last = ended.get(level);
+        return last == null ? Long.MIN_VALUE : last.call().beganAtMillis();
+    }
+
+    private void advance(Level level) {
+        if (!level.missing().isEmpty()) {
+            level.devices()
+                    .forEach(device -> change(device, FenceDeviceState.INCOMPLETE, String.join(", ", level.missing())));
+            return;
+        }
+        Query query = pending.get(level);
+        if (query != null && query.call().hasEnded()) {
+            pending.remove(level);
+            ended.put(level, query);
+            level.devices().forEach(device -> judge(device, query));
+        }
+        level.devices().forEach(this::settleSuspicion);
+        if (!pending.containsKey(level) && isDue(level)) {
             pending.put(
-                    node,
-                    new Query(
-                            device.fingerprint(),
-                            env.view().isPresent(node),
-                            env.store().readLrmTimestamp(node),
-                            env.clock().monotonicMillis(),
-                            env.machine().queryPower(device)));
-        } catch (HaException failure) {
-            env.log().warn("unable to ask the fence device of node '" + node + "' - " + failure.getMessage());
+                    level, new Query(PowerCall.begin(env, level, env.machine()::queryPower), isRunning(level.node())));
         }
     }
 
-    private boolean isDue(String node, FenceDevice device) {
-        Query last = ended.get(node);
-        boolean isTest = env.view().isPresent(node);
-        long age =
-                last == null || last.isTest() != isTest || !last.fingerprint().equals(device.fingerprint())
-                        ? Long.MAX_VALUE
-                        : env.clock().monotonicMillis() - last.beganAtMillis();
+    private boolean isDue(Level level) {
+        String node = level.node();
+        Query last = ended.get(level);
+        boolean isTest = isRunning(node);
+        long age = last == null || last.isTest() != isTest
+                ? Long.MAX_VALUE
+                : env.clock().monotonicMillis() - last.call().beganAtMillis();
         if (isTest) {
-            return pending.size() < MAX_CONCURRENT_TESTS && age >= (isTested(node) ? RETEST_MILLIS : RETRY_MILLIS);
+            return pending.size() < MAX_CONCURRENT_TESTS && age >= (isWorking(level) ? RETEST_MILLIS : RETRY_MILLIS);
         }
-        return isTested(node)
+        return trustedLevels(node).contains(level)
                 && age >= HaTimes.IDLE_ROUND
-                && !leases.isHeard(node)
                 && (status.activeServicesOf(node) > 0 || status.stateOf(node) == NodeState.FENCE);
     }
 
-    private void collect(String node) {
-        Query query = requireNonNull(pending.get(node));
-        Machine.PowerOutcome outcome = query.outcome().get().orElse(null);
-        if (outcome == null) {
+    private void judge(FenceDevice device, Query query) {
+        PowerOutcome outcome = query.call().outcomeOf(device);
+        FenceDeviceState before = states.of(device);
+        if (outcome.isUnsuitable()) {
+            change(device, FenceDeviceState.UNSUITABLE, outcome.failure());
+        } else if (query.isTest() && outcome.equals(PowerOutcome.ON)) {
+            suspects.remove(device);
+            change(device, FenceDeviceState.TESTED, "");
+        } else if (query.isTest() && isRunning(device.node())) {
+            if (outcome.equals(PowerOutcome.OFF)) {
+                suspects.putIfAbsent(
+                        device,
+                        new Suspicion(
+                                env.store().readLrmTimestamp(device.node()),
+                                env.clock().monotonicMillis()));
+            } else if (before != FenceDeviceState.TESTED_BY_PEER
+                    || !device.node().equals(env.node())) {
+                change(device, before.withoutAnswer(), outcome.failure());
+            }
+        }
+    }
+
+    /** A node that has just lost its power stays a member for some seconds. Its device is wrong only if the node outlives the answer. */
+    private void settleSuspicion(FenceDevice device) {
+        Suspicion suspicion = suspects.get(device);
+        if (suspicion == null) {
             return;
         }
-        pending.remove(node);
-        ended.put(node, query);
-        if (!query.isTest() || !env.view().isPresent(node)) {
+        if (device.node().equals(env.node())
+                || suspicion.lrmTimestamp() != env.store().readLrmTimestamp(device.node())
+                || env.clock().monotonicMillis() - suspicion.sinceMillis() >= RETRY_MILLIS) {
+            suspects.remove(device);
+            change(device, FenceDeviceState.REPORTS_OFF, "");
+        } else if (!isRunning(device.node())) {
+            suspects.remove(device);
+        }
+    }
+
+    private void change(FenceDevice device, FenceDeviceState state, String detail) {
+        if (states.of(device) == state) {
             return;
         }
-        if (outcome.equals(Machine.PowerOutcome.ON)) {
-            status.testedDevices.put(node, query.fingerprint());
+        states.put(device, state);
+        String text = "the " + device + ' ' + state.description() + (detail.isEmpty() ? "" : " - " + detail);
+        if (state.isWorking()) {
+            env.log().info(text);
         } else {
-            status.testedDevices.remove(node);
-            env.log()
-                    .warn("the fence device of node '" + node + "' has failed its test - "
-                            + (outcome.failure().isEmpty() ? "it reports the running node as off" : outcome.failure()));
+            env.log().warn(text);
         }
     }
 }

@@ -232,7 +232,11 @@ final class Master {
         noteUnprotectedServices(round);
         CrmCommands commands = new CrmCommands(round);
         if (isGuarded || leases.isOn()) {
-            takeCommands().forEach(commands::execute);
+            for (String command : takeCommands()) {
+                if (!devices.accept(command)) {
+                    commands.execute(command);
+                }
+            }
         }
         Disarm disarm = status.disarm;
         if (disarm == null) {

@@ -1,14 +1,19 @@
 package org.quorate.ha.crm;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaTimes;
 import org.quorate.ha.config.FenceDevice;
+import org.quorate.ha.config.FenceTopology.Level;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.PartitionAuthority;
 import org.quorate.ha.lease.LeaseTimes;
@@ -46,10 +51,10 @@ final class PowerFencing {
         long notBefore;
 
         @Nullable
-        Supplier<Optional<Machine.PowerOutcome>> outcome;
+        PowerCall call;
 
-        /** The timestamp of the node's lrm_status before the agent ran. Another one shows that the node has been back. */
-        long lrmTimestamp;
+        /** The levels that have failed since the last pause. */
+        final Set<Level> failed = new HashSet<>();
 
         boolean hasFailed;
     }
@@ -77,9 +82,7 @@ final class PowerFencing {
     /** Returns whether an agent runs for the node, which must not be given its services back meanwhile. */
     boolean isBusyWith(String node) {
         Attempt attempt = attempts.get(node);
-        return attempt != null
-                && attempt.outcome != null
-                && attempt.outcome.get().isEmpty();
+        return attempt != null && attempt.call != null && !attempt.call.hasEnded();
     }
 
     void forget(String node) {
@@ -102,7 +105,8 @@ final class PowerFencing {
                 || leases.isHeard(node)
                 || leases.isRenewing(node)
                 || status.activeServicesOf(env.node()) == 0
-                || !env.store().readFenceDevices().keySet().containsAll(List.of(node, env.node()))) {
+                || devices.trustedLevels(node).isEmpty()
+                || devices.topologyOf(env.node()).levels().isEmpty()) {
             return false;
         }
         VoteStatus votes = env.view().votes();
@@ -117,11 +121,14 @@ final class PowerFencing {
      */
     FenceWait advance(String node, FenceWait wait) {
         Attempt attempt = attempts.get(node);
-        if (attempt != null && attempt.outcome != null) {
-            return collect(node, attempt, attempt.outcome.get());
+        List<Level> levels = devices.trustedLevels(node);
+        if (attempt != null && attempt.call != null) {
+            if (attempt.call.hasEnded()) {
+                collect(node, attempt, attempt.call, levels);
+            }
+            return attempt.hasFailed ? FenceWait.POWER_FAILED : FenceWait.POWER;
         }
-        FenceDevice device = env.store().readFenceDevices().get(node);
-        if (device == null || env.view().isPresent(node) || mayBeAlive(node)) {
+        if (levels.isEmpty() || env.view().isPresent(node) || mayBeAlive(node)) {
             return wait;
         }
         VoteStatus votes = env.view().votes();
@@ -144,16 +151,16 @@ final class PowerFencing {
         long now = env.clock().monotonicMillis();
         if (attempt == null) {
             attempt = new Attempt();
-            attempt.notBefore = now
-                    + (device.delaySeconds().isPresent()
-                            ? 1000L * device.delaySeconds().getAsInt()
-                            : isDuel ? headStartOf(node) : 0);
+            OptionalInt delay = devices.topologyOf(node).delaySeconds();
+            attempt.notBefore = now + (delay.isPresent() ? 1000L * delay.getAsInt() : isDuel ? headStartOf(node) : 0);
             attempts.put(node, attempt);
         }
         if (now >= attempt.notBefore) {
-            env.log().notice("switching node '" + node + "' off with " + device.agent());
-            attempt.lrmTimestamp = env.store().readLrmTimestamp(node);
-            attempt.outcome = env.machine().switchOff(device);
+            Level level = levels.stream()
+                    .filter(Predicate.not(attempt.failed::contains))
+                    .findFirst()
+                    .orElse(levels.getFirst());
+            attempt.call = PowerCall.begin(env, level, this::switchOff);
         }
         return attempt.hasFailed ? FenceWait.POWER_FAILED : FenceWait.POWER;
     }
@@ -174,7 +181,7 @@ final class PowerFencing {
                         || spareMillis <= DUEL_MILLIS
                         || authority.isAbsentFor(node, spareMillis - DUEL_MILLIS);
             }
-            return wait == FenceWait.LEASE && devices.isTested(node) && authority.isAbsentFor(node, spareMillis);
+            return wait == FenceWait.LEASE && devices.hasWorkingLevel(node) && authority.isAbsentFor(node, spareMillis);
         }
         GuardReport guard = env.store().readLrmStatus(node).guard();
         boolean needsProof = wait.needsProof() || (guard != null && guard.state() == GuardState.LEASED_WITHOUT_RESET);
@@ -223,20 +230,35 @@ final class PowerFencing {
         env.log().notice("the fence device reports that node '" + node + "' is off");
     }
 
-    private FenceWait collect(String node, Attempt attempt, Optional<Machine.PowerOutcome> outcome) {
-        if (outcome.isPresent()) {
-            String failure = outcome.get().failure();
-            if (failure.isEmpty()) {
-                confirm(node, attempt.lrmTimestamp);
-                env.event(
-                        HaEvent.Kind.POWERED_OFF, "", node, "Node " + node + " was switched off by its fence device.");
-            } else {
-                env.log().error("unable to switch node '" + node + "' off - " + failure);
+    private Supplier<Optional<Machine.PowerOutcome>> switchOff(FenceDevice device) {
+        env.log().notice("switching node '" + device.node() + "' off with " + device.agent() + nameOf(device));
+        return env.machine().switchOff(device);
+    }
+
+    private static String nameOf(FenceDevice device) {
+        return device.name().isEmpty() ? "" : " (" + device.name() + ")";
+    }
+
+    /** A level that the operator has changed meanwhile proves nothing, because it may have been the wrong one or half of a pair. */
+    private void collect(String node, Attempt attempt, PowerCall call, List<Level> trusted) {
+        boolean isOff = call.isOff() && trusted.contains(call.level());
+        if (isOff) {
+            confirm(node, call.lrmTimestamp());
+            env.event(HaEvent.Kind.POWERED_OFF, "", node, "Node " + node + " was switched off by its fence device.");
+        } else {
+            attempt.failed.add(call.level());
+        }
+        for (FenceDevice device : call.level().devices()) {
+            String failure = call.outcomeOf(device).failure();
+            if (!failure.isEmpty()) {
+                env.log().error("unable to switch node '" + node + "' off" + nameOf(device) + " - " + failure);
             }
-            attempt.hasFailed = !failure.isEmpty();
-            attempt.outcome = null;
+        }
+        attempt.call = null;
+        if (isOff || attempt.failed.containsAll(trusted)) {
+            attempt.hasFailed = !isOff;
+            attempt.failed.clear();
             attempt.notBefore = env.clock().monotonicMillis() + RETRY_MILLIS;
         }
-        return attempt.hasFailed ? FenceWait.POWER_FAILED : FenceWait.POWER;
     }
 }

@@ -16,7 +16,7 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.ClusterOptions;
-import org.quorate.ha.config.FenceDevice;
+import org.quorate.ha.config.FenceTopology;
 import org.quorate.ha.config.Resources;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.fencing.StatusReader;
@@ -28,6 +28,8 @@ import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.lease.Roster;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.FenceDeviceState;
+import org.quorate.ha.status.FenceDeviceStates;
 import org.quorate.ha.status.GuardState;
 import org.quorate.ha.status.LeaseObstacle;
 import org.quorate.ha.status.LeaseReport;
@@ -62,6 +64,7 @@ final class LeaseHold {
     private boolean isDetached;
     private long mixedSince = Long.MAX_VALUE;
     private boolean hasTestedDevice;
+    private boolean keepsLease;
 
     /** The end of an extension that the guard has not confirmed, but may yet get. */
     private long pendingExtension;
@@ -82,14 +85,7 @@ final class LeaseHold {
             return;
         }
         try {
-            FenceDevice device = env.store().readFenceDevices().get(env.node());
-            hasFenceDevice = device != null;
-            hasTestedDevice = device != null
-                    && device.fingerprint()
-                            .equals(env.store()
-                                    .readManagerStatus()
-                                    .testedDevices
-                                    .get(env.node()));
+            readFenceDevices();
             configure(false);
         } catch (HaException failure) {
             if (env.view().isQuorate()) {
@@ -97,6 +93,18 @@ final class LeaseHold {
             }
         }
         obstacle = findObstacle();
+    }
+
+    /** A node with services keeps its lease while a changed device waits for its test. The master trusts no such device. */
+    private void readFenceDevices() {
+        FenceTopology own = env.store().readFenceTopologies().getOrDefault(env.node(), FenceTopology.NONE);
+        FenceDeviceStates states =
+                own.levels().isEmpty() ? new FenceDeviceStates() : env.store().readManagerStatus().fenceDevices;
+        hasFenceDevice = states.hasLevel(
+                own, state -> state.isTrusted() || (state == FenceDeviceState.UNTESTED && protectsServices()));
+        hasTestedDevice = states.hasLevel(own, FenceDeviceState::isWorking);
+        // Without a watchdog there is no lock to go back to, and to end the lease would stop the services for nothing.
+        keepsLease = !own.levels().isEmpty() && protectsServices() && known != null && !known.hasWatchdog();
     }
 
     private void note(GuardStatus status) {
@@ -155,7 +163,7 @@ final class LeaseHold {
         if (!leases.isOn() || env.machine().isLeavingLeases()) {
             return leases.isOn() ? LeaseObstacle.MIXED : leases.obstacle();
         }
-        if (hasFenceDevice || needsNobody() || isResetInTime()) {
+        if (hasFenceDevice || keepsLease || needsNobody() || isResetInTime()) {
             return LeaseObstacle.NONE;
         }
         return known != null && known.hasWatchdog() ? LeaseObstacle.VIRTUAL_MACHINE : LeaseObstacle.NO_WATCHDOG;

@@ -16,11 +16,16 @@ public interface Machine {
      * How the work of a fence agent has ended.
      *
      * @param failure empty if the device has confirmed that the node is off
+     * @param isUnsuitable whether the agent was refused, because it cannot prove that a node is off
      */
-    record PowerOutcome(String failure) {
+    record PowerOutcome(String failure, boolean isUnsuitable) {
         public static final PowerOutcome OFF = new PowerOutcome("");
 
         public static final PowerOutcome ON = new PowerOutcome("the device reports that the node is on");
+
+        public PowerOutcome(String failure) {
+            this(failure, false);
+        }
     }
 
     /** Returns an id that differs from boot to boot, or an empty text if the machine takes no part in a shutdown of the cluster. */

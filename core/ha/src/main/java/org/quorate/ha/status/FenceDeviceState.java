@@ -30,6 +30,11 @@ public enum FenceDeviceState implements Keyword {
         return this == TESTED || this == TESTED_BY_PEER;
     }
 
+    /** Returns the state after a test that the device has not answered. */
+    public FenceDeviceState withoutAnswer() {
+        return isTrusted() ? UNREACHABLE : FAILED;
+    }
+
     /** Returns whether the master uses and believes the device. A missing answer does not change which machine it controls. */
     public boolean isTrusted() {
         return isWorking() || this == UNREACHABLE;

@@ -34,8 +34,7 @@ public final class ManagerStatus {
     /** Whether the entries are out of date, and the master waits for the nodes to say what they run. No LRM obeys them meanwhile. */
     public boolean isRebuilding;
 
-    /** By node, the fingerprint of each fence device that has reported its running node as on. */
-    public final SortedMap<String, String> testedDevices = new TreeMap<>();
+    public final FenceDeviceStates fenceDevices = new FenceDeviceStates();
 
     /** Returns a copy that shares nothing changeable with this one. */
     public ManagerStatus copy() {
@@ -50,7 +49,7 @@ public final class ManagerStatus {
         copy.fencing = fencing;
         copy.version = version;
         copy.isRebuilding = isRebuilding;
-        copy.testedDevices.putAll(testedDevices);
+        copy.fenceDevices.putAll(fenceDevices);
         return copy;
     }
 

@@ -40,7 +40,7 @@ public final class ManagerStatusJson {
             status.fencing = parseReport(own);
             status.version = Json.version(own.path("version"));
             status.isRebuilding = own.path("rebuilding").asInt() != 0;
-            own.path("tested_devices").forEachEntry((node, device) -> status.testedDevices.put(node, device.asText()));
+            status.fenceDevices.read(own);
         }
         return status;
     }
@@ -119,8 +119,7 @@ public final class ManagerStatusJson {
             if (status.isRebuilding) {
                 report.put("rebuilding", 1);
             }
-            status.testedDevices.forEach((node, device) ->
-                    report.withObjectProperty("tested_devices").put(node, device));
+            status.fenceDevices.write(report);
         }
         return root.toString();
     }

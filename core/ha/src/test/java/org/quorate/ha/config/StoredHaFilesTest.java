@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.ha.StatusVersion;
 import org.quorate.ha.fake.FakeCluster;
 import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.FenceDeviceState;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.GuardState;
@@ -93,7 +94,10 @@ final class StoredHaFilesTest {
         assertThat(cluster.store().readOptions()).isEqualTo(new ClusterOptions(true, 30, 5413, true));
         assertThat(cluster.store().readResources().order().depth("systemd:app1.service"))
                 .isEqualTo(2);
-        assertThat(requireNonNull(cluster.store().readFenceDevices().get("n2")).parameters())
+        assertThat(requireNonNull(cluster.store().readFenceTopologies().get("n2"))
+                        .devices()
+                        .getFirst()
+                        .parameters())
                 .containsEntry("password", "a word");
     }
 
@@ -104,7 +108,7 @@ final class StoredHaFilesTest {
 
         assertThat(status.version).isEqualTo(new StatusVersion(1_700_000_229, 0));
         assertThat(status.isRebuilding).isTrue();
-        assertThat(status.testedDevices).containsEntry("node3", "47510d0a");
+        assertThat(status.fenceDevices.ofNode("node3")).containsEntry("node3", FenceDeviceState.TESTED);
         assertThat(ManagerStatusJson.format(status)).isEqualTo(text);
     }
 

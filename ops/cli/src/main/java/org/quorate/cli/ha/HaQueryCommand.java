@@ -51,11 +51,17 @@ record HaQueryCommand(HaOperations operations) {
             case FENCE_DEVICE_LIST ->
                 data.valueStream().map(HaQueryCommand::fenceDevice).collect(Collectors.joining("\n"));
             case FENCE_TEST ->
-                "The fence device of %s (%s) answers: the power is %s."
-                        .formatted(
-                                data.path("node").asText(),
-                                data.path("agent").asText(),
-                                data.path("power").asText());
+                data.path("devices")
+                        .valueStream()
+                        .map(device -> "The fence device %sof %s (%s) answers: the power is %s."
+                                .formatted(
+                                        device.hasNonNull("name")
+                                                ? device.path("name").asText() + ' '
+                                                : "",
+                                        data.path("node").asText(),
+                                        device.path("agent").asText(),
+                                        device.path("power").asText()))
+                        .collect(Collectors.joining("\n"));
             default -> rules(data, verb == HaSubcommand.RULES_CONFIG, presentation);
         };
     }
@@ -106,12 +112,16 @@ record HaQueryCommand(HaOperations operations) {
                 .propertyStream()
                 .map(each -> each.getKey() + '=' + quoted(each.getValue().asText()))
                 .collect(Collectors.joining(" "));
-        return device.path("node").asText() + "\n\tagent "
+        String partners =
+                device.path("with").valueStream().map(JsonNode::asText).collect(Collectors.joining(","));
+        return device.path("node").asText()
+                + (device.hasNonNull("name") ? "\n\tname " + device.path("name").asText() : "") + "\n\tagent "
                 + device.path("agent").asText() + '\n'
                 + (device.hasNonNull("delay")
                         ? "\tdelay " + device.path("delay").asInt() + '\n'
                         : "")
-                + (parameters.isEmpty() ? "" : "\tparams " + parameters + '\n');
+                + (parameters.isEmpty() ? "" : "\tparams " + parameters + '\n')
+                + (partners.isEmpty() ? "" : "\twith " + partners + '\n');
     }
 
     private static String quoted(String value) {

@@ -11,8 +11,18 @@ import org.quorate.ha.history.HaHistoryEntry;
  * @param state the HA files in this node's /etc/pve; {@code null} if no service is configured or the mount cannot be read
  * @param watchdogProblem why this node cannot use a watchdog; empty if it can, without a state, and in a local cluster
  * @param events the most recent events of this node's HA daemons, oldest first
+ * @param devices {@code null} without a state, and from an earlier release
  */
-public record HaFacts(@Nullable HaClusterState state, String watchdogProblem, List<Event> events) {
+public record HaFacts(
+        @Nullable HaClusterState state,
+        String watchdogProblem,
+        List<Event> events,
+        @Nullable HaDeviceFacts devices) {
+    /** Creates facts that say nothing about devices. */
+    public HaFacts(@Nullable HaClusterState state, String watchdogProblem, List<Event> events) {
+        this(state, watchdogProblem, events, null);
+    }
+
     /**
      * An event of the HA daemons.
      *

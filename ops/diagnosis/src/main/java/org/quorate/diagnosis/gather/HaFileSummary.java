@@ -152,6 +152,10 @@ final class HaFileSummary {
                 leases(fencing)));
     }
 
+    ManagerStatus managerStatus() {
+        return manager;
+    }
+
     private @Nullable HaLeaseFacts leases(@Nullable FencingReport fencing) {
         if (lrms.values().stream().allMatch(lrm -> guard(lrm.guard()) == null)) {
             return null;

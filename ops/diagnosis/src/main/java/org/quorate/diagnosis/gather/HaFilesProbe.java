@@ -1,11 +1,18 @@
 package org.quorate.diagnosis.gather;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaDeviceFacts;
+import org.quorate.ha.config.FenceDevice;
+import org.quorate.ha.status.FenceDeviceState;
+import org.quorate.ha.status.ManagerStatus;
 import org.quorate.host.WatchdogAvailability;
+import org.quorate.host.WatchdogChoice;
 
 /** Reads the HA files of the mount. A child process does that, because the mount may hang. */
 final class HaFilesProbe {
@@ -29,7 +36,7 @@ final class HaFilesProbe {
      *
      * @param watchdogProblem why the node cannot use a watchdog; empty if it can
      */
-    record Reading(HaClusterState state, String watchdogProblem) {}
+    record Reading(HaClusterState state, String watchdogProblem, HaDeviceFacts devices) {}
 
     private HaFilesProbe() {}
 
@@ -46,7 +53,25 @@ final class HaFilesProbe {
         HaFileSummary summary =
                 new HaFileSummary(files(output, start), tree.facts().online().keySet());
         long changedMs = 1000 * Long.parseLong(output.substring(0, start).strip());
-        return summary.state(changedMs).map(state -> new Reading(state, watchdogProblem(nodePaths, summary)));
+        WatchdogChoice watchdog =
+                nodePaths.practice() == null ? WatchdogAvailability.choice() : new WatchdogChoice("", List.of());
+        HaDeviceFacts devices =
+                new HaDeviceFacts(watchdog.device(), watchdog.refusals(), fenceFaults(summary.managerStatus()));
+        return summary.state(changedMs).map(state -> new Reading(state, watchdogProblem(nodePaths, summary), devices));
+    }
+
+    /** The new device of an online node is left out, because its test is under way. */
+    private static List<HaDeviceFacts.FenceFault> fenceFaults(ManagerStatus status) {
+        List<HaDeviceFacts.FenceFault> faults = new ArrayList<>();
+        for (String node : status.nodes.keySet()) {
+            status.fenceDevices.ofNode(node).forEach((id, state) -> {
+                if (!state.isWorking() && !(state == FenceDeviceState.UNTESTED && status.isOnline(node))) {
+                    faults.add(new HaDeviceFacts.FenceFault(
+                            node, FenceDevice.nameOf(id), state.description(), state.isTrusted()));
+                }
+            });
+        }
+        return faults;
     }
 
     private static Map<String, String> files(String output, int start) throws IOException {

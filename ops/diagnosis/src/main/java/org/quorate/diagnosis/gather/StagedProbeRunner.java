@@ -353,7 +353,7 @@ final class StagedProbeRunner {
                 hasServices ? second.haFiles().or(Optional.empty(), whole).orElse(null) : null;
         List<HaFacts.Event> events = second.haEvents().or(List.of(), whole);
         if (files != null) {
-            return new HaFacts(files.state(), files.watchdogProblem(), events);
+            return new HaFacts(files.state(), files.watchdogProblem(), events, files.devices());
         }
         return events.isEmpty() ? null : new HaFacts(null, "", events);
     }

@@ -3,12 +3,19 @@ package org.quorate.management.ha;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.FenceDevice;
+import org.quorate.ha.config.FenceTopology;
+import org.quorate.ha.config.PropertyValues;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.status.FenceDeviceState;
+import org.quorate.ha.status.FenceDeviceStates;
 import org.quorate.host.FenceAgent;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.peer.ApiJson;
@@ -18,77 +25,205 @@ record FenceDeviceOperations(HaFiles files, HaHost host) {
     private static final String HIDDEN = "***";
 
     List<ObjectNode> list() {
-        return files.store.readFenceDevices().values().stream()
-                .map(FenceDeviceOperations::json)
+        FenceDeviceStates states = files.store.readManagerStatus().fenceDevices;
+        return files.store.readFenceTopologies().values().stream()
+                .flatMap(topology -> topology.devices().stream())
+                .map(device -> json(device).put("state", states.of(device).word()))
                 .toList();
     }
 
     private static ObjectNode json(FenceDevice device) {
         ObjectNode json = ApiJson.object()
                 .put("node", device.node())
+                .put("name", device.name().isEmpty() ? null : device.name())
                 .put("agent", device.agent())
                 .putNull("delay");
         device.delaySeconds().ifPresent(seconds -> json.put("delay", seconds));
         ObjectNode parameters = json.putObject("params");
         device.parameters().forEach((name, value) -> parameters.put(name, FenceAgent.isSecret(name) ? HIDDEN : value));
+        device.partners().forEach(json.putArray("with")::add);
         return json;
     }
 
-    /** Creates the device of a node, or changes the given properties of it. */
+    /** Creates a device of a node, or changes the given properties of it. */
     void set(ValidatedParameters parameters) {
         String node = parameters.text("node");
         if (!files.members.presence().containsKey(node)) {
             throw new HaException("no such cluster node '" + node + "'");
         }
-        Path agent = FenceAgent.DIRECTORY.resolve(parameters.text("agent").strip());
-        if (parameters.has("agent") && !host.agents().isExecutable(agent)) {
+        String id = idIn(parameters);
+        String name = FenceDevice.nameOf(id);
+        if (parameters.has("with") && name.isEmpty()) {
             throw new HaException(
-                    agent + " is not an executable file on this node; install the package fence-agents on all nodes");
+                    "--with needs --name, because the unnamed device must be able to switch its node off alone");
+        }
+        if (PropertyValues.list(parameters.text("with")).contains(name)) {
+            throw new HaException("--with names the other devices that must be off, not '" + name + "' itself");
+        }
+        if (parameters.has("agent")) {
+            requireSuitable(parameters.text("agent").strip());
         }
         files.change("update fence device failed: ", () -> {
             SectionFile file = files.store.read(SectionFormat.FENCE_DEVICES);
-            Section device = Sections.updated(file.get(node).orElse(Section.of("node", node)), parameters);
-            if (device.get("agent").isEmpty()) {
+            Section section = Sections.updated(
+                    file.get(id).orElse(Section.of(name.isEmpty() ? "node" : "device", id)), parameters);
+            if (section.get("agent").isEmpty()) {
                 throw new HaException("a new device needs --agent, such as fence_ipmilan");
             }
-            files.store.write(file.with(device));
+            requireOwnTarget(file, FenceDevice.of(section));
+            boolean isUnpaired = PropertyValues.list(parameters.text("delete")).contains("with");
+            files.store.write(isUnpaired ? unpaired(file.with(section), node, name) : paired(file.with(section), node));
         });
     }
 
-    void remove(String node) {
+    private static String idIn(ValidatedParameters parameters) {
+        return FenceDevice.idOf(parameters.text("node"), parameters.text("name").strip());
+    }
+
+    private void requireSuitable(String agent) {
+        Path program = FenceAgent.DIRECTORY.resolve(agent);
+        if (!host.agents().isExecutable(program)) {
+            throw new HaException(
+                    program + " is not an executable file on this node; install the package fence-agents on all nodes");
+        }
+        try {
+            host.agents().objectionTo(program).ifPresent(objection -> {
+                throw new HaException(objection);
+            });
+        } catch (IOException e) {
+            throw new HaException("cannot read the metadata of " + agent + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** A copied command passes every test, because the other machine or the other outlet is on as well. */
+    private static void requireOwnTarget(SectionFile file, FenceDevice device) {
+        for (FenceDevice other : file.sections().stream().map(FenceDevice::of).toList()) {
+            if ((!other.node().equals(device.node()) || other.isPairedWith(device))
+                    && !device.parameters().keySet().stream().allMatch(FenceAgent::isSecret)
+                    && other.agent().equals(device.agent())
+                    && other.parameters().equals(device.parameters())) {
+                throw new HaException(
+                        "the " + other + " has the same agent and parameters, so both would switch the same"
+                                + " machine or outlet; give each device its own address or plug");
+            }
+        }
+    }
+
+    /** Both halves name each other, so that neither counts alone when the other is removed. */
+    private static SectionFile paired(SectionFile file, String node) {
+        List<FenceDevice> devices = devicesIn(file, node);
+        return withPartners(
+                file,
+                node,
+                device -> Stream.concat(
+                        device.partners().stream(),
+                        devices.stream().filter(device::isPairedWith).map(FenceDevice::name)));
+    }
+
+    private static SectionFile unpaired(SectionFile file, String node, String name) {
+        return withPartners(file, node, device -> device.partners().stream().filter(partner -> !partner.equals(name)));
+    }
+
+    private static SectionFile withPartners(
+            SectionFile file, String node, Function<FenceDevice, Stream<String>> partners) {
+        SectionFile changed = file;
+        for (FenceDevice device : devicesIn(file, node)) {
+            List<String> names = partners.apply(device).distinct().toList();
+            if (!names.equals(device.partners())) {
+                Section section = file.get(device.id()).orElseThrow();
+                changed = changed.with(
+                        names.isEmpty() ? section.without("with") : section.with("with", String.join(",", names)));
+            }
+        }
+        return changed;
+    }
+
+    private static List<FenceDevice> devicesIn(SectionFile file, String node) {
+        return FenceTopology.byNode(file.sections())
+                .getOrDefault(node, FenceTopology.NONE)
+                .devices();
+    }
+
+    /** Removes the named device, or else the unnamed one. */
+    void remove(ValidatedParameters parameters) {
+        String id = idIn(parameters);
         files.change("delete fence device failed: ", () -> {
             SectionFile file = files.store.read(SectionFormat.FENCE_DEVICES);
-            if (file.get(node).isEmpty()) {
-                throw missing(node);
+            if (file.get(id).isEmpty()) {
+                throw missing(file, id);
             }
-            files.store.write(file.without(node));
+            files.store.write(paired(file, FenceDevice.nodeOf(id)).without(id));
         });
     }
 
-    /** Asks the device whether the node has power, and switches nothing. */
-    ObjectNode test(String node) {
-        FenceDevice device = files.store.readFenceDevices().get(node);
-        if (device == null) {
-            throw missing(node);
+    /** Asks the named device, or else all devices of the node, whether the node has power. It switches nothing. */
+    ObjectNode test(ValidatedParameters parameters) {
+        String node = parameters.text("node");
+        SectionFile file = files.store.read(SectionFormat.FENCE_DEVICES);
+        List<ObjectNode> answers = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
+        for (FenceTopology.Level level : FenceTopology.byNode(file.sections())
+                .getOrDefault(node, FenceTopology.NONE)
+                .levels()) {
+            for (FenceDevice device : level.devices()) {
+                try {
+                    if (!parameters.has("name") || device.id().equals(idIn(parameters))) {
+                        answers.add(ask(device, level));
+                    }
+                } catch (HaException failure) {
+                    failures.add(String.valueOf(failure.getMessage()));
+                }
+            }
         }
+        HaException.require(failures.isEmpty(), String.join("\n", failures));
+        if (answers.isEmpty()) {
+            throw missing(file, idIn(parameters));
+        }
+        boolean isOn = answers.stream()
+                .anyMatch(answer -> answer.path("power").asText().equals("on"));
+        ObjectNode json = ApiJson.object()
+                .put("node", node)
+                .put("agent", answers.getFirst().path("agent").asText())
+                .put("power", isOn ? "on" : "off");
+        json.putArray("devices").addAll(answers);
+        return json;
+    }
+
+    private ObjectNode ask(FenceDevice device, FenceTopology.Level level) {
+        if (!level.missing().isEmpty()) {
+            throw new HaException("the " + device + ' ' + FenceDeviceState.INCOMPLETE.description() + "; add it with"
+                    + " 'ha-manager fence-device set " + device.node() + " --name "
+                    + level.missing().getFirst() + "'");
+        }
+        requireSuitable(device.agent());
         boolean isOn;
         try {
             isOn = host.agents().isOn(device);
         } catch (IOException e) {
-            throw new HaException("the fence device of node '" + node + "' does not answer: " + e.getMessage(), e);
+            throw new HaException("the " + device + " does not answer: " + e.getMessage(), e);
         }
         // The agent can take long enough for the node to have left.
-        if (!isOn && ClusterMembers.read(host.files()).presence().getOrDefault(node, false)) {
+        if (!isOn && ClusterMembers.read(host.files()).presence().getOrDefault(device.node(), false)) {
             throw new HaException(
-                    "the fence device says that node '" + node + "' is off, but the node is a member of the"
-                            + " cluster. The device controls another machine, so fencing would let services run twice;"
-                            + " correct or remove it now");
+                    "the fence device " + (device.name().isEmpty() ? "" : "'" + device.name() + "' ")
+                            + "says that node '" + device.node() + "' is off, but the node is a member of the cluster. "
+                            + (level.devices().size() > 1
+                                    ? "Switch this outlet on again, or correct the device"
+                                    : "The device controls another machine, so fencing would let services run twice; correct or remove it now"));
         }
-        return ApiJson.object().put("node", node).put("agent", device.agent()).put("power", isOn ? "on" : "off");
+        return ApiJson.object()
+                .put("name", device.name().isEmpty() ? null : device.name())
+                .put("agent", device.agent())
+                .put("power", isOn ? "on" : "off");
     }
 
-    private static HaException missing(String node) {
-        return new HaException(
-                "node '" + node + "' has no fence device; 'ha-manager fence-device list' shows those that have one");
+    private static HaException missing(SectionFile file, String id) {
+        String node = FenceDevice.nodeOf(id);
+        String name = FenceDevice.nameOf(id);
+        return new HaException("node '" + node + "' has no fence device"
+                + (devicesIn(file, node).isEmpty()
+                        ? "; 'ha-manager fence-device list' shows those that have one"
+                        : (name.isEmpty() ? " without a name" : " '" + name + "'")
+                                + "; 'ha-manager fence-device list' shows the values for --name"));
     }
 }

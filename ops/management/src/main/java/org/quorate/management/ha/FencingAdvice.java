@@ -3,6 +3,8 @@ package org.quorate.management.ha;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.ha.config.FenceDevice;
+import org.quorate.ha.status.FenceDeviceState;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.GuardReport;
@@ -22,6 +24,7 @@ public final class FencingAdvice {
         withoutTakeover(snapshot, report.relaxation()).ifPresent(warnings::add);
         report.waiting().forEach((node, wait) -> warnings.add(waiting(node, wait)));
         report.unprobed().forEach(node -> warnings.add(unprobed(snapshot, node)));
+        snapshot.nodesWithFenceDevice().forEach(node -> warnings.addAll(faultyDevices(snapshot, node)));
         closedPort(snapshot).ifPresent(warnings::add);
         snapshot.lrms().keySet().forEach(node -> withoutWatchdog(snapshot, node).ifPresent(warnings::add));
         snapshot.lrms().keySet().forEach(node -> detached(snapshot, node).ifPresent(warnings::add));
@@ -43,6 +46,18 @@ public final class FencingAdvice {
                         ? " For an automatic takeover, run 'ha-manager fence-device set' for "
                                 + String.join(", ", withoutDevice) + '.'
                         : ""));
+    }
+
+    private static List<String> faultyDevices(HaSnapshot snapshot, String node) {
+        return snapshot.status().fenceDevices.ofNode(node).entrySet().stream()
+                .filter(device -> !device.getValue().isWorking())
+                .map(device -> "The " + FenceDevice.titleOf(device.getKey()) + ' '
+                        + device.getValue().description()
+                        + (device.getValue().isTrusted() ? ". " : ", so the master does not use it. ")
+                        + (device.getValue() == FenceDeviceState.UNTESTED
+                                ? "The master tests it while the node is a member."
+                                : "Run 'ha-manager fence-test " + node + "' for the details."))
+                .toList();
     }
 
     private static Optional<String> closedPort(HaSnapshot snapshot) {
@@ -102,7 +117,11 @@ public final class FencingAdvice {
                         : "A new unit does not start until " + node + " has reported whether it runs there. ")
                 + (snapshot.members().presence().getOrDefault(node, false)
                         ? "If this lasts more than a minute, see 'journalctl -u quorate-ha' on that node."
-                        : "Bring the node back, or " + confirmation(node));
+                        : "Bring the node back, or " + confirmation(node)
+                                + (snapshot.status().isRebuilding
+                                        ? ""
+                                        : " A systemd unit may be enabled there, so it also needs 'ha-manager set SID --disabled-on "
+                                                + node + "'."));
     }
 
     static Optional<String> withoutWatchdog(HaSnapshot snapshot, String node) {

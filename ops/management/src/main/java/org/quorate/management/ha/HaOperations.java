@@ -79,7 +79,7 @@ public final class HaOperations {
             case READ_GROUP -> new GroupOperations(files).read(parameters.text("group"));
             case READ_OPTIONS -> new OptionOperations(files, console).read();
             case LIST_FENCE_DEVICES -> new FenceDeviceOperations(files, host).list();
-            case TEST_FENCE_DEVICE -> new FenceDeviceOperations(files, host).test(parameters.text("node"));
+            case TEST_FENCE_DEVICE -> new FenceDeviceOperations(files, host).test(parameters);
             case EXPLAIN -> ServiceExplanation.of(files, files.sid(parameters));
             default -> throw new IllegalArgumentException(request + " is a change");
         };
@@ -96,7 +96,7 @@ public final class HaOperations {
             }
             case SET_OPTIONS -> new OptionOperations(files, console).set(parameters);
             case SET_FENCE_DEVICE -> new FenceDeviceOperations(files, host).set(parameters);
-            case REMOVE_FENCE_DEVICE -> new FenceDeviceOperations(files, host).remove(parameters.text("node"));
+            case REMOVE_FENCE_DEVICE -> new FenceDeviceOperations(files, host).remove(parameters);
             case STOP -> commands.stop(parameters);
             case ARM -> commands.queue("arm-ha");
             case DISARM -> commands.disarm(parameters.text("resource-mode"));

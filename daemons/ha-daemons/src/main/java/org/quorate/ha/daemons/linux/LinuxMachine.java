@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.quorate.ha.HaException;
@@ -55,6 +56,7 @@ public final class LinuxMachine implements Machine {
     private final Consumer<String> warnings;
     private final String bootId;
     private final boolean isVirtual;
+    private final Set<Path> suitableAgents = ConcurrentHashMap.newKeySet();
     private final SharedStorageWatch storage;
 
     /** Asks the machine for what does not change while the process runs. */
@@ -107,20 +109,33 @@ public final class LinuxMachine implements Machine {
 
     private Supplier<Optional<PowerOutcome>> begin(FenceDevice device, PowerAction action) {
         CompletableFuture<PowerOutcome> result = new CompletableFuture<>();
-        Thread.ofPlatform().daemon().name("fence " + device.node()).start(() -> {
+        Thread.ofPlatform().daemon().name("fence " + device.id()).start(() -> {
             try {
-                result.complete(
-                        action.run(new FenceAgent(FenceAgent.DIRECTORY.resolve(device.agent()), device.parameters())));
+                result.complete(run(device, action));
             } catch (IOException e) {
                 result.complete(new PowerOutcome(Objects.requireNonNullElse(e.getMessage(), e.toString())));
             } finally {
                 // The master must get an answer even if this thread dies of an error.
                 if (result.complete(new PowerOutcome("the manager has failed to run the agent; see its log"))) {
-                    warnings.accept("an internal error has ended the call of " + device);
+                    warnings.accept("an internal error has ended the call of the " + device);
                 }
             }
         });
         return () -> result.isDone() ? Optional.of(result.resultNow()) : Optional.empty();
+    }
+
+    /** The device may come from an editor, or from a release that accepted any agent. */
+    private PowerOutcome run(FenceDevice device, PowerAction action) throws IOException {
+        Path program = FenceAgent.DIRECTORY.resolve(device.agent());
+        Optional<String> objection =
+                suitableAgents.contains(program) ? Optional.empty() : FenceAgent.objectionTo(program);
+        if (objection.isPresent()) {
+            return new PowerOutcome(objection.get(), true);
+        }
+        PowerOutcome outcome = action.run(new FenceAgent(program, device.parameters()));
+        // An agent that cannot run prints no metadata either, so only one that has answered is remembered.
+        suitableAgents.add(program);
+        return outcome;
     }
 
     @Override

@@ -1,6 +1,8 @@
 package org.quorate.diagnosis.check.ha;
 
 import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaDeviceFacts;
+import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
@@ -10,7 +12,7 @@ import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
-/** Reports fence devices that have failed to switch a lost node off. */
+/** Reports fence devices that have failed to switch a lost node off, or have failed their test. */
 public final class FailingFenceDeviceCheck extends HealthCheck {
 
     public FailingFenceDeviceCheck() {
@@ -18,7 +20,8 @@ public final class FailingFenceDeviceCheck extends HealthCheck {
                 The master needs the node's fence device to prove that the node is off, and the fence agent has failed. The master tries
                 again every 15 seconds, and its journal has the agent's message. Usually the device cannot be reached, has lost power
                 together with the node, or refuses the password. The suggested command asks the device for its status, and switches
-                nothing.
+                nothing. A device that has failed its periodic test is reported as a warning. The master uses a device only after
+                it has reported its running node as on, and never one that only cuts storage, such as fence_scsi.
                 """);
     }
 
@@ -30,17 +33,35 @@ public final class FailingFenceDeviceCheck extends HealthCheck {
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
         for (HaClusterState.Node node : ha.state().nodes()) {
             if (node.fenceDeviceFails()) {
-                exam.report(
-                                Severity.FAILURE,
-                                ha.id(node.name()),
-                                "the fence device of " + ha.title(node.name()) + " does not switch it off")
-                        .because("the journal of the master, "
-                                + ha.title(ha.state().master()) + ", has the agent's message")
-                        .suggestFix(
-                                "Repair the device, or correct it with 'quorate ha-manager fence-device set'. This command tests it.",
-                                CommandRisk.ONLY_READS,
-                                new HaFixCommands(ha).haManager("fence-test " + FixCommandBuilder.name(node.name())));
+                report(
+                        exam,
+                        ha,
+                        Severity.FAILURE,
+                        node.name(),
+                        "the fence device of " + ha.title(node.name()) + " does not switch it off");
             }
         }
+        HaFacts facts = ha.source().facts().ha();
+        if (facts != null && facts.devices() != null) {
+            for (HaDeviceFacts.FenceFault fault : facts.devices().fenceFaults()) {
+                report(
+                        exam,
+                        ha,
+                        Severity.WARNING,
+                        fault.node(),
+                        "the fence device " + (fault.name().isEmpty() ? "" : fault.name() + ' ') + "of "
+                                + ha.title(fault.node()) + ' ' + fault.fault()
+                                + (fault.trusted() ? "" : ", so it is not used"));
+            }
+        }
+    }
+
+    private static void report(DoctorCheckContext exam, HaOverview ha, Severity severity, String node, String summary) {
+        exam.report(severity, ha.id(node), summary)
+                .because("the journal of the master, " + ha.title(ha.state().master()) + ", has the agent's message")
+                .suggestFix(
+                        "Repair the device, or correct it with 'quorate ha-manager fence-device set'. This command tests it.",
+                        CommandRisk.ONLY_READS,
+                        new HaFixCommands(ha).haManager("fence-test " + FixCommandBuilder.name(node)));
     }
 }

@@ -20,8 +20,8 @@ public final class NoWatchdogCheck extends HealthCheck {
         super("QR-HA-003", DoctorCheckStage.SERVICE, "A node has no watchdog", """
                 HA services are configured, but the node cannot use a watchdog. A node starts HA services only while a watchdog
                 guards it, so services that are assigned to this node do not start. Load the driver of the machine's hardware watchdog,
-                or else the kernel module softdog. No other program may hold /dev/watchdog, and a container cannot load modules.
-                A node with a fence device needs no watchdog while the cluster uses leases, and is not reported then.
+                or else the kernel module softdog. The finding says why each device was refused. A container cannot load modules.
+                A node with a tested fence device needs no watchdog while the cluster uses leases, and is not reported then.
                 """);
     }
 

@@ -4,10 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.PVHP3;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.leased;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.fact.HaDeviceFacts;
 import org.quorate.diagnosis.finding.Severity;
 
 class FailingFenceDeviceCheckTest {
+    @Test
+    void aFailedTestIsReportedBeforeTheDeviceIsNeeded() {
+        HaDeviceFacts.FenceFault fault = new HaDeviceFacts.FenceFault("pvhp3", "pdu", "does not answer", false);
+        assertThat(leased().all("/ha/devices", new HaDeviceFacts("", List.of(), List.of(fault)))
+                        .first(new FailingFenceDeviceCheck(), Severity.WARNING)
+                        .command())
+                .endsWith("fence-test pvhp3");
+    }
+
     @Test
     void theCommandTestsTheDevice() {
         assertThat(leased().all(PVHP3 + "fence_device_fails", true)

@@ -1,0 +1,234 @@
+package org.quorate.ha.crm;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.ha.config.FenceDevice;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.fake.FakeCluster;
+import org.quorate.ha.spi.GuardLink;
+import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.Machine;
+import org.quorate.ha.spi.Machine.PowerOutcome;
+import org.quorate.ha.status.FenceDeviceState;
+import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.status.ServiceState;
+
+/** Uses two_node, where only a fence device is a proof. The first master is n1. */
+class PowerFencingTest {
+    private static final String VM = "vm:100";
+    private static final PowerOutcome SILENT = new PowerOutcome("no answer");
+    private static final String BMC = "node: n2\n\tagent fence_ipmilan\n\tparams ip=bmc\n\n";
+    private static final String LEFT = "device: n2.left\n\tagent fence_apc\n\twith right\n\n";
+    private static final String RIGHT = "device: n2.right\n\tagent fence_apc\n\n";
+
+    private final FakeCluster cluster = FakeCluster.safe(2);
+    private final Map<String, Crm> crms = new TreeMap<>();
+
+    /** What a device answers whatever it is asked, by its id. */
+    private final Map<String, PowerOutcome> stuck = new HashMap<>();
+
+    private final List<String> switched = new ArrayList<>();
+    private boolean reachesOwnDevice = true;
+    private int queries;
+
+    private final class Agents implements Machine {
+        private final String node;
+
+        Agents(String node) {
+            this.node = node;
+        }
+
+        @Override
+        public String bootId() {
+            return cluster.node(node).bootId();
+        }
+
+        @Override
+        public Supplier<Optional<PowerOutcome>> switchOff(FenceDevice device) {
+            switched.add(device.id());
+            return queryPower(device);
+        }
+
+        @Override
+        public Supplier<Optional<PowerOutcome>> queryPower(FenceDevice device) {
+            queries++;
+            PowerOutcome outcome = device.node().equals(node) && !reachesOwnDevice
+                    ? SILENT
+                    : stuck.getOrDefault(
+                            device.id(), switched.contains(device.id()) ? PowerOutcome.OFF : PowerOutcome.ON);
+            return () -> Optional.of(outcome);
+        }
+    }
+
+    @AfterEach
+    void everyCommandWasUnderstood() {
+        assertThat(cluster.log).noneMatch(line -> line.contains("fence-device-state"));
+    }
+
+    private void start(String home, String devices) {
+        cluster.relaxation = QuorumRelaxation.TWO_NODE;
+        for (String node : List.of("n1", "n2")) {
+            cluster.node(node).dropCrm();
+            HaEnvironment env = cluster.node(node).environment(GuardLink.NONE);
+            crms.put(
+                    node,
+                    new Crm(new HaEnvironment(
+                            env.policy(),
+                            env.view(),
+                            env.store(),
+                            env.locks(),
+                            env.watchdog(),
+                            env.clock(),
+                            env.log(),
+                            env.random(),
+                            env.guard(),
+                            new Agents(node))));
+        }
+        configure(devices);
+        cluster.add(VM, home);
+        run(60);
+        assertThat(cluster.runningOn(VM)).containsExactly(home);
+    }
+
+    private void configure(String devices) {
+        cluster.write(SectionFormat.FENCE_DEVICES.path(), devices);
+    }
+
+    private void run(int seconds) {
+        for (int passed = 0; passed < seconds; passed += 5) {
+            crms.values().forEach(Crm::round);
+            cluster.run(5);
+        }
+    }
+
+    private void lose(String node) {
+        crms.remove(node);
+        cluster.node(node).powerOff();
+    }
+
+    private FenceDeviceState stateOf(String id) {
+        return requireNonNull(
+                cluster.status().fenceDevices.ofNode(FenceDevice.nodeOf(id)).get(id));
+    }
+
+    private void assertRecoveredOn(String node) {
+        run(400);
+        assertThat(cluster.runningOn(VM)).as("%s", cluster.log).containsExactly(node);
+    }
+
+    private void assertWaits() {
+        run(400);
+        assertThat(cluster.stateOf(VM)).isEqualTo(ServiceState.FENCE);
+    }
+
+    @Test
+    void aDeviceThatAlwaysSaysOffIsNeitherUsedNorBelieved() {
+        stuck.put("n2", PowerOutcome.OFF);
+        start("n2", BMC);
+        assertThat(stateOf("n2")).isEqualTo(FenceDeviceState.REPORTS_OFF);
+        lose("n2");
+        assertWaits();
+        assertThat(switched).isEmpty();
+    }
+
+    @Test
+    void aTestHoldsForAnotherPasswordButNotForAnotherAddress() {
+        start("n2", BMC);
+        lose("n2");
+        configure(BMC.replace("ip=bmc", "ip=bmc password=new"));
+        run(5);
+        assertThat(stateOf("n2")).isEqualTo(FenceDeviceState.TESTED);
+        configure(BMC.replace("ip=bmc", "ip=other"));
+        assertWaits();
+        assertThat(switched).isEmpty();
+    }
+
+    @Test
+    void aDeviceThatHasMissedATestIsStillUsed() {
+        start("n2", BMC);
+        stuck.put("n2", SILENT);
+        run(600);
+        assertThat(stateOf("n2")).isEqualTo(FenceDeviceState.UNREACHABLE);
+        lose("n2");
+        stuck.clear();
+        assertRecoveredOn("n1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theAnswerOffEndsTheTrustOnlyIfTheNodeOutlivesIt(boolean outlives) {
+        start("n2", BMC);
+        stuck.put("n2", PowerOutcome.OFF);
+        cluster.runUntil(() -> {
+            crms.values().forEach(Crm::round);
+            return queries > 1;
+        });
+        crms.values().forEach(Crm::round);
+        run(outlives ? 30 : 0);
+        lose("n2");
+        run(400);
+        assertThat(cluster.stateOf(VM)).isEqualTo(outlives ? ServiceState.FENCE : ServiceState.STARTED);
+    }
+
+    @Test
+    void anUnsuitableAgentLosesTheTrustThatAnEarlierReleaseGaveIt() {
+        start("n2", BMC);
+        lose("n2");
+        stuck.put("n2", new PowerOutcome("it needs unfencing", true));
+        assertWaits();
+        assertThat(stateOf("n2")).isEqualTo(FenceDeviceState.UNSUITABLE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLostMasterIsFencedWhetherOrNotItCouldReachItsOwnDevice(boolean couldReach) {
+        reachesOwnDevice = couldReach;
+        start("n1", BMC.replace("n2", "n1"));
+        run(700);
+        assertThat(stateOf("n1")).isEqualTo(couldReach ? FenceDeviceState.TESTED : FenceDeviceState.TESTED_BY_PEER);
+        lose("n1");
+        assertRecoveredOn("n2");
+        assertThat(switched).containsExactly("n1");
+    }
+
+    @Test
+    void theOutletsStandInForABmcThatDiedWithItsNode() {
+        start("n2", LEFT + RIGHT + BMC);
+        lose("n2");
+        stuck.put("n2", SILENT);
+        assertRecoveredOn("n1");
+        assertThat(switched).containsExactly("n2", "n2.left", "n2.right");
+    }
+
+    @Test
+    void halfOfAPairProvesNothing() {
+        start("n2", RIGHT + LEFT);
+        lose("n2");
+        stuck.put("n2.left", SILENT);
+        assertWaits();
+        stuck.clear();
+        assertRecoveredOn("n1");
+    }
+
+    @Test
+    void aDeviceWhosePartnerIsGoneIsNotUsed() {
+        start("n2", LEFT + RIGHT);
+        configure(LEFT);
+        lose("n2");
+        assertWaits();
+        assertThat(stateOf("n2.left")).isEqualTo(FenceDeviceState.INCOMPLETE);
+        assertThat(switched).isEmpty();
+    }
+}
