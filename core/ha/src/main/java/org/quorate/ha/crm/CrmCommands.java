@@ -73,6 +73,13 @@ final class CrmCommands {
         log.info("got crm command: " + line);
         entry.restarts++;
         round.change(sid, entry, ServiceState.REQUEST_STOP);
+        // The LRM would stop these anyway, but the status would go on showing them as running.
+        for (String dependent : round.configured.order().dependents(sid)) {
+            ServiceEntry other = status.services.get(dependent);
+            if (other != null && other.state == ServiceState.STARTED && other.command.isEmpty()) {
+                round.change(dependent, other, ServiceState.REQUEST_STOP);
+            }
+        }
     }
 
     /** A service in the error state may still run, so it goes on only after its node has reported a stop or has been fenced. */

@@ -87,8 +87,14 @@ final class FailoverTest {
                 service vm:101 on 2
                 service systemd:web.service on 1 unmanaged
                 at 20s service systemd:web.service crashes
+                at 39s lrm 2 paused
                 at 40s service systemd:web.service managed
-                at 55s partition 1 | 2
+                at 52s crm 1 paused
+                at 52s crm 2 paused
+                at 53s lrm 2 resumed
+                at 58s partition 1 | 2
+                at 59s crm 1 resumed
+                at 59s crm 2 resumed
                 duration 300s
                 """);
 

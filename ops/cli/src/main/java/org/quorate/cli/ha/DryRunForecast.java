@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.plan.Forecast;
@@ -44,6 +45,21 @@ final class DryRunForecast {
                 .map(each -> new Forecast.Change(
                         each.getKey(), each.getValue().node, each.getValue().node, "started", "stopped"))
                 .toList();
+    }
+
+    /** Returns the stops and starts of a restart, which leaves no difference that a forecast could show. */
+    static List<Forecast.Change> ofRestart(HaSnapshot snapshot, String sid) {
+        List<Forecast.Change> stops = Stream.concat(
+                        snapshot.resources().order().dependents(sid).stream(), Stream.of(sid))
+                .flatMap(each -> snapshot
+                        .entry(each)
+                        .filter(entry -> entry.state == ServiceState.STARTED)
+                        .map(entry -> new Forecast.Change(each, entry.node, entry.node, "started", "stopped"))
+                        .stream())
+                .toList();
+        Stream<Forecast.Change> starts = stops.reversed().stream()
+                .map(stop -> new Forecast.Change(stop.sid(), stop.toNode(), stop.toNode(), "stopped", "started"));
+        return Stream.concat(stops.stream(), starts).toList();
     }
 
     /** Returns manager_status as it is once a node is fenced. No time passes in a forecast, so its master never gets that far. */

@@ -28,6 +28,7 @@ record HaChangeCommand(
             askBeforeShutdown(call);
         }
         Map<String, String> parameters = withPassword(call.parameters());
+        ChangeWait wait = !isDryRun && ChangeWait.isRequested(call) ? new ChangeWait(target.host(), call) : null;
         HaOperations.DryRun dryRun = isDryRun ? operations.dryRun(verb.request(), parameters) : null;
         JsonNode result = dryRun == null ? operations.run(verb.request(), parameters) : dryRun.result();
         List<Forecast.Change> forecast = dryRun == null ? null : forecast(verb, call, dryRun);
@@ -35,6 +36,8 @@ record HaChangeCommand(
         String task = verb.request() == HaRequest.MIGRATE ? "migrate" : "relocate";
         if (isBlocked) {
             console.warn(refusal(task, result));
+        } else if (wait != null) {
+            wait.await();
         }
         if (call.presentation().isOn("json")) {
             console.print(HaJson.change(verb, result, forecast));
@@ -97,6 +100,9 @@ record HaChangeCommand(
         HaSnapshot snapshot = snapshot();
         if (verb == HaSubcommand.SHUTDOWN) {
             return DryRunForecast.ofShutdown(snapshot);
+        }
+        if (verb == HaSubcommand.RESTART) {
+            return DryRunForecast.ofRestart(snapshot, operations.sidOf(call.request(), call.parameters()));
         }
         Map<String, String> files = new TreeMap<>(dryRun.changedFiles());
         if (verb == HaSubcommand.CONFIRM_OFF) {

@@ -75,7 +75,8 @@ final class HaJson {
                             "request_state",
                             snapshot.resource(sid)
                                     .map(resource -> resource.state().word())
-                                    .orElse(null));
+                                    .orElse(null))
+                    .set("failures", entries.failuresJson(sid));
         }
         FencingAdvice.warnings(snapshot).forEach(json.putArray("warnings")::add);
         return json.toString();

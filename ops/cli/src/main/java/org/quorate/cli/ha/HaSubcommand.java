@@ -42,6 +42,7 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
     RELOCATE("relocate", "<sid> <node>", HaRequest.RELOCATE),
 
     // Proxmox VE does not have the commands from here on.
+    CLEANUP("cleanup", "<sid> [OPTIONS]", HaRequest.CLEANUP),
     CONFIRM_OFF("confirm-off", "<node> [OPTIONS]", HaRequest.CONFIRM_OFF),
     EXPLAIN("explain", "<sid> [OPTIONS]", HaRequest.EXPLAIN),
     FENCE_DEVICE_LIST("fence-device list", " [OPTIONS]", HaRequest.LIST_FENCE_DEVICES),
@@ -49,10 +50,11 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
     FENCE_DEVICE_SET("fence-device set", "<node> [OPTIONS]", HaRequest.SET_FENCE_DEVICE),
     FENCE_TEST("fence-test", "<node> [OPTIONS]", HaRequest.TEST_FENCE_DEVICE),
     OPTIONS("options", " [OPTIONS]", HaRequest.SET_OPTIONS),
+    RESTART("restart", "<sid> [OPTIONS]", HaRequest.RESTART),
     SHUTDOWN("shutdown", " [OPTIONS]", HaRequest.SHUTDOWN);
 
     /** The flags that Quorate has added. They take a value only after an equals sign, so they may precede a number. */
-    private static final Set<String> OWN_FLAGS = Set.of("dry-run", "json", "storage-is-fenced", "yes");
+    private static final Set<String> OWN_FLAGS = Set.of("dry-run", "json", "storage-is-fenced", "wait", "yes");
 
     /** The options that must not make an abbreviation of Proxmox's ambiguous. */
     private static final Set<String> OWN_OPTIONS = Stream.concat(OWN_FLAGS.stream(), HaRequest.SERVICE_OPTIONS.stream())
@@ -106,6 +108,19 @@ public enum HaSubcommand implements ProxmoxSyntax.Command {
                 ? ParameterSchema.NONE.flag("json").flag("dry-run")
                 : ParameterSchema.NONE.flag("json");
         return switch (this) {
+            case ADD,
+                    SET,
+                    REMOVE,
+                    MIGRATE,
+                    RELOCATE,
+                    CRM_MIGRATE,
+                    CRM_RELOCATE,
+                    STOP,
+                    RESTART,
+                    CLEANUP,
+                    MAINTENANCE_ENABLE,
+                    MAINTENANCE_DISABLE ->
+                common.flag("wait").optional("wait-timeout", ParameterFormat.integer(1, ChangeWait.MAX_SECONDS));
             case STATUS -> common.flag("verbose");
             case CONFIRM_OFF, SHUTDOWN -> common.flag("yes");
             case RULES_CONFIG, RULES_LIST ->

@@ -5,20 +5,23 @@ import java.io.IOException;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.placement.CompiledRules;
+import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.GuardReport;
 import org.quorate.ha.status.LeaseReport;
 import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.peer.ApiJson;
 
-/** Queues commands for the master, and records confirmations. Nothing here waits for the master, or checks that there is one. */
+/** Queues commands for the master, and records confirmations. Nothing here waits for the master. */
 record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
     void queue(String command) {
         files.change("", () -> files.store.queueCommand(command));
@@ -29,6 +32,7 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         String sid = managedService(parameters);
         String node = parameters.text("node");
         SortedMap<String, ServiceEntry> entries = files.store.readManagerStatus().services;
+        requireNoObstacle(sid, node);
         CompiledRules rules = files.compiledRules();
         ObjectNode result = ApiJson.object().put("sid", sid).put("requested-node", node);
         rules.positivePartners(sid).stream()
@@ -49,6 +53,16 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         return result;
     }
 
+    /** The service would be stopped here, fail there, and come back. */
+    private void requireNoObstacle(String sid, String node) {
+        FailureReport report = ServiceIds.isHostService(sid)
+                ? files.snapshot().lrm(node).failures().get(sid)
+                : null;
+        if (report != null && report.isBlocked() && !report.hasGivenUp()) {
+            throw new HaException("node '" + node + "' cannot run service '" + sid + "', because " + report.reason());
+        }
+    }
+
     void disarm(String mode) {
         files.requireReleasable(_ -> true);
         queue("disarm-ha " + mode);
@@ -58,13 +72,52 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         queue("stop " + managedService(parameters) + ' ' + parameters.number("timeout", 0));
     }
 
+    void restart(ValidatedParameters parameters) {
+        String sid = configuredService(parameters);
+        ServiceEntry entry = entryFor("restart", sid);
+        HaException.require(
+                entry.state == ServiceState.STARTED,
+                "cannot restart service '" + sid + "' in the state " + entry.state.word() + "; see 'ha-manager explain "
+                        + sid + "'");
+        queue("restart " + sid);
+    }
+
+    void cleanUp(ValidatedParameters parameters) {
+        String sid = configuredService(parameters);
+        ServiceEntry _ = entryFor("clean up", sid);
+        queue("cleanup " + sid);
+    }
+
+    /** Returns the service's entry, unless the master would drop a command that only this release has. */
+    private ServiceEntry entryFor(String action, String sid) {
+        ManagerStatus status = files.store.readManagerStatus();
+        ServiceEntry entry = status.services.get(sid);
+        String refusal = "cannot " + action + " service '" + sid + "', because ";
+        if (entry == null || status.masterNode == null) {
+            throw new HaException(refusal + "no master has taken it over yet");
+        }
+        HaException.require(
+                status.disarm == null, refusal + "HA is disarmed; run 'ha-manager crm-command arm-ha' first");
+        HaException.require(
+                files.requiredLrmStatus(status.masterNode).hasCurrentFeatures(),
+                refusal + "the master on node '" + status.masterNode
+                        + "' is that of Proxmox VE or of an earlier release; set the state to disabled and then to started instead");
+        return entry;
+    }
+
     private String managedService(ValidatedParameters parameters) {
+        String sid = configuredService(parameters);
+        files.requireNotInError(sid);
+        return sid;
+    }
+
+    private String configuredService(ValidatedParameters parameters) {
         String sid = files.sid(parameters);
         Resource resource = files.store.readResources().bySid().get(sid);
         if (resource == null || !resource.isManaged()) {
             throw new HaException("resource '" + sid + "' is not HA managed");
         }
-        files.requireNotInError(sid);
+
         return sid;
     }
 

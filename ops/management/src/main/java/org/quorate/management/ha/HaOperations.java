@@ -63,6 +63,17 @@ public final class HaOperations {
         JsonNode _ = run(isOn ? HaRequest.ENABLE_MAINTENANCE : HaRequest.DISABLE_MAINTENANCE, Map.of("node", node));
     }
 
+    /** Returns the full id of the service that the parameters name, which may be by a guest's number. */
+    public String sidOf(HaRequest request, Map<String, String> parameters) throws OperationException {
+        ValidatedParameters valid = request.check(parameters);
+        return HaFiles.query(host, console, files -> files.sid(valid));
+    }
+
+    /** Returns whether a command waits for the master. */
+    public boolean hasQueuedCommands() throws OperationException {
+        return HaFiles.query(host, console, files -> files.store.hasCommands());
+    }
+
     public HaSnapshot snapshot() throws OperationException {
         return HaFiles.query(host, console, HaFiles::snapshot);
     }
@@ -98,13 +109,15 @@ public final class HaOperations {
             case SET_FENCE_DEVICE -> new FenceDeviceOperations(files, host).set(parameters);
             case REMOVE_FENCE_DEVICE -> new FenceDeviceOperations(files, host).remove(parameters);
             case STOP -> commands.stop(parameters);
+            case RESTART -> commands.restart(parameters);
+            case CLEANUP -> commands.cleanUp(parameters);
             case ARM -> commands.queue("arm-ha");
             case DISARM -> commands.disarm(parameters.text("resource-mode"));
             case ENABLE_MAINTENANCE -> commands.setMaintenance(parameters.text("node"), true);
             case DISABLE_MAINTENANCE -> commands.setMaintenance(parameters.text("node"), false);
             case CONFIRM_OFF -> commands.confirmOff(parameters.text("node"));
-            case ADD_RESOURCE -> new ResourceOperations(files, host).add(parameters);
-            case SET_RESOURCE -> new ResourceOperations(files, host).set(parameters);
+            case ADD_RESOURCE -> new ResourceOperations(files, host).add(parameters, console);
+            case SET_RESOURCE -> new ResourceOperations(files, host).set(parameters, console);
             case REMOVE_RESOURCE -> new ResourceOperations(files, host).remove(parameters);
             case ADD_RULE -> new RuleOperations(files).add(parameters);
             case SET_RULE -> new RuleOperations(files).set(parameters);

@@ -39,6 +39,8 @@ public enum HaRequest {
 
     EXPLAIN("GET /quorate/ha/resources/{sid}/explain", HaParameters.OF_SID),
     STOP("POST /quorate/ha/resources/{sid}/stop", HaParameters.OF_SID.required("timeout", ParameterFormat.atLeast(0))),
+    RESTART("POST /quorate/ha/resources/{sid}/restart", HaParameters.OF_SID),
+    CLEANUP("POST /quorate/ha/resources/{sid}/cleanup", HaParameters.OF_SID),
     ENABLE_MAINTENANCE("POST /quorate/ha/nodes/{node}/maintenance", HaParameters.OF_NODE),
     DISABLE_MAINTENANCE("DELETE /quorate/ha/nodes/{node}/maintenance", HaParameters.OF_NODE),
     CONFIRM_OFF("POST /quorate/ha/nodes/{node}/confirm-off", HaParameters.OF_NODE),

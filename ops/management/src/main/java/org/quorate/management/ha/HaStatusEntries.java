@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.status.Disarm;
+import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.LrmMode;
 import org.quorate.ha.status.LrmState;
@@ -215,10 +218,46 @@ public record HaStatusEntries(HaSnapshot snapshot) {
         boolean isWanted = resource.state() == RequestedState.STARTED;
         return switch (entry.state) {
             case STOPPED -> isWanted ? "starting" : resource.state().word();
-            case STARTED -> !entry.running ? "starting" : isWanted ? "started" : "stopping";
+            case STARTED -> entry.isFailing ? "error" : !entry.running ? "starting" : isWanted ? "started" : "stopping";
             case ERROR -> resource.state() == RequestedState.DISABLED ? "clearing error flag" : "error";
             default -> entry.state.word();
         };
+    }
+
+    /** Returns by node the failures of a host service that have not expired. Those of an absent node never would, so they are left out. */
+    public SortedMap<String, FailureReport> failures(String sid) {
+        SortedMap<String, FailureReport> failures = new TreeMap<>();
+        snapshot.lrms().forEach((node, lrm) -> {
+            FailureReport report = lrm.failures().get(sid);
+            if (report != null
+                    && report.count() > 0
+                    && snapshot.members().presence().getOrDefault(node, false)) {
+                failures.put(node, report);
+            }
+        });
+        return failures;
+    }
+
+    public ArrayNode failuresJson(String sid) {
+        ArrayNode json = ApiJson.MAPPER.createArrayNode();
+        failures(sid)
+                .forEach((node, report) -> json.addObject()
+                        .put("node", node)
+                        .put("count", report.count())
+                        .put("reason", report.reason()));
+        return json;
+    }
+
+    /** Returns a text such as {@code 2 failures on node1}. */
+    static String failureCount(String node, FailureReport report) {
+        return report.count() + (report.count() == 1 ? " failure on " : " failures on ") + node;
+    }
+
+    private String failureSummary(String sid) {
+        List<String> counts = failures(sid).entrySet().stream()
+                .map(each -> failureCount(each.getKey(), each.getValue()))
+                .toList();
+        return counts.isEmpty() ? "" : " - " + String.join(", ", counts);
     }
 
     private ObjectNode serviceEntry(String sid) {
@@ -227,9 +266,12 @@ public record HaStatusEntries(HaSnapshot snapshot) {
                         "service:" + sid,
                         "service",
                         serviceNode(sid).orElse(null),
-                        sid + " (" + serviceNode(sid).orElse("---") + ", " + state + ')')
+                        sid + " (" + serviceNode(sid).orElse("---") + ", " + state + ')' + failureSummary(sid))
                 .put("sid", sid)
                 .put("state", state);
+        if (!failures(sid).isEmpty()) {
+            json.set("failures", failuresJson(sid));
+        }
         snapshot.entry(sid).ifPresent(entry -> json.put("crm_state", entry.state.word()));
         snapshot.resource(sid)
                 .ifPresent(

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
@@ -12,6 +13,7 @@ import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.status.Custody;
 import org.quorate.ha.status.Disarm;
+import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceEntry;
@@ -105,6 +107,7 @@ final class ServiceExplanation {
             return because("is queued", "No master has taken it over yet. An active master does that within 10 s.");
         }
         String summary = ofEntry(resource, entry);
+        addFailures(resource);
         snapshot.lrms().forEach((node, lrm) -> {
             if (lrm.guard() != null && lrm.guard().strays().sids().contains(sid)) {
                 reasons.add("The LRM of " + node + " has found it running there, although it belongs to " + entry.node
@@ -115,6 +118,16 @@ final class ServiceExplanation {
             reasons.add("The command '" + String.join(" ", entry.command) + "' is pending.");
         }
         return summary;
+    }
+
+    private void addFailures(Resource resource) {
+        SortedMap<String, FailureReport> failures = entries.failures(sid);
+        failures.forEach((node, report) ->
+                reasons.add("It has had " + HaStatusEntries.failureCount(node, report) + ": " + report.reason() + '.'));
+        if (!failures.isEmpty()) {
+            reasons.add("A node forgets its failures " + resource.options().failureSeconds()
+                    + " s after the last one, or when you run 'ha-manager cleanup " + sid + "'.");
+        }
     }
 
     private String ofEntry(Resource resource, ServiceEntry entry) {
@@ -170,6 +183,12 @@ final class ServiceExplanation {
         if (resource.state() != RequestedState.STARTED) {
             return afterNode(entry, "is about to be stopped on " + entry.node);
         }
+        if (entry.isFailing) {
+            reasons.add(
+                    "It cannot move to a better node now (max_relocate " + resource.maxRelocate()
+                            + "). It is left running if it runs, and is tried again at least once a minute, so the error ends with its cause.");
+            return afterNode(entry, "has failed on " + entry.node);
+        }
         List<String> waiting = new OptionsExplanation(snapshot, resource).waiting(entry);
         if (!waiting.isEmpty()) {
             reasons.addAll(waiting);
@@ -220,7 +239,11 @@ final class ServiceExplanation {
                         ? "It is disabled, so the master clears the error in its next round."
                         : "The HA manager does not touch it any more. Find the cause in the journal of " + entry.node
                                 + ". " + request("disabled")
-                                + " to clear the error, and then set the state to started.");
+                                + " to clear the error, and then set the state to started."
+                                + (snapshot.lrm(String.valueOf(snapshot.status().masterNode))
+                                                .hasCurrentFeatures()
+                                        ? " 'ha-manager cleanup " + sid + "' does both."
+                                        : ""));
     }
 
     private String request(String state) {

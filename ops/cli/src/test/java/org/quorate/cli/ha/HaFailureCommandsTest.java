@@ -1,0 +1,113 @@
+package org.quorate.cli.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.cli.ha.HaFixture.NOW;
+import static org.quorate.cli.ha.HaFixture.WEB;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.store.PveStore;
+
+/** Failure counts, {@code restart}, {@code cleanup} and {@code --wait}. */
+final class HaFailureCommandsTest {
+    private final HaFixture ha;
+
+    /** What the master does to the unit web, one round in each pause of the command. */
+    private final Deque<Consumer<ServiceEntry>> rounds = new ArrayDeque<>();
+
+    HaFailureCommandsTest(@TempDir Path mount) throws IOException {
+        ha = new HaFixture(mount);
+        ha.runWebAndDatabase();
+        report("node1", 1, "\"count\": 2, \"reason\": \"it has exited\", \"given_up\": 1");
+        ha.duringPause = this::playMaster;
+    }
+
+    private void report(String node, int features, String failure) throws IOException {
+        ha.write(PveStore.lrmStatusPath(node), """
+    {"state": "active", "timestamp": %d,
+     "quorate": {"guard": "armed", "watchdog": 1, "features": %d, "failures": {"%s": {%s}}}}""".formatted(NOW, features, WEB, failure));
+    }
+
+    private void playMaster() {
+        try {
+            if (!rounds.isEmpty()) {
+                ha.write(PveStore.COMMANDS, "");
+                ha.changeEntry(WEB, rounds.remove());
+                ha.changeStatus(status -> status.timestamp = NOW - rounds.size());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void statusAndExplainShowTheFailures() throws IOException {
+        assertThat(ha.output("status")).contains(WEB + " (node1, started) - 2 failures on node1\n");
+        assertThat(ha.output("status --json"))
+                .contains("[{\"node\":\"node1\",\"count\":2,\"reason\":\"it has exited\"}]");
+        ha.changeEntry(WEB, entry -> entry.isFailing = true);
+        assertThat(ha.output("status")).contains(WEB + " (node1, error)");
+        assertThat(ha.output("explain " + WEB)).contains("has failed on node1", "2 failures on node1: it has exited");
+    }
+
+    @Test
+    void commandsThatWouldNotWorkAreRefused() throws IOException {
+        report("node2", 1, "\"reason\": \"no carrier\", \"blocked\": 1");
+        assertThat(ha.refusal("relocate " + WEB + " node2")).contains("because no carrier");
+        ha.changeEntry(WEB, entry -> entry.state = ServiceState.ERROR);
+        assertThat(ha.refusal("restart " + WEB)).contains("in the state error");
+        ha.output("cleanup " + WEB);
+        report("node1", 0, "");
+        assertThat(ha.refusal("cleanup " + WEB)).contains("an earlier release");
+        assertThat(ha.read(PveStore.COMMANDS)).isEqualTo("cleanup " + WEB + "\n");
+    }
+
+    @Test
+    void aDryRunOfARestartShowsBothSteps() {
+        assertThat(ha.output("restart --dry-run --wait " + WEB)).containsSubsequence("stop on node1", "start on node1");
+    }
+
+    @Test
+    void aRestartWaitsForTheNewInstance() {
+        rounds.add(entry -> {
+            entry.restarts++;
+            entry.running = false;
+        });
+        rounds.add(entry -> entry.running = true);
+        ha.output("restart --wait " + WEB);
+        assertThat(rounds).isEmpty();
+    }
+
+    @Test
+    void aWaitFailsWithTheService() {
+        rounds.add(entry -> {
+            entry.node = "node2";
+            entry.running = false;
+        });
+        rounds.add(entry -> entry.isFailing = true);
+        assertThat(ha.refusal("relocate " + WEB + " node2 --wait")).contains("has the state 'error' on node2");
+    }
+
+    @Test
+    void aWaitFailsIfTheMasterDropsTheCommand() {
+        rounds.addAll(List.of(_ -> {}, _ -> {}));
+        assertThat(ha.refusal("relocate " + WEB + " node2 --wait")).contains("refused or undone");
+    }
+
+    @Test
+    void aWaitEndsAtItsTimeout() {
+        assertThat(ha.refusal("set " + WEB + " --state stopped --wait-timeout 2"))
+                .contains("within 2 s", "'stopping'");
+        assertThat(ha.refusal("crm-command node-maintenance enable node1 --wait-timeout 1"))
+                .contains("within 1 s");
+    }
+}
