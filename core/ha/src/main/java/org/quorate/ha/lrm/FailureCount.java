@@ -9,6 +9,9 @@ final class FailureCount {
     private static final long FIRST_BACKOFF_MILLIS = 5_000;
     private static final long MAX_BACKOFF_MILLIS = 60_000;
 
+    /** A check that fails on all nodes must not restart a database every minute. */
+    private static final long MAX_DISRUPTIVE_BACKOFF_MILLIS = 600_000;
+
     /** The reasons of all services must fit into lrm_status. The journal has the full text. */
     private static final int MAX_REASON_LENGTH = 200;
 
@@ -22,7 +25,8 @@ final class FailureCount {
     private long retryAt = Long.MIN_VALUE;
 
     /** Counts a failure, and returns whether the service is restarted here. If not, a back-off begins. */
-    boolean add(String why, int maxRestart, long now) {
+    boolean add(JobFindings findings, int maxRestart, long now) {
+        String why = findings.problem;
         count++;
         reason = why.length() > MAX_REASON_LENGTH ? why.substring(0, MAX_REASON_LENGTH) + "..." : why;
         failedAt = now;
@@ -30,7 +34,9 @@ final class FailureCount {
         if (isBackingOff) {
             restarts = 0;
             hasGivenUp = true;
-            backoffMillis = Math.clamp(2 * backoffMillis, FIRST_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS);
+            backoffMillis = findings.isRetryDisruptive
+                    ? Math.clamp(5 * backoffMillis, FIRST_BACKOFF_MILLIS, MAX_DISRUPTIVE_BACKOFF_MILLIS)
+                    : Math.clamp(2 * backoffMillis, FIRST_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS);
             retryAt = now + backoffMillis;
         } else {
             retryAt = now + Math.min(restarts * RESTART_PAUSE_MILLIS, MAX_BACKOFF_MILLIS);

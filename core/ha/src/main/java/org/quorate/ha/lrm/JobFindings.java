@@ -8,8 +8,11 @@ final class JobFindings {
     /** Why the service has failed, as a clause, or empty. */
     String problem = "";
 
-    /** Whether the service had been started, and runs, but has failed its check. */
+    /** Whether the service runs, but has failed its check. */
     boolean isUnhealthy;
+
+    /** Whether another try would interrupt something that runs, other than a lone address. */
+    boolean isRetryDisruptive;
 
     /** Whether a failed check does not count, because a prerequisite has failed or an operator restarts the group. */
     boolean isExcused;

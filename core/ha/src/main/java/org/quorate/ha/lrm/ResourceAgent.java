@@ -136,7 +136,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
                     : fail(context, "it could not be stopped for a restart");
         }
         logFailedCheck(sid, problem.get());
-        return failCheck(context, problem.get());
+        return failCheck(sid, context, problem.get());
     }
 
     /** Deals with a service that does not run. An exit is counted before a later job starts the service again. */
@@ -160,8 +160,10 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         return JobResult.FAILURE;
     }
 
-    private static int failCheck(JobContext context, String problem) {
+    private static int failCheck(String sid, JobContext context, String problem) {
         context.findings().isUnhealthy = true;
+        context.findings().isRetryDisruptive =
+                !ServiceIds.isAddress(sid) || !context.group().isEmpty();
         return fail(context, "its health check fails: " + problem);
     }
 
@@ -192,7 +194,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             return fail(context, failure);
         }
         if (problem.isPresent()) {
-            return failCheck(context, problem.get());
+            return failCheck(sid, context, problem.get());
         }
         log.info("service status " + sid + " started");
         return JobResult.SUCCESS;

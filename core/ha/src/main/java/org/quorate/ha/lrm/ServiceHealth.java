@@ -228,7 +228,7 @@ final class ServiceHealth {
         String sid = resource.sid();
         // To add an address again repairs nothing that its check tests.
         boolean isFutile = hasGivenUp() || (findings.isUnhealthy && ServiceIds.isAddress(sid));
-        boolean restarts = failures.add(findings.problem, isFutile ? 0 : resource.maxRestart(), now());
+        boolean restarts = failures.add(findings, isFutile ? 0 : resource.maxRestart(), now());
         env.log().warn("service " + sid + " has failed - " + findings.problem);
         if (!hasGivenUp()) {
             env.event(

@@ -150,6 +150,17 @@ final class FailingServiceTest {
     }
 
     @Test
+    void aGroupWhoseCheckFailsEverywhereComesToRest() {
+        start(GROUP + "\tready-timeout 2\n");
+        nodes.forEach(node -> node.unhealthy.add(ADDRESS));
+        cluster.run(300);
+        int before = starts();
+        cluster.run(300);
+        assertThat(starts()).isEqualTo(before);
+        assertThat(cluster.runningOn(ADDRESS)).hasSize(1).isEqualTo(cluster.runningOn(UNIT));
+    }
+
+    @Test
     void aUnitThatKeepsCrashingMovesAndFailsBackWhenItsFailuresExpire() {
         preferFirst();
         start(LONE_UNIT + "\tfailure-timeout 100\n");

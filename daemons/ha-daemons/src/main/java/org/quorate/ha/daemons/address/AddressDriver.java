@@ -127,11 +127,14 @@ public final class AddressDriver implements ResourceDriver {
     @Override
     public Optional<String> obstacle(Resource resource) {
         String named = resource.options().networkInterface();
+        // A prerequisite, such as a tunnel, may create the interface only when it starts here.
+        boolean needsInterface = resource.options().after().isEmpty();
         try {
-            return links.problem(
-                    named.isEmpty() ? Subnets.interfaceFor(addressOf(resource.sid()), recentAddresses()) : named);
+            String device =
+                    named.isEmpty() ? Subnets.interfaceFor(addressOf(resource.sid()), recentAddresses()) : named;
+            return needsInterface || links.isUp(device) ? links.problem(device) : Optional.empty();
         } catch (IOException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return needsInterface ? Optional.of(String.valueOf(e.getMessage())) : Optional.empty();
         }
     }
 

@@ -23,13 +23,18 @@ record LinkStates(Path directory) {
             return Optional.of("the interface " + device + " does not exist");
         }
         // The carrier of an interface that is down cannot be read.
-        if ((Integer.decode(read(device, "flags")) & IFF_UP) == 0) {
+        if (!isUp(device)) {
             return Optional.of("the interface " + device + " is down");
         }
         // The operational state can lag a second behind the carrier.
         return read(device, "carrier").equals("1") && RUNNING.contains(read(device, "operstate"))
                 ? Optional.empty()
                 : Optional.of("the interface " + device + " has no carrier");
+    }
+
+    /** Returns whether the interface is administratively up, and throws if it does not exist. */
+    boolean isUp(String device) throws IOException {
+        return (Integer.decode(read(device, "flags")) & IFF_UP) != 0;
     }
 
     private String read(String device, String attribute) throws IOException {
