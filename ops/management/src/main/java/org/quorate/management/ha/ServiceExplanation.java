@@ -186,7 +186,7 @@ final class ServiceExplanation {
         if (entry.isFailing) {
             reasons.add(
                     "It cannot move to a better node now (max_relocate " + resource.maxRelocate()
-                            + "). It is left running if it runs, and is tried again at least once a minute, so the error ends with its cause.");
+                            + "). It is left running if it runs, and is tried again after a back-off, so the error ends with its cause.");
             return afterNode(entry, "has failed on " + entry.node);
         }
         List<String> waiting = new OptionsExplanation(snapshot, resource).waiting(entry);

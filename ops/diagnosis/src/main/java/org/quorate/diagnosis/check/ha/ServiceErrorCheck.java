@@ -16,9 +16,10 @@ public final class ServiceErrorCheck extends HealthCheck {
 
     public ServiceErrorCheck() {
         super("QR-HA-004", DoctorCheckStage.CONSEQUENCE, "An HA service is in the error state", """
-                The service could not be started on any node that was tried, or could not be stopped. The manager no longer touches
-                it, and does not recover it if its node fails. Find and fix the cause, and make sure that the service is not running.
-                Then request the state disabled, which clears the error, and after that the state started.
+                The service could not be started on any node that was tried, or could not be stopped. A unit, an address or an OCF
+                resource is tried again until it works, unless its stop has failed. In all other cases the manager no longer touches the
+                service, and does not recover it if its node fails. Find and fix the cause. Then run 'ha-manager cleanup', or request the
+                state disabled, which clears the error, and after that the state started.
                 """);
     }
 
@@ -39,7 +40,8 @@ public final class ServiceErrorCheck extends HealthCheck {
                         .map(service -> service.id() + " is in the state error on " + ha.title(service.node()))
                         .toList())
                 .suggestFix(
-                        "Fix the cause, which the journal of that node shows. Then run 'quorate ha-manager set " + first
+                        "Fix the cause, which the journal of that node shows. If the error remains, run 'quorate ha-manager set "
+                                + first
                                 + " --state disabled', wait until the service is shown as disabled, and set the state to started. This command shows what has failed.",
                         CommandRisk.ONLY_READS,
                         new HaFixCommands(ha).haManager("explain " + first));
