@@ -72,10 +72,6 @@ record ResourceOperations(HaFiles files, HaHost host) {
         return json;
     }
 
-    void add(ValidatedParameters parameters) {
-        add(parameters, _ -> {});
-    }
-
     void add(ValidatedParameters parameters, OperatorConsole console) {
         String sid = files.sid(parameters);
         if (!files.members.isQuorate()) {
@@ -205,10 +201,6 @@ record ResourceOperations(HaFiles files, HaHost host) {
             throw new HaException("resource '" + sid + "' - guest with ID " + vmid + " is not a "
                     + (type.equals("vm") ? "VM" : "container"));
         }
-    }
-
-    void set(ValidatedParameters parameters) {
-        set(parameters, _ -> {});
     }
 
     void set(ValidatedParameters parameters, OperatorConsole console) {
