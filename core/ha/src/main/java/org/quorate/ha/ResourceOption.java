@@ -29,7 +29,8 @@ public enum ResourceOption {
             "auto-rebalance",
             new Flag(),
             "1",
-            "Whether automatic rebalancing may move the service, or one that must run on the same node."),
+            "Whether automatic rebalancing may move the service, or one that must run on the same node.",
+            /* featureLevel= */ 1),
     COMMENT("comment", Text.COMMENT, "", "A description of at most 4096 characters."),
     GROUP("group", Text.GROUP, "", "The group of the resource, while groups exist."),
 
@@ -51,10 +52,10 @@ public enum ResourceOption {
             "",
             "A test that the running service must pass: `tcp:PORT`, `tcp:HOST:PORT`, an `http://` or `https://` URL,"
                     + " or `exec:COMMAND`, which a shell runs as root."),
-    CHECK_INTERVAL("check-interval", new Range(1, 3600), "2", "The seconds between two checks."),
+    CHECK_INTERVAL("check-interval", new Range(1, 3600), "2", "The seconds between two checks.", /* featureLevel= */ 1),
     CHECK_TIMEOUT(
             "check-timeout",
-            new Range(1, 60),
+            new Range(1, 600),
             "5",
             "The seconds that one check may take. Unless it is set, an agent's `monitor` gets the time in its metadata."),
     CHECK_FAILURES(
@@ -65,8 +66,17 @@ public enum ResourceOption {
             "60",
             "The seconds after a start in which the first check must pass. With `after`, the default is 60 for all types."),
     FAILURE_TIMEOUT(
-            "failure-timeout", new Range(1, 86_400), "600", "The seconds after which a failure no longer counts."),
-    DISABLED_ON("disabled-on", Text.NODE_NAMES, "", "Absent nodes on which the unit is known not to start at boot."),
+            "failure-timeout",
+            new Range(1, 86_400),
+            "600",
+            "The seconds after which a failure no longer counts.",
+            /* featureLevel= */ 1),
+    DISABLED_ON(
+            "disabled-on",
+            Text.NODE_NAMES,
+            "",
+            "Absent nodes on which the unit is known not to start at boot.",
+            /* featureLevel= */ 1),
     INTERFACE(
             "interface",
             Text.INTERFACE,
@@ -82,12 +92,14 @@ public enum ResourceOption {
             "start-timeout",
             new Range(1, 3600),
             "",
-            "The seconds that the agent's `start` may take. By default, it gets the time in its metadata."),
+            "The seconds that the agent's `start` may take. By default, it gets the time in its metadata.",
+            /* featureLevel= */ 1),
     STOP_TIMEOUT(
             "stop-timeout",
             new Range(1, 3600),
             "",
-            "The seconds that the agent's `stop` may take. By default, it gets the time in its metadata.");
+            "The seconds that the agent's `stop` may take. By default, it gets the time in its metadata.",
+            /* featureLevel= */ 1);
 
     private static final Map<String, ResourceOption> BY_KEY =
             Stream.of(values()).collect(Collectors.toUnmodifiableMap(ResourceOption::key, option -> option));
@@ -96,8 +108,14 @@ public enum ResourceOption {
     private final ValueSyntax syntax;
     private final String usualDefault;
     private final String meaning;
+    private final int featureLevel;
 
     ResourceOption(String key, ValueSyntax syntax, String usualDefault, String meaning) {
+        this(key, syntax, usualDefault, meaning, 0);
+    }
+
+    ResourceOption(String key, ValueSyntax syntax, String usualDefault, String meaning, int featureLevel) {
+        this.featureLevel = featureLevel;
         this.key = key;
         this.syntax = syntax;
         this.usualDefault = usualDefault;
@@ -115,6 +133,11 @@ public enum ResourceOption {
 
     public ValueSyntax syntax() {
         return syntax;
+    }
+
+    /** Returns the feature level in lrm_status from which Quorate's manager knows the property. */
+    public int featureLevel() {
+        return featureLevel;
     }
 
     /** Returns whether Proxmox VE knows the property too. */

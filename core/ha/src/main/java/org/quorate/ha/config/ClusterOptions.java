@@ -16,7 +16,17 @@ public record ClusterOptions(boolean usesLeases, int failoverSeconds, int port, 
     public static final ClusterOptions DEFAULTS = of(EMPTY);
 
     public static ClusterOptions of(SectionFile file) {
-        return of(file.get(EMPTY.id()).orElse(EMPTY));
+        return of(file.get(EMPTY.id()).orElseGet(() -> readablePort(file)));
+    }
+
+    /** The defaults are the cautious meaning of a damaged section, but a guard on another port than its peers would not be heard. */
+    private static Section readablePort(SectionFile file) {
+        return file.blocks().stream()
+                .flatMap(block -> block.sections().stream())
+                .flatMap(section -> section.get("lease-port").stream())
+                .findFirst()
+                .map(port -> EMPTY.with("lease-port", port))
+                .orElse(EMPTY);
     }
 
     private static ClusterOptions of(Section section) {

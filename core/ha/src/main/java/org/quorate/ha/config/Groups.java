@@ -27,6 +27,7 @@ public record Groups(SectionFile file) {
         }
         Map<String, Section> all = new LinkedHashMap<>();
         rules.sections().forEach(rule -> all.put(rule.id(), rule));
+        members.keySet().removeIf(name -> rules.isDamaged("ha-group-" + name));
         members.forEach((name, sids) -> {
             Section group = find(name);
             Section rule = Section.of("node-affinity", "ha-group-" + name)

@@ -1,7 +1,5 @@
 package org.quorate.ha.config;
 
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.quorate.ha.HaException;
 
@@ -25,33 +23,6 @@ public record HaSettings(
         String shutdownPolicy,
         int maxWorkers) {
     public static final HaSettings DEFAULTS = of(Map.of());
-
-    /**
-     * Reads datacenter.cfg. A threshold or margin of 1 or more is in percent, as Proxmox's interface writes it.
-     *
-     * @throws HaException if a number is malformed
-     */
-    public static HaSettings parse(String datacenterCfg) {
-        Map<String, String> values = new HashMap<>();
-        for (String line : datacenterCfg.lines().toList()) {
-            String[] parts = line.split(":", 2);
-            if (parts.length == 2 && parts[0].equals("max_workers")) {
-                values.put(parts[0], parts[1].strip());
-            } else if (parts.length == 2 && (parts[0].equals("crs") || parts[0].equals("ha"))) {
-                for (String property : parts[1].split(",")) {
-                    String[] pair = property.strip().split("=", 2);
-                    values.put(pair[0], pair.length == 2 ? pair[1] : "");
-                }
-            }
-        }
-        for (String key : List.of("ha-auto-rebalance-threshold", "ha-auto-rebalance-margin")) {
-            double value = number(values, key, 0);
-            if (value >= 1) {
-                values.put(key, String.valueOf(value / 100));
-            }
-        }
-        return of(values);
-    }
 
     /**
      * Takes the settings from the properties of {@code crs} and {@code ha}, and from {@code max_workers}.

@@ -2,12 +2,12 @@ package org.quorate.ha.config;
 
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
+import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ServiceIds;
 
 /**
@@ -40,16 +40,23 @@ public record Resources(SortedMap<String, Resource> bySid, String digest, StartO
      */
     public static Resources of(
             SectionFile guests, SectionFile units, SectionFile options, Map<String, String> guestHomes) {
-        Map<String, Section> guestOptions = new HashMap<>();
-        options.sections().forEach(section -> guestOptions.put(section.id(), section));
+        Map<String, Section> guestOptions = options.byKey();
+        // A guest whose options have never been readable may be meant to have any containment.
+        options.wordsOfDamage()
+                .forEach(id -> guestOptions.putIfAbsent(
+                        id, Section.of("guest", id).with(ServiceOptions.ON_ISOLATION, OnIsolation.RESET.word())));
         SortedMap<String, Resource> bySid = new TreeMap<>();
-        for (Section section : guests.sections()) {
+        guests.byKey().forEach((sid, section) -> {
             String home = guestHomes.getOrDefault("vm:" + section.id(), guestHomes.get("ct:" + section.id()));
             bySid.put(
-                    guests.format().key(section),
-                    Resource.of(section, guestOptions.getOrDefault(section.id(), section), home));
-        }
-        units.sections().forEach(section -> bySid.put(units.format().key(section), Resource.of(section, null)));
+                    sid,
+                    guests.isHeld(sid)
+                            ? Resource.held(section, home)
+                            : Resource.of(section, guestOptions.getOrDefault(section.id(), section), home));
+        });
+        units.byKey()
+                .forEach((sid, section) ->
+                        bySid.put(sid, units.isHeld(sid) ? Resource.held(section, null) : Resource.of(section, null)));
         return new Resources(bySid, guests.digest() + units.digest() + options.digest());
     }
 
@@ -69,6 +76,17 @@ public record Resources(SortedMap<String, Resource> bySid, String digest, StartO
             throw new HaException("cannot manage more than the present " + bySid.size()
                     + " resources, because their status must fit into a file of 1 MiB; remove one first");
         }
+    }
+
+    /** Returns whether the service or another of its group is held, and so could not be started on another node. */
+    public boolean isPinned(String sid) {
+        return isUndefined(sid) || order.group(sid).stream().anyMatch(this::isUndefined);
+    }
+
+    /** Returns whether the service is configured, but it is not known how to start it. */
+    public boolean isUndefined(String sid) {
+        Resource resource = bySid.get(sid);
+        return resource != null && !resource.isDefined();
     }
 
     /** Returns whether the service gets a fencing token. A guest has no environment, and needs one only to be thawed. */

@@ -1,6 +1,7 @@
 package org.quorate.ha.config;
 
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -12,13 +13,36 @@ public sealed interface Rule {
     SortedSet<String> resources();
 
     /**
-     * Prefers or requires certain nodes.
+     * Prefers or requires certain nodes, or avoids them.
      *
      * @param priorities by node, from 0 up; a higher priority is preferred
-     * @param strict whether other nodes are forbidden
+     * @param strict whether the nodes that are not preferred are forbidden
+     * @param positive false if the rule prefers all nodes but the listed ones
      */
-    record NodeAffinity(String id, SortedSet<String> resources, SortedMap<String, Integer> priorities, boolean strict)
-            implements Rule {}
+    record NodeAffinity(
+            String id,
+            SortedSet<String> resources,
+            SortedMap<String, Integer> priorities,
+            boolean strict,
+            boolean positive)
+            implements Rule {
+        public boolean prefers(String node) {
+            return priorities.containsKey(node) == positive;
+        }
+
+        public boolean avoidsAll(Set<String> nodes) {
+            return !positive && !nodes.isEmpty() && nodes.stream().noneMatch(this::prefers);
+        }
+
+        public boolean allows(String node) {
+            return !strict || prefers(node);
+        }
+
+        /** Returns the priority of the node, which is -1 unless it is preferred. */
+        public int priorityOf(String node) {
+            return prefers(node) ? priorities.getOrDefault(node, 0) : -1;
+        }
+    }
 
     /** Keeps its resources on one node if it is positive, and on different nodes otherwise. */
     record ResourceAffinity(String id, SortedSet<String> resources, boolean positive) implements Rule {}
@@ -34,15 +58,14 @@ public sealed interface Rule {
     static Rule of(Section section) {
         SortedSet<String> resources =
                 new TreeSet<>(PropertyValues.list(section.get("resources").orElse("")));
+        boolean positive = section.get("affinity").orElse("positive").equals("positive");
         return section.type().equals("node-affinity")
                 ? new NodeAffinity(
                         section.id(),
                         resources,
                         PropertyValues.priorities(section.get("nodes").orElse("")),
-                        section.flag("strict", false))
-                : new ResourceAffinity(
-                        section.id(),
-                        resources,
-                        section.get("affinity").orElse("").equals("positive"));
+                        section.flag("strict", false),
+                        positive)
+                : new ResourceAffinity(section.id(), resources, positive);
     }
 }

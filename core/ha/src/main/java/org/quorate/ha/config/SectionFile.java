@@ -1,23 +1,65 @@
 package org.quorate.ha.config;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.SectionBlock.Condition;
 
 /**
- * The sections of a configuration file, in their order. A copy with changes keeps the digest of the file that was read.
+ * What a configuration file means, together with its text. A copy with changes keeps the digest of the file that was read.
  *
+ * <p>A damaged section has its last good meaning, once {@link #withLastGood} has supplied that. Without one it is left out, except
+ * that a resource is <i>held</i>: its readable lines are listed, so that nobody takes it for removed, and {@link Resources} makes sure
+ * that nothing acts on them.
+ *
+ * @param sections in the order of the file
  * @param digest the SHA-1 of the file's bytes
- * @param hasIncompleteSection whether a section was skipped for a missing required key; writing the file would lose it
+ * @param finalRemarks the comment lines below the last block
+ * @param damage by the key of the section
  */
-public record SectionFile(SectionFormat format, List<Section> sections, String digest, boolean hasIncompleteSection) {
+public record SectionFile(
+        SectionFormat format,
+        List<Section> sections,
+        String digest,
+        List<SectionBlock> blocks,
+        String finalRemarks,
+        SortedMap<String, Damage> damage) {
+    /** The line that keeps a section from being read, and whether the section has a last good meaning. */
+    public record Damage(int line, boolean hasLastGood) {}
+
     public SectionFile {
         sections = List.copyOf(sections);
+        blocks = List.copyOf(blocks);
+        damage = Collections.unmodifiableSortedMap(new TreeMap<>(damage));
+    }
+
+    static SectionFile of(SectionFormat format, List<SectionBlock> blocks, String finalRemarks, String digest) {
+        Map<String, Section> sections = new LinkedHashMap<>();
+        SortedMap<String, Damage> damage = new TreeMap<>();
+        for (SectionBlock block : blocks) {
+            for (Section section : block.sections()) {
+                if (!block.isIntact()) {
+                    damage.put(format.key(section), new Damage(block.line(), false));
+                }
+                if (block.isIntact()
+                        || (format.hasResources()
+                                && format.refuseHeader(section).isEmpty())) {
+                    sections.put(format.key(section), section);
+                }
+            }
+        }
+        return new SectionFile(format, List.copyOf(sections.values()), digest, blocks, finalRemarks, damage);
     }
 
     /** Returns the section of this service id, or of this name of a rule or group. */
@@ -27,12 +69,127 @@ public record SectionFile(SectionFormat format, List<Section> sections, String d
                 .findFirst();
     }
 
-    public SectionFile withSections(List<Section> changed) {
-        return new SectionFile(format, changed, digest, hasIncompleteSection);
+    /** Returns a new map of the sections, for many lookups. */
+    public Map<String, Section> byKey() {
+        return byKey(sections);
     }
 
-    /** Returns a copy in which the section replaces the one with its key. A new rule comes second, and any other new section last. */
+    private Map<String, Section> byKey(List<Section> list) {
+        Map<String, Section> byKey = new LinkedHashMap<>();
+        list.forEach(section -> byKey.put(format.key(section), section));
+        return byKey;
+    }
+
+    private Stream<SectionBlock> damagedBlocks() {
+        return blocks.stream().filter(block -> !block.isIntact());
+    }
+
+    public boolean isIntact() {
+        return damagedBlocks().findAny().isEmpty();
+    }
+
+    public boolean isDamaged(String key) {
+        return damage.containsKey(key);
+    }
+
+    /** Returns whether the section is damaged and has no last good meaning. */
+    public boolean isHeld(String key) {
+        Damage found = damage.get(key);
+        return found != null && !found.hasLastGood();
+    }
+
+    /** Returns the words of all lines of damaged sections, which is all that can be known about whom they concern. */
+    public Set<String> wordsOfDamage() {
+        return damagedBlocks()
+                .flatMap(block -> PropertyValues.list(block.text()).stream())
+                .flatMap(word -> Stream.concat(Stream.of(word), Stream.of(word.split("[:.=#]"))))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns a copy in which the damaged sections have the meaning that they have in {@code lastGood}. So have the missing ones, if
+     * the damage may be their remains. A resource loses its protection when it is removed, so for resources any damage is enough.
+     */
+    public SectionFile withLastGood(SectionFile lastGood) {
+        Optional<SectionBlock> hiding = damagedBlocks()
+                .filter(block -> format.hasResources() || block.condition() == Condition.GARBLED)
+                .findFirst();
+        Map<String, Section> merged = byKey(sections);
+        SortedMap<String, Damage> found = new TreeMap<>(damage);
+        byKey(lastGood.sections).forEach((key, section) -> {
+            Damage own = damage.get(key);
+            if (own != null || (hiding.isPresent() && !merged.containsKey(key))) {
+                merged.put(key, section);
+                found.put(
+                        key,
+                        new Damage(
+                                own != null ? own.line() : hiding.orElseThrow().line(), !lastGood.isHeld(key)));
+            }
+        });
+        return new SectionFile(format, List.copyOf(merged.values()), digest, blocks, finalRemarks, found);
+    }
+
+    /** Returns a file of held resources, to stand in for a last good one. */
+    public static SectionFile holding(SectionFormat format, List<Section> resources) {
+        return of(format, List.of(new SectionBlock(1, "", "", List.of(), resources, Condition.DAMAGED)), "", "");
+    }
+
+    /** Returns a sentence for each damaged section, which says what the manager does about it. */
+    public List<String> consequences() {
+        return damage.keySet().stream()
+                .flatMap(key -> consequence(key).stream())
+                .toList();
+    }
+
+    /** Returns what the manager does about this section, if it is damaged. */
+    public Optional<String> consequence(String key) {
+        boolean isResource = format.hasResources()
+                && format.refuseHeader(Section.of(ServiceIds.type(key), ServiceIds.name(key)))
+                        .isEmpty();
+        String otherwise =
+                isResource ? "has no last good configuration, and is held in its present state" : "has no effect";
+        return Optional.ofNullable(damage.get(key))
+                .map(found -> "'" + key + "' " + (found.hasLastGood() ? "keeps its last good configuration" : otherwise)
+                        + " until " + format.location(found.line()) + " is corrected");
+    }
+
+    /** Throws {@link HaException} with the first line that cannot be read, if there is one. */
+    public void requireIntact() {
+        damagedBlocks().findFirst().ifPresent(block -> {
+            throw new HaException(format.location(block.line()) + " cannot be read; correct it in an editor first");
+        });
+    }
+
+    /** Throws {@link HaException} with the line that keeps this section from being read, if there is one. */
+    public void requireIntact(String key) {
+        Damage found = damage.get(key);
+        if (found != null) {
+            throw new HaException("'" + key + "' cannot be changed, because " + format.location(found.line())
+                    + " cannot be read; correct it in an editor first");
+        }
+    }
+
+    /**
+     * Returns a copy with these sections.
+     *
+     * @throws HaException if that would change a damaged section
+     */
+    public SectionFile withSections(List<Section> changed) {
+        Map<String, Section> before = byKey(sections);
+        Map<String, Section> after = byKey(changed);
+        damage.keySet().stream()
+                .filter(key -> !Objects.equals(before.get(key), after.get(key)))
+                .forEach(this::requireIntact);
+        return new SectionFile(format, changed, digest, blocks, finalRemarks, damage);
+    }
+
+    /**
+     * Returns a copy in which the section replaces the one with its key. A new rule comes second, and any other new section last.
+     *
+     * @throws HaException if the section with that key is damaged
+     */
     public SectionFile with(Section section) {
+        requireIntact(format.key(section));
         List<Section> changed = new ArrayList<>(sections);
         Optional<Section> former = get(format.key(section));
         if (former.isPresent()) {
@@ -43,40 +200,25 @@ public record SectionFile(SectionFormat format, List<Section> sections, String d
         return withSections(changed);
     }
 
+    /**
+     * Returns a copy without the section.
+     *
+     * @throws HaException if the section is damaged, because its lines may be those of others too
+     */
     public SectionFile without(String key) {
+        requireIntact(key);
         return withSections(sections.stream()
                 .filter(section -> !format.key(section).equals(key))
                 .toList());
     }
 
-    /** Returns the content of the file (spec 75 §2.2). */
+    /** Returns the content of the file (spec 75 §2.2), with its comments and with all that was not understood. */
     public String text() {
-        StringBuilder text = new StringBuilder();
-        for (Section section : sections) {
-            text.append(section.type()).append(": ").append(section.id()).append('\n');
-            section.get("comment")
-                    .filter(comment -> !comment.isEmpty())
-                    .map(comment -> format == SectionFormat.RULES ? PropertyValues.encodeComment(comment) : comment)
-                    .ifPresent(comment -> append(text, "comment", comment));
-            if (section.flag("disable", false)) {
-                text.append("\tdisable\n");
-            }
-            SortedMap<String, String> rest = new TreeMap<>(section.properties());
-            rest.keySet().removeAll(Set.of("comment", "disable"));
-            for (String key : SectionFormat.requiredKeys(section.type())) {
-                String value = Objects.requireNonNullElse(rest.remove(key), "");
-                append(text, key, format == SectionFormat.RULES ? PropertyValues.normalize(key, value) : value);
-            }
-            rest.forEach((key, value) -> append(text, key, value));
-            text.append('\n');
-        }
-        return text.toString();
+        return new SectionWriter(format).write(this);
     }
 
-    private static void append(StringBuilder text, String key, String value) {
-        if (value.indexOf('\n') >= 0 || value.indexOf('\r') >= 0) {
-            throw new HaException("property '" + key + "' contains a line feed");
-        }
-        text.append('\t').append(key).append(' ').append(value).append('\n');
+    /** Returns the content of a file that has the same meaning, and nothing else. */
+    public String meaning() {
+        return new SectionWriter(format).writeMeaning(this);
     }
 }

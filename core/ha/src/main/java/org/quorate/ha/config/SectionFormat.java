@@ -59,6 +59,33 @@ public enum SectionFormat {
         return hasResources() ? section.type() + ":" + section.id() : section.id();
     }
 
+    String location(int line) {
+        return "file /etc/pve/" + path + " line " + line;
+    }
+
+    /** Returns why this file cannot have a section with that type and id, or nothing if it can. */
+    Optional<String> refuseHeader(Section section) {
+        return types.contains(section.type())
+                ? refuseId(section.type(), section.id())
+                : Optional.of(
+                        (hasResources() ? "no such resource type '" : "unsupported type '") + section.type() + "'");
+    }
+
+    /** Returns why the properties, each of which is valid, do not make a section, or nothing if they do. */
+    public static Optional<String> refuseProperties(Section section) {
+        boolean ranksAvoidedNodes = section.get("affinity").orElse("").equals("negative")
+                && section.get("nodes").orElse("").contains(":");
+        return requiredKeys(section.type()).stream()
+                .filter(key -> section.get(key).isEmpty())
+                .findFirst()
+                .map(key -> "missing value for required option '" + key + "'")
+                .or(() -> unless(!ranksAvoidedNodes, "the nodes of a negative rule cannot have priorities"));
+    }
+
+    public static boolean hasKey(String type, String key) {
+        return optionalKeys(type).contains(key) || requiredKeys(type).contains(key);
+    }
+
     /** Returns why a section of this type cannot have the id, or nothing if it can. */
     public static Optional<String> refuseId(String type, String id) {
         return switch (type) {
@@ -96,7 +123,7 @@ public enum SectionFormat {
     /** Returns the other keys that a section of this type may have, sorted. */
     public static List<String> optionalKeys(String type) {
         return switch (type) {
-            case "node-affinity" -> List.of("comment", "disable", "strict");
+            case "node-affinity" -> List.of("affinity", "comment", "disable", "strict");
             case "resource-affinity" -> List.of("comment", "disable");
             case "group" -> List.of("comment", "nofailback", "restricted");
             case "cluster" -> List.of("failover-time", "lease-in-vms", "lease-port");
@@ -110,7 +137,7 @@ public enum SectionFormat {
     /**
      * Reads a file. Nothing in it is fatal.
      *
-     * @param warnings receives a sentence for each line or section that is ignored
+     * @param warnings receives a sentence for each line or section that cannot be read
      */
     public SectionFile parse(String text, Consumer<String> warnings) {
         return new SectionReader(this, warnings).read(text);

@@ -47,7 +47,7 @@ public record ServiceOptions(
     }
 
     /** Reads the options from a resource's section whose values have been checked. */
-    public static ServiceOptions of(Section section) {
+    static ServiceOptions of(Section section) {
         return new ServiceOptions(
                 Keyword.find(OnIsolation.class, section.value(ResourceOption.ON_ISOLATION))
                         .orElseThrow(),

@@ -63,7 +63,8 @@ final class Master {
     private boolean hasOwnTerm;
 
     private String scheduler;
-    private CompiledRules rules = CompiledRules.of(List.of(), 0);
+    private CompiledRules rules = CompiledRules.of(List.of(), Set.of());
+    private Set<String> namedByDamagedRules = Set.of();
     private String compiledDigests = "";
     private SortedSet<String> unprobed = new TreeSet<>();
     private QuorumRelaxation relaxation = QuorumRelaxation.NONE;
@@ -240,7 +241,10 @@ final class Master {
         }
         Disarm disarm = status.disarm;
         if (disarm == null) {
-            balancer.balance(round.selector, round.settings)
+            balancer.balance(
+                            round.selector,
+                            round.settings,
+                            sid -> round.resource(sid).autoRebalance() && !namedByDamagedRules.contains(sid))
                     .ifPresent(move -> commands.requestMove(
                             move.task() + " " + move.sid() + " " + move.target(),
                             move.task(),
@@ -305,7 +309,8 @@ final class Master {
                     configured
                             .order()
                             .withImpliedRules(Rule.enabledIn(groups.impliedRules(rulesFile, resources.values()))),
-                    status.nodes.size());
+                    status.nodes.keySet());
+            namedByDamagedRules = rulesFile.wordsOfDamage();
             rules.dropped()
                     .forEach((rule, reasons) -> reasons.forEach(
                             reason -> env.log().info("Drop rule '" + rule + "', because " + reason + ".")));
@@ -320,12 +325,13 @@ final class Master {
                 resources,
                 configured,
                 leases,
-                new NodeSelector(status, rules, usage, reports::canHost));
+                new NodeSelector(
+                        status, rules, usage, (sid, node) -> !configured.isPinned(sid) && reports.canHost(sid, node)));
     }
 
     private void updateEntries(SortedMap<String, Resource> resources) {
         resources.forEach((sid, resource) -> {
-            if (resource.isManaged() && !status.services.containsKey(sid)) {
+            if (resource.isManaged() && !resource.isHeld() && !status.services.containsKey(sid)) {
                 add(sid, resource);
             }
         });
@@ -409,6 +415,7 @@ final class Master {
         status.masterNode = env.node();
         status.timestamp = env.clock().epochSeconds();
         if (env.policy().demandsProof()) {
+            env.store().keepLastGood(status.version.term());
             updateRelaxation();
             status.fencing = new FencingReport(relaxation, fencing.waiting(), unprobed, !needsWatchdog());
             if (env.clock().monotonicMillis() - renewedAtMillis > HaTimes.CLIENT_TIMEOUT) {

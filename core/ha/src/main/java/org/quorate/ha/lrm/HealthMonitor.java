@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ResourceType.Trait;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Resources;
@@ -51,9 +52,8 @@ final class HealthMonitor {
     }
 
     static boolean isChecked(Resource resource) {
-        return resource.options().check() != null
-                || ServiceIds.isOcf(resource.sid())
-                || ServiceIds.isAddress(resource.sid());
+        return resource.isDefined()
+                && (resource.options().check() != null || Trait.BUILT_IN_CHECK.appliesTo(resource.sid()));
     }
 
     /** Takes note of a binding status and of the configuration. */
@@ -62,7 +62,7 @@ final class HealthMonitor {
         Set<String> managed = new HashSet<>();
         status.services.forEach((sid, entry) -> {
             Resource resource = resources.bySid().get(sid);
-            if (resource != null && resource.isManaged() && ServiceIds.isHostService(sid)) {
+            if (resource != null && resource.isManaged() && resource.isDefined() && ServiceIds.isHostService(sid)) {
                 managed.add(sid);
                 services.computeIfAbsent(sid, _ -> new ServiceHealth(env, resource))
                         .follow(resource, entry);

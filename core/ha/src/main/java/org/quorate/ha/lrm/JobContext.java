@@ -39,7 +39,8 @@ record JobContext(
         List<Resource> prerequisites = order.prerequisites(sid).stream()
                 .flatMap(each -> Stream.ofNullable(resources.bySid().get(each)))
                 .toList();
-        boolean mayStart = !order.isCyclic(sid)
+        boolean mayStart = !resources.isUndefined(sid)
+                && !order.isCyclic(sid)
                 && prerequisites.size() == order.prerequisites(sid).size()
                 && order.prerequisites(sid).stream()
                         .map(each -> status.services.get(each))

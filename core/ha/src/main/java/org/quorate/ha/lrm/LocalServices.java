@@ -155,7 +155,7 @@ final class LocalServices {
         }
         if (driver.supports(ServiceIds.UNIT_TYPE)) {
             driver.define(resources.stream()
-                    .filter(each -> units.contains(each.sid()))
+                    .filter(each -> units.contains(each.sid()) && each.isDefined())
                     .toList());
             driver.block(units);
         }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.spi.HaLog;
@@ -49,8 +50,12 @@ public final class Balancer {
         this.log = log;
     }
 
-    /** Looks at the load of one round, and logs the move that it returns. */
-    public Optional<Move> balance(NodeSelector selector, HaSettings settings) {
+    /**
+     * Looks at the load of one round, and logs the move that it returns.
+     *
+     * @param mayMove false for a service that must stay, which keeps its positive partners in place too
+     */
+    public Optional<Move> balance(NodeSelector selector, HaSettings settings, Predicate<String> mayMove) {
         if (!settings.autoRebalance()
                 || !List.of("static", "dynamic").contains(settings.scheduler())
                 || selector.status().services.values().stream().anyMatch(Balancer::isMoving)) {
@@ -64,7 +69,7 @@ public final class Balancer {
         }
         unevenRounds = 0;
         List<String> nodes = List.copyOf(selector.usage().onlineNodes());
-        List<Candidate> candidates = candidates(selector, nodes);
+        List<Candidate> candidates = candidates(selector, nodes, mayMove);
         if (candidates.isEmpty()) {
             return Optional.empty();
         }
@@ -110,10 +115,14 @@ public final class Balancer {
         return bundles;
     }
 
-    private List<Candidate> candidates(NodeSelector selector, List<String> nodes) {
+    private List<Candidate> candidates(NodeSelector selector, List<String> nodes, Predicate<String> mayMove) {
         List<Candidate> candidates = new ArrayList<>();
         for (Map.Entry<String, SortedSet<String>> bundle : bundles(selector).entrySet()) {
             String leader = bundle.getKey();
+            if (!mayMove.test(leader)
+                    || !selector.rules().positivePartners(leader).stream().allMatch(mayMove)) {
+                continue;
+            }
             String node = requireNonNull(selector.status().services.get(leader)).node;
             SortedSet<String> targets = selector.targets(leader, node);
             if (!targets.isEmpty() && !(selector.usage().isCounted(leader) && nodes.contains(node))) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -20,8 +21,8 @@ public final class CompiledRules {
     private final Map<String, List<PositiveCluster>> clusters = new HashMap<>();
     private final Map<String, SortedSet<String>> negatives = new HashMap<>();
 
-    private CompiledRules(List<Rule> all, int nodeCount) {
-        dropped = RuleChecks.findings(all, nodeCount);
+    private CompiledRules(List<Rule> all, Set<String> nodes) {
+        dropped = RuleChecks.findings(all, nodes);
         List<Rule> rules =
                 all.stream().filter(rule -> !dropped.containsKey(rule.id())).toList();
         for (Rule rule : rules) {
@@ -53,10 +54,10 @@ public final class CompiledRules {
     /**
      * Checks and compiles rules.
      *
-     * @param nodeCount the number of nodes in the master's {@code node_status}
+     * @param nodes the nodes in the master's {@code node_status}
      */
-    public static CompiledRules of(List<Rule> rules, int nodeCount) {
-        return new CompiledRules(rules, nodeCount);
+    public static CompiledRules of(List<Rule> rules, Set<String> nodes) {
+        return new CompiledRules(rules, nodes);
     }
 
     private void keepApart(Collection<String> some, Collection<String> others) {

@@ -85,10 +85,9 @@ public record NodeSelector(
         Rule.NodeAffinity rule = rules.nodeRule(sid).orElse(null);
         SortedMap<String, Integer> allowed = new TreeMap<>();
         for (String node : usage.onlineNodes()) {
-            boolean permitted =
-                    rule == null || !rule.strict() || rule.priorities().containsKey(node);
+            boolean permitted = rule == null || rule.allows(node);
             if (permitted && (node.equals(keptNode) || canHost.test(sid, node))) {
-                allowed.put(node, rule == null ? 0 : rule.priorities().getOrDefault(node, -1));
+                allowed.put(node, rule == null ? 0 : rule.priorityOf(node));
             }
         }
         return allowed;

@@ -13,6 +13,8 @@ import org.quorate.ha.config.Rule;
 
 /** Finds the rules that cannot be satisfied together (spec 75 §6.2). All checks see all rules, so a bad rule takes others along. */
 public final class RuleChecks {
+    public static final String AVOIDS_ALL_NODES = "a negative rule cannot name all nodes";
+
     private final SortedMap<String, List<String>> findings = new TreeMap<>();
     private final Map<String, List<Rule.NodeAffinity>> nodeRulesBySid = new TreeMap<>();
     private final List<Rule> rules;
@@ -34,14 +36,15 @@ public final class RuleChecks {
     }
 
     /** Returns the reasons against each rule that has any, by the rule's id. A reason can repeat. */
-    public static SortedMap<String, List<String>> findings(List<Rule> rules, int nodeCount) {
+    public static SortedMap<String, List<String>> findings(List<Rule> rules, Set<String> nodes) {
         RuleChecks checks = new RuleChecks(rules);
         checks.checkNodeRulesOverlap();
-        checks.checkSizes(nodeCount);
+        checks.checkSizes(nodes.size());
+        checks.checkAvoidedNodes(nodes);
         checks.checkContradictions();
         checks.checkPriorities();
         checks.checkClustersAgainstNodeRules();
-        checks.checkNegativesAgainstNodeRules();
+        checks.checkNegativesAgainstNodeRules(nodes);
         return checks.findings;
     }
 
@@ -85,6 +88,14 @@ public final class RuleChecks {
                         .filter(rule -> rule.resources().size() > nodeCount)
                         .toList(),
                 "rule defines more resources than available nodes");
+    }
+
+    private void checkAvoidedNodes(Set<String> nodes) {
+        report(
+                rules.stream()
+                        .filter(rule -> rule instanceof Rule.NodeAffinity nodeRule && nodeRule.avoidsAll(nodes))
+                        .toList(),
+                AVOIDS_ALL_NODES);
     }
 
     private void checkContradictions() {
@@ -141,14 +152,16 @@ public final class RuleChecks {
         }
     }
 
-    private void checkNegativesAgainstNodeRules() {
+    private void checkNegativesAgainstNodeRules(Set<String> all) {
         for (Rule.ResourceAffinity negative : negatives) {
             Collection<Rule.NodeAffinity> nodeRules = nodeRulesOf(negative.resources());
             long restricted = negative.resources().stream()
                     .filter(nodeRulesBySid::containsKey)
                     .count();
             long nodes = nodeRules.stream()
-                    .flatMap(rule -> rule.priorities().keySet().stream())
+                    .flatMap(rule -> rule.positive()
+                            ? rule.priorities().keySet().stream()
+                            : all.stream().filter(rule::prefers))
                     .distinct()
                     .count();
             if (restricted > nodes) {

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.quorate.base.RandomSource;
 import org.quorate.ha.HaPolicy;
+import org.quorate.ha.config.DatacenterConfig;
 import org.quorate.ha.crm.DryRun;
 import org.quorate.ha.placement.HostFitness;
 import org.quorate.ha.spi.ClusterView;
@@ -26,6 +27,7 @@ import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.ha.store.PveStore;
 
 /** Predicts where services would end up after a change, by running the real master on a copy with LRMs that always succeed. */
@@ -85,9 +87,13 @@ public final class Forecast {
             Function<String, Optional<String>> readFile, Map<String, String> changedFiles, ClusterView view) {
         ClusterCopy copy = new ClusterCopy(readFile, view);
         changedFiles.forEach(copy::write);
-        copy.write(
-                "datacenter.cfg",
-                copy.read("datacenter.cfg").orElse("").replace("ha-auto-rebalance=", "ha-auto-rebalance-unused="));
+        for (String path : List.of(DatacenterConfig.PATH, ConfigurationReader.lastGoodPath(DatacenterConfig.PATH))) {
+            copy.write(
+                    path,
+                    copy.read(path)
+                            .orElse("")
+                            .replaceAll("ha-auto-rebalance=(?i:1|on|yes|true)\\b", "ha-auto-rebalance=0"));
+        }
         PveStore store = new PveStore(copy, copy::guestHomes, copy, _ -> {});
         DryRun master = new DryRun(
                 new HaEnvironment(HaPolicy.SAFE, copy, store, copy, copy, copy, copy, RandomSource.seeded(0)));
@@ -146,6 +152,13 @@ public final class Forecast {
         GuardReport report = guard == null && !former.equals(LrmStatus.MISSING)
                 ? null
                 : new GuardReport(GuardState.ARMED, guard == null || guard.canRunServices(), new TreeSet<>(), probes);
-        return new LrmStatus(LrmState.ACTIVE, mode, former.timestamp() + 1, results, report);
+        return new LrmStatus(
+                LrmState.ACTIVE,
+                mode,
+                former.timestamp() + 1,
+                results,
+                report,
+                former.failures(),
+                LrmStatus.FEATURE_LEVEL);
     }
 }

@@ -26,11 +26,6 @@ import org.quorate.ha.status.ShutdownOrder;
 public interface HaStore {
     ManagerStatus readManagerStatus();
 
-    /** Returns the time of the last write of manager_status, in seconds since 1970. */
-    default OptionalLong managerStatusTime() {
-        return OptionalLong.empty();
-    }
-
     /** Writes the status. After {@link #claimTerm}, that fails once another CRM has claimed a term, however long this call is paused. */
     void writeManagerStatus(ManagerStatus status);
 
@@ -100,6 +95,13 @@ public interface HaStore {
     void writeLrmStatus(String node, LrmStatus status);
 
     Resources readResources();
+
+    /**
+     * Records what the configuration means now, for the time when a file is damaged. A master calls this before each write of its status.
+     *
+     * @param statusTerm the term in the version of that status
+     */
+    default void keepLastGood(long statusTerm) {}
 
     SectionFile readRules();
 

@@ -3,6 +3,7 @@ package org.quorate.ha.store;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,16 +48,17 @@ public final class PveStore implements HaStore {
     private static final String LOCK = "domain-ha";
     private static final long LOCK_TIMEOUT_MILLIS = 10_000;
     private static final long LOCK_RETRY_MILLIS = 200;
-
-    private record Parsed(String text, SectionFile file) {}
+    private static final long REWRITE_MILLIS = 500;
 
     private final ClusterFileSystem files;
     private final Supplier<Map<String, String>> guestHomes;
     private final HaClock clock;
     private final Consumer<String> warnings;
-    private final Map<SectionFormat, Parsed> parsed = new HashMap<>();
+    private final ConfigurationReader configuration;
+    private final LastGoodCopies copies;
     private final MasterTerm term;
     private final LrmStatusFiles lrmFiles;
+    private final Set<String> pathsWithContent = new HashSet<>();
     private boolean locked;
 
     /** A daemon reads these several times in each round, and with thousands of services parsing them is most of its work. */
@@ -64,6 +66,7 @@ public final class PveStore implements HaStore {
 
     private ManagerStatus status = new ManagerStatus();
     private Resources resources = new Resources(new TreeMap<>(), "");
+    private List<SectionFile> sourcesOfResources = List.of();
     private Map<String, String> homesOfResources = Map.of();
 
     /**
@@ -81,6 +84,8 @@ public final class PveStore implements HaStore {
         this.guestHomes = guestHomes;
         this.clock = clock;
         this.warnings = warnings;
+        configuration = new ConfigurationReader(this::settledText, warnings);
+        copies = new LastGoodCopies(configuration, this::text, this::put, warnings);
         term = new MasterTerm(files);
         lrmFiles = new LrmStatusFiles(files);
     }
@@ -101,9 +106,25 @@ public final class PveStore implements HaStore {
         return files.read(path).orElse("");
     }
 
+    /** An editor empties or removes a file before it writes the new content, and that moment must not count as a removal. */
+    private String settledText(String path) {
+        String text = text(path);
+        if (text.isEmpty() && pathsWithContent.remove(path)) {
+            clock.sleep(REWRITE_MILLIS);
+            text = text(path);
+        }
+        if (!text.isEmpty()) {
+            pathsWithContent.add(path);
+        }
+        return text;
+    }
+
     private void put(String path, String content) {
         createDirectories(path.substring(0, path.lastIndexOf('/')));
         files.write(path, content);
+        if (content.isEmpty()) {
+            pathsWithContent.remove(path);
+        }
     }
 
     private void createDirectories(String path) {
@@ -146,28 +167,25 @@ public final class PveStore implements HaStore {
         }
     }
 
+    /** Reads a configuration file, in which damaged sections have their last good meaning. */
     public SectionFile read(SectionFormat format) {
-        String text = text(format.path());
-        Parsed last = parsed.get(format);
-        if (last == null || !last.text().equals(text)) {
-            last = new Parsed(text, format.parse(text, warnings));
-            parsed.put(format, last);
-        }
-        return last.file();
+        return configuration.read(format);
+    }
+
+    @Override
+    public void keepLastGood(long statusTerm) {
+        copies.update(statusTerm);
     }
 
     /** Writes a configuration file. The caller must have read it within the same {@link #locked}. */
     public void write(SectionFile file) {
-        requireWritable(file);
         put(file.format().path(), file.text());
+        copies.noteWritten(file);
     }
 
     /** Refuses a file that {@link #write} would refuse, so that a change of two files can fail before the first. */
     public static void requireWritable(SectionFile file) {
-        if (file.hasIncompleteSection()) {
-            // Proxmox refuses with these words, after a warning that names the section.
-            throw new HaException("unknown section type ''");
-        }
+        String _ = file.text();
     }
 
     @Override
@@ -221,11 +239,6 @@ public final class PveStore implements HaStore {
     public void writeManagerStatus(ManagerStatus changed) {
         createDirectories("ha");
         term.write(ManagerStatusJson.format(changed));
-    }
-
-    @Override
-    public OptionalLong managerStatusTime() {
-        return files.modificationTime(MANAGER_STATUS);
     }
 
     @Override
@@ -309,11 +322,12 @@ public final class PveStore implements HaStore {
         SectionFile units = read(SectionFormat.UNITS);
         SectionFile options = read(SectionFormat.OPTIONS);
         Map<String, String> homes = guestHomes.get();
-        if (!resources.digest().equals(guests.digest() + units.digest() + options.digest())
-                || !homes.equals(homesOfResources)) {
+        List<SectionFile> sources = List.of(guests, units, options);
+        if (!sources.equals(sourcesOfResources) || !homes.equals(homesOfResources)) {
             resources = Resources.of(guests, units, options, homes);
             homesOfResources = new HashMap<>(homes);
         }
+        sourcesOfResources = sources;
         return resources;
     }
 
@@ -329,7 +343,7 @@ public final class PveStore implements HaStore {
 
     @Override
     public HaSettings readSettings() {
-        return HaSettings.parse(text("datacenter.cfg"));
+        return configuration.readDatacenter().settings();
     }
 
     @Override
@@ -354,14 +368,26 @@ public final class PveStore implements HaStore {
     public void requestStopped(String sid) {
         locked(() -> {
             SectionFile file = read(SectionFormat.ofService(sid));
-            file.get(sid).ifPresent(resource -> write(file.with(resource.with("state", "stopped"))));
+            file.get(sid).map(resource -> resource.with("state", "stopped")).ifPresent(stopped -> {
+                if (file.isDamaged(sid)) {
+                    // The stop is under way, and the master would start the service again if nothing recorded it.
+                    copies.amend(file, stopped);
+                    warnings.accept("the section of '" + sid
+                            + "' is damaged; add 'state stopped' when you correct it, or the service starts again");
+                } else {
+                    write(file.with(stopped));
+                }
+            });
         });
     }
 
     @Override
     public void addRulesOf(Groups groups) {
-        locked(() ->
-                write(groups.permanentRules(readRules(), readResources().bySid().values())));
+        locked(() -> {
+            // The migration cannot be undone, and an unreadable line may be a group or name one.
+            Stream.of(groups.file(), readRules(), read(SectionFormat.RESOURCES)).forEach(SectionFile::requireIntact);
+            write(groups.permanentRules(readRules(), readResources().bySid().values()));
+        });
     }
 
     @Override
@@ -375,7 +401,14 @@ public final class PveStore implements HaStore {
 
     @Override
     public void deleteGroups() {
-        files.delete(SectionFormat.GROUPS.path());
+        locked(() -> {
+            SectionFile remarks = read(SectionFormat.GROUPS).withSections(List.of());
+            if (remarks.text().isEmpty()) {
+                files.delete(SectionFormat.GROUPS.path());
+            } else {
+                write(remarks);
+            }
+        });
     }
 
     @Override

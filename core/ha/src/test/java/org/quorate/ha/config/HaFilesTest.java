@@ -51,6 +51,52 @@ class HaFilesTest {
     }
 
     @Test
+    void whatEditorsLeaveBehindChangesNoMeaning() {
+        for (String text : List.of(
+                "\uFEFF" + RULES,
+                RULES.replace("\n", "\r"),
+                RULES.replace("\n", " \n"),
+                RULES.replace("\t", "    "),
+                RULES.replace("\tstrict", "\t\n\tstrict"),
+                RULES.replace("\n\n", "\n\t\n"),
+                RULES.strip(),
+                RULES + RULES)) {
+            assertThat(SectionFormat.RULES.parse(text, warnings::add).text())
+                    .as(text)
+                    .isEqualTo(RULES);
+        }
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void commentsAndUnknownSectionsSurviveAChange() {
+        String text = "# top\n\n# shop\nvm: 100\n\t# why\n\npod: x\n  image a:b\n\n#vm: 101\n#\tstate stopped\n\n";
+        SectionFile file = SectionFormat.RESOURCES.parse(text, warnings::add);
+        assertThat(file.with(Section.of("vm", "102")).text()).isEqualTo(text + "vm: 102\n\n");
+        assertThat(file.without("vm:100").text())
+                .contains("# top", "# shop", "# why")
+                .doesNotContain("vm: 100");
+    }
+
+    @Property(tries = 1000)
+    void aChangeKeepsAllDamageAndTheMeaningOfOtherSections(@ForAll long seed) {
+        SectionFile file = SectionFormat.RULES.parse(damage(RULES, seed), _ -> {});
+        Section added = Section.of("node-affinity", "new").with("nodes", "n1").with("resources", "vm:300");
+        SectionFile read = SectionFormat.RULES.parse(file.with(added).text(), _ -> {});
+        assertThat(read.get("new")).contains(added);
+        assertThat(read.without("new").sections().stream().map(Rule::of).toList())
+                .isEqualTo(file.sections().stream().map(Rule::of).toList());
+        assertThat(damagedText(read)).isEqualTo(damagedText(file));
+    }
+
+    private static List<String> damagedText(SectionFile file) {
+        return file.blocks().stream()
+                .filter(block -> !block.isIntact())
+                .map(SectionBlock::text)
+                .toList();
+    }
+
+    @Test
     void aUnitNameCannotBeAnOptionOrAPath() {
         for (String name : List.of(
                 "nginx", "--now.service", "../a.service", "a@.service", "a b.service", "a".repeat(250) + ".service")) {
@@ -70,11 +116,11 @@ class HaFilesTest {
 
     @Test
     void settingsInPercentAndAsFractionsMeanTheSame() {
-        HaSettings settings = HaSettings.parse(
-                "# text\ncrs: ha=static,ha-auto-rebalance-threshold=25,ha-auto-rebalance-margin=0.25\nha: shutdown_policy=migrate\nmax_workers: 7\n");
+        HaSettings settings = DatacenterConfig.parse(
+                        "# text\ncrs: ha=static,ha-auto-rebalance-threshold=25,ha-auto-rebalance-margin=0.25\nha: shutdown_policy=migrate\nmax_workers: 7\n",
+                        warnings::add)
+                .settings();
         assertThat(settings).isEqualTo(new HaSettings("static", false, false, 0.25, false, 3, 0.25, "migrate", 7));
-        assertThatThrownBy(() -> HaSettings.parse("max_workers: many"))
-                .hasMessage("max_workers must be a number, but is 'many'");
     }
 
     @Test

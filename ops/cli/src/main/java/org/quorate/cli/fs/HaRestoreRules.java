@@ -20,6 +20,7 @@ import org.quorate.ha.config.Resources;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.ha.store.PveStore;
 import org.quorate.management.ha.HaAssignments;
 import org.quorate.pmxcfs.backup.RestoreFilter;
@@ -31,7 +32,7 @@ import org.quorate.pmxcfs.control.RefusedException;
 final class HaRestoreRules implements RestoreFilter {
     /** The suffix covers drafts and temporary files. */
     private static final Pattern RUNTIME = Pattern.compile(
-            "(ha/(manager_status|master_term|crm_commands|confirmed_off|shutdown)|nodes/[^/]+/lrm_status|priv/ha-lease\\.key)([./].*)?");
+            "(ha/(manager_status|master_term|crm_commands|confirmed_off|shutdown|last-good)|nodes/[^/]+/lrm_status|priv/ha-lease\\.key|priv/ha-[^/]+\\.last-good)([./].*)?");
 
     private static final String RUNTIME_REASON = "it is runtime state of the HA manager";
 
@@ -69,9 +70,14 @@ final class HaRestoreRules implements RestoreFilter {
     }
 
     private static Resources resourcesOf(TreeView view) throws IOException, RefusedException {
+        Map<String, String> texts = new HashMap<>();
+        for (String path : ConfigurationReader.sourcesOf(SectionFormat.RESOURCES, SectionFormat.UNITS)) {
+            texts.put(path, text(view, path));
+        }
+        ConfigurationReader reader = new ConfigurationReader(path -> texts.getOrDefault(path, ""), _ -> {});
         return Resources.of(
-                parse(SectionFormat.RESOURCES, text(view, SectionFormat.RESOURCES.path())),
-                parse(SectionFormat.UNITS, text(view, SectionFormat.UNITS.path())),
+                reader.read(SectionFormat.RESOURCES),
+                reader.read(SectionFormat.UNITS),
                 parse(SectionFormat.OPTIONS, ""),
                 Map.of());
     }

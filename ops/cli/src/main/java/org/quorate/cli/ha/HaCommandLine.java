@@ -93,10 +93,6 @@ public final class HaCommandLine {
         if (sid.matches("systemd:[^.]+")) {
             return Optional.of("a unit needs its full name, such as " + sid + ".service");
         }
-        if (error.endsWith("unknown section type ''")) {
-            return Optional.of(
-                    "writing the file would lose the incomplete section named above; complete or delete it in an editor");
-        }
         if (error.contains("in error state")) {
             return Optional.of(
                     "run 'ha-manager set " + sid + " --state disabled', fix the cause, and set the state to started");

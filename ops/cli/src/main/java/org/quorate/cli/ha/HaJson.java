@@ -4,10 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.quorate.ha.ResourceOption;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.ValueSyntax;
 import org.quorate.ha.config.PropertyValues;
-import org.quorate.ha.config.RequestedState;
-import org.quorate.ha.config.ServiceOptions;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.Section;
 import org.quorate.ha.plan.Forecast;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
@@ -103,31 +108,28 @@ final class HaJson {
         return json.toString();
     }
 
-    private static ObjectNode resource(JsonNode section) {
-        ServiceOptions defaults = ServiceOptions.defaults(section.path("sid").asText());
-        ObjectNode resource = ApiJson.object()
-                .put("sid", section.path("sid").asText())
-                .put(
-                        "state",
-                        RequestedState.parse(section.path("state").asText("started"))
-                                .word())
-                .put("failback", section.path("failback").asInt(1) == 1)
-                .put("max_restart", section.path("max_restart").asInt(1))
-                .put("max_relocate", section.path("max_relocate").asInt(1))
-                .put("group", section.path("group").textValue())
-                .put(
-                        "on_isolation",
-                        section.path("on-isolation")
-                                .asText(defaults.onIsolation().word()))
-                .put("check", section.path("check").textValue())
-                .put("check_timeout", section.path("check-timeout").asInt(defaults.checkSeconds()))
-                .put("check_failures", section.path("check-failures").asInt(defaults.checkFailures()))
-                .put("ready_timeout", section.path("ready-timeout").asInt(defaults.readySeconds()))
-                .put("interface", section.path("interface").textValue())
-                .put("agent", section.path("agent").textValue())
-                .put("params", section.path("params").textValue());
-        PropertyValues.list(section.path("after").asText()).forEach(resource.putArray("after")::add);
-        return resource;
+    /** Returns every declared property with the value in effect, and with null if it has none. */
+    private static ObjectNode resource(JsonNode json) {
+        String sid = json.path("sid").asText();
+        SortedMap<String, String> given = new TreeMap<>();
+        json.forEachEntry((key, value) -> given.put(key, value.asText()));
+        Section section = new Section(ServiceIds.type(sid), ServiceIds.name(sid), given);
+        ObjectNode resource = ApiJson.object().put("sid", sid);
+        for (ResourceOption option : ResourceOption.values()) {
+            String name = option.key().replace('-', '_');
+            String value = section.value(option);
+            switch (option.syntax()) {
+                case ValueSyntax.Flag _ -> resource.put(name, value.equals("1"));
+                case ValueSyntax.Count _, ValueSyntax.Range _ ->
+                    resource.put(name, value.isEmpty() ? null : Integer.valueOf(value));
+                case ValueSyntax.Text.PREREQUISITES, ValueSyntax.Text.NODE_NAMES ->
+                    PropertyValues.list(value).forEach(resource.putArray(name)::add);
+                case ValueSyntax.OneOf _, ValueSyntax.Text _ -> resource.put(name, value.isEmpty() ? null : value);
+            }
+        }
+        Resource effective = Resource.of(section, null);
+        return resource.put("state", effective.state().word())
+                .put("ready_timeout", effective.options().readySeconds());
     }
 
     private static ObjectNode rule(JsonNode section) {

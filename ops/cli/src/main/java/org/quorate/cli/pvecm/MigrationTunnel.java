@@ -48,7 +48,7 @@ final class MigrationTunnel {
     }
 
     private static Optional<IpAddress> address(ValidatedParameters parameters) throws IOException {
-        Matcher configured = Pattern.compile("(?m)^migration:.*network=([^,\\s]+)")
+        Matcher configured = Pattern.compile("(?m)^\\h*migration:.*network=([^,\\s]+)")
                 .matcher(LinuxManagedHost.INSTANCE.files().text(EtcPve.ROOT.resolve("datacenter.cfg")));
         String network = !parameters.has("migration_network") && configured.find()
                 ? configured.group(1)

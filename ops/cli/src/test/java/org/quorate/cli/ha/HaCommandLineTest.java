@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.ha.StatusVersion;
 import org.quorate.ha.config.PropertyValues;
 import org.quorate.ha.status.Disarm;
 import org.quorate.ha.status.FenceWait;
@@ -187,10 +188,11 @@ final class HaCommandLineTest {
     @Test
     void aRemovalThatCannotPurgeTheRulesChangesNothing() throws IOException {
         cluster.runWebAndDatabase();
-        cluster.write(
-                "ha/rules.cfg",
-                "node-affinity: broken\n\tnodes node1\n\nnode-affinity: home\n\tnodes node1\n\tresources " + WEB
-                        + "\n");
+        String rule = "node-affinity: home\n\tnodes node1\n\tresources " + WEB + "\n";
+        cluster.changeStatus(status -> status.version = new StatusVersion(1, 0));
+        cluster.write("ha/last-good/term", "1\n");
+        cluster.write("ha/last-good/rules.cfg.copy", rule);
+        cluster.write("ha/rules.cfg", rule + "strict 1\n");
         assertThat(refusal("remove " + WEB)).contains("delete resource failed");
         assertThat(cluster.read("ha/quorate-resources.cfg")).contains("web.service");
     }

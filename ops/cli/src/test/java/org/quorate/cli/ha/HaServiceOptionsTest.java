@@ -39,7 +39,9 @@ class HaServiceOptionsTest {
                 .isEqualTo(
                         "ocf:data\n\tagent heartbeat:Filesystem\n\tparams device=/dev/sdb directory=\"/srv/a b\"\n\n");
         assertThat(cluster.output("config --type systemd --json"))
-                .contains("\"on_isolation\":\"auto\",\"check\":\"tcp:80\",\"check_timeout\":2,\"check_failures\":3")
+                .contains(
+                        "\"on_isolation\":\"auto\"",
+                        "\"check\":\"tcp:80\",\"check_interval\":2,\"check_timeout\":2,\"check_failures\":3")
                 .contains("\"after\":[\"ip:fd00::5\",\"ocf:data\"]");
         assertThat(cluster.output("status")).contains("service ip:fd00::5 (---, queued)");
     }
@@ -56,7 +58,7 @@ class HaServiceOptionsTest {
             add vm:100 --check tcp:22 | a guest cannot have it
             set systemd:web.service --interface eth0 | only an ip resource has it
             set systemd:web.service --check ping | is not a check
-            set systemd:web.service --check-timeout 61 | from 1 to 60
+            set systemd:web.service --check-timeout 601 | from 1 to 600
             set systemd:web.service --after vm:100 | a guest cannot be a prerequisite
             set systemd:web.service --after ip:10.0.0.5 | is not an HA resource
             set systemd:web.service --after systemd:web.service | after itself

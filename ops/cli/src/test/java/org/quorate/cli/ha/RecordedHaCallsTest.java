@@ -28,7 +28,7 @@ final class RecordedHaCallsTest {
         HaFixture cluster = new HaFixture(mount);
         SoftAssertions softly = new SoftAssertions();
         int calls = 0;
-        for (String step : recording().split("\n\n")) {
+        for (String step : withNothingLost(recording()).split("\n\n")) {
             List<String> lines = step.lines().toList();
             // The last step asks Proxmox's daemon, which is not a part of ha-manager.
             if (!lines.getFirst().startsWith(PROMPT) || lines.getFirst().endsWith("pve-ha-lrm status")) {
@@ -45,6 +45,41 @@ final class RecordedHaCallsTest {
         }
         softly.assertAll();
         assertThat(calls).isEqualTo(93);
+    }
+
+    /** Proxmox erases what it cannot read, or fails to write the file. These are the only intended differences. */
+    private static String withNothingLost(String recording) {
+        int start = recording.indexOf("# What the original does not know is lost");
+        String rest = recording.substring(start);
+        String lastingWarnings = rest.substring(rest.indexOf("2|"), rest.indexOf("rc=", rest.indexOf("2|")));
+        return recording.substring(0, start)
+                + rest
+                        // The guests in the master's status stay managed while the file is damaged.
+                        .replace("1|vm:101\n", "1|vm:100\n1|\tstate started\n1|\n1|vm:101\n")
+                        .replace(
+                                "1|vm:102\n1|\n",
+                                "1|vm:102\n1|\n1|vm:103\n1|\tstate started\n1|\n1|vm:104\n1|\tstate disabled\n1|\n")
+                        .replace("'nodes'\nrc=0", "'nodes'\n" + lastingWarnings + "rc=0")
+                        .replace("1|vm: 101\n1|\tstate started\n", """
+                                1|# a remark
+                                1|systemd: nginx
+                                1|\tstate started
+                                1|
+                                1|vm: 101
+                                1|\tstate started
+                                1|\tafter vm:100
+                                1|\tmax_restart many
+                                """)
+                        .replace("1|node-affinity: mixed\n1|\tnodes node1\n1|\tresources systemd:nginx,vm:101\n", """
+                                1|order: first
+                                1|\tresources vm:101,vm:102
+                                1|
+                                1|node-affinity: mixed
+                                1|\tresources vm:101,systemd:nginx
+                                1|\tnodes node1
+                                1|\tweight 3
+                                """)
+                        .replace("2|delete ha rule failed: unknown section type ''\nrc=255", "rc=0");
     }
 
     private static String recording() throws IOException {

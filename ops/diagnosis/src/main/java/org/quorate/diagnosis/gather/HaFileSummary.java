@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -41,6 +42,7 @@ import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.QuorumRelaxation;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.ha.store.PveStore;
 
 /** Turns the contents of the HA files into facts, with the manager's own parsers. A file that cannot be parsed counts as missing. */
@@ -49,6 +51,7 @@ final class HaFileSummary {
     private static final int MAX_PROBLEM_LENGTH = 300;
 
     private final Map<String, String> files;
+    private final ConfigurationReader configuration;
     private final List<String> problems = new ArrayList<>();
     private final SortedMap<String, Resource> resources;
     private final ClusterOptions options;
@@ -63,10 +66,15 @@ final class HaFileSummary {
      */
     HaFileSummary(Map<String, String> files, Collection<String> listedNodes) {
         this.files = files;
-        SectionFile optionsFile = sections(SectionFormat.OPTIONS);
+        configuration = new ConfigurationReader(path -> files.getOrDefault(path, ""), _ -> {});
+        problems.addAll(configuration.problems());
+        SectionFile optionsFile = configuration.read(SectionFormat.OPTIONS);
         options = ClusterOptions.of(optionsFile);
         resources = Resources.of(
-                        sections(SectionFormat.RESOURCES), sections(SectionFormat.UNITS), optionsFile, Map.of())
+                        configuration.read(SectionFormat.RESOURCES),
+                        configuration.read(SectionFormat.UNITS),
+                        optionsFile,
+                        Map.of())
                 .bySid();
         manager = parse(PveStore.MANAGER_STATUS, ManagerStatusJson::parse, new ManagerStatus());
         SortedSet<String> nodes = new TreeSet<>(listedNodes);
@@ -77,13 +85,7 @@ final class HaFileSummary {
         });
         nodes.forEach(
                 name -> lrms.put(name, parse(PveStore.lrmStatusPath(name), LrmStatusJson::parse, LrmStatus.MISSING)));
-        checkRules(manager.nodes.isEmpty() ? nodes.size() : manager.nodes.size());
-    }
-
-    private SectionFile sections(SectionFormat format) {
-        return format.parse(
-                files.getOrDefault(format.path(), ""),
-                warning -> problems.add(warning.contains(format.path()) ? warning : format.path() + ": " + warning));
+        checkRules(manager.nodes.isEmpty() ? nodes : manager.nodes.keySet());
     }
 
     private <T> T parse(String path, Function<String, T> parser, T missing) {
@@ -96,10 +98,10 @@ final class HaFileSummary {
         }
     }
 
-    private void checkRules(int nodeCount) {
-        SectionFile rules = new Groups(sections(SectionFormat.GROUPS))
-                .impliedRules(sections(SectionFormat.RULES), resources.values());
-        RuleChecks.findings(Rule.enabledIn(rules), nodeCount)
+    private void checkRules(Set<String> nodes) {
+        SectionFile rules = new Groups(configuration.read(SectionFormat.GROUPS))
+                .impliedRules(configuration.read(SectionFormat.RULES), resources.values());
+        RuleChecks.findings(Rule.enabledIn(rules), nodes)
                 .forEach((rule, reasons) ->
                         problems.add("the rule '" + rule + "' is dropped: " + String.join("; ", reasons)));
     }

@@ -18,15 +18,16 @@ import org.quorate.host.WatchdogChoice;
 final class HaFilesProbe {
     /**
      * Prints the time of the last change of the services, and then each line of each file after the file's name and a zero byte. One
-     * process reads all files, whatever the number of nodes. The fence devices are left out, because their file has passwords.
+     * process reads all files, whatever the number of nodes. Of the fence devices, which have passwords, only the faults become facts.
      */
     private static final String SCRIPT = """
             cd "$0" || exit
             changed=$(stat -c %Y ha/resources.cfg ha/quorate-resources.cfg ha/quorate.cfg 2>/dev/null | sort -n | tail -n 1)
             echo "${changed:-0}"
             for file in ha/resources.cfg ha/quorate-resources.cfg ha/quorate.cfg ha/rules.cfg ha/groups.cfg ha/manager_status \\
-                    nodes/*/lrm_status; do
-                [ -f "$file" ] && set -- "$@" "$file"
+                    datacenter.cfg ha/last-good/term ha/last-good/*.copy priv/ha-fence-devices.cfg \\
+                    priv/ha-fence-devices.cfg.last-good nodes/*/lrm_status; do
+                [ -f "$file" ] && [ -r "$file" ] && set -- "$@" "$file"
             done
             grep --text --null --with-filename '' "$@" /dev/null || [ $? = 1 ]
             """;

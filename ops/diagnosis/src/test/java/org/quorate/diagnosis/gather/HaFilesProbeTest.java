@@ -164,6 +164,21 @@ class HaFilesProbeTest {
     }
 
     @Test
+    void aDamagedSectionIsSummarizedWithItsLastGoodMeaning() throws IOException {
+        Files.createDirectories(mount.resolve("ha/last-good"));
+        Files.createDirectory(mount.resolve("priv"));
+        write("ha/last-good/term", "1\n");
+        write("ha/last-good/resources.cfg.copy", "vm: 100\n\tstate ignored\n");
+        write("ha/resources.cfg", "vm 100\n");
+        write("datacenter.cfg", "ha: migrate\n");
+        write("priv/ha-fence-devices.cfg", "node: b\n\tagent fence_ipmilan\npassword hunter2\n");
+
+        assertThat(String.join("\n", read().orElseThrow().problems()))
+                .contains("'vm:100' keeps its last good", "datacenter.cfg line 1", "ha-fence-devices.cfg line 3")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
     void damagedFilesAndDroppedRulesAreProblems() throws IOException {
         write("ha/resources.cfg", "vm: 100\n\nvm: 101\n\tstate sideways\n\nvm: 102\n");
         write("ha/rules.cfg", "resource-affinity: apart\n\taffinity negative\n\tresources vm:100,vm:101,vm:102\n");
@@ -173,6 +188,7 @@ class HaFilesProbeTest {
         assertThat(read().orElseThrow().problems())
                 .satisfiesExactly(
                         problem -> assertThat(problem).contains("resources.cfg", "sideways"),
+                        problem -> assertThat(problem).contains("'vm:101' has no last good configuration"),
                         problem -> assertThat(problem).startsWith("ha/manager_status cannot be read"),
                         problem -> assertThat(problem).startsWith("nodes/b/lrm_status cannot be read"),
                         problem -> assertThat(problem).startsWith("the rule 'apart' is dropped"));

@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.quorate.ha.config.DatacenterConfig;
 import org.quorate.management.OperationException;
 import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
@@ -145,8 +146,9 @@ final class DatacenterRequests {
     }
 
     private Map<String, String> options() throws IOException {
-        return GuestConfig.parse(files.text(EtcPve.ROOT.resolve("datacenter.cfg")))
-                .current();
+        // The HA status and the doctor report the faults of this file.
+        return DatacenterConfig.parse(files.text(EtcPve.ROOT.resolve(DatacenterConfig.PATH)), _ -> {})
+                .values();
     }
 
     private static ObjectNode summary(UserConfig.Entry pool) {

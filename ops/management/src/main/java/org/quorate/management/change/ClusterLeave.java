@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.ha.store.PveStore;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
@@ -154,6 +155,7 @@ public final class ClusterLeave {
                 EtcPve.ROOT.resolve(PveStore.LEASE_KEY),
                 EtcPve.ROOT.resolve(PveStore.lrmStatusPath(name)),
                 EtcPve.ROOT.resolve(SectionFormat.FENCE_DEVICES.path()),
+                EtcPve.ROOT.resolve(ConfigurationReader.lastGoodPath(SectionFormat.FENCE_DEVICES.path())),
                 own.resolve("pve-ssl.key")));
         Map<Path, byte[]> kept = new TreeMap<>();
         for (Path file : files.filesBelow(EtcPve.ROOT)) {

@@ -74,6 +74,7 @@ public final class NodeRemoval {
                                 + node.name() + "'.");
             }
             requireNoHaDuties(node);
+            new HaNodeReferences(managedHost, operator).requireRemovable(node.name());
             boolean keepsLoweredVotes = needsLoweredVotes(node);
             managedHost.logToCluster("deleting node " + node.name() + " from cluster", operator);
             evict(node, change, operator);

@@ -117,6 +117,7 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         if (resource == null || !resource.isManaged()) {
             throw new HaException("resource '" + sid + "' is not HA managed");
         }
+        files.requireNotPinned(sid);
 
         return sid;
     }

@@ -14,10 +14,11 @@ import org.quorate.ha.status.QuorumRelaxation;
 public final class FencingAdvice {
     private FencingAdvice() {}
 
-    /** Returns one paragraph for each obstacle, or none if Proxmox's master wrote the status. */
+    /** Returns one paragraph for each fault of the configuration, and for each obstacle unless Proxmox's master wrote the status. */
     public static List<String> warnings(HaSnapshot snapshot) {
         FencingReport report = snapshot.status().fencing;
         List<String> warnings = new ArrayList<>(SecondCopies.warnings(snapshot));
+        warnings.addAll(snapshot.configProblems());
         if (report == null) {
             return warnings;
         }

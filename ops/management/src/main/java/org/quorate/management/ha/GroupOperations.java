@@ -72,6 +72,9 @@ record GroupOperations(HaFiles files) {
     }
 
     private Section find(String id) {
+        if (groups().isHeld(id)) {
+            groups().requireIntact(id);
+        }
         return groups().get(id).orElseThrow(() -> new HaException("no such ha group '" + id + "'"));
     }
 

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ResourceOption;
 import org.quorate.ha.config.HaSettings;
 import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.SectionFile;
@@ -28,6 +29,7 @@ import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.OffConfirmation;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.ha.store.PveStore;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -124,8 +126,38 @@ final class HaFiles {
         }
     }
 
+    /** Refuses properties that an older manager of Quorate would ignore, and erase with its next write. */
+    void requireKnownProperties(ValidatedParameters parameters) {
+        for (ResourceOption option : ResourceOption.values()) {
+            if (parameters.has(option.key()) && option.featureLevel() > 0) {
+                requireManagers(
+                        "the property '" + option.key() + "'",
+                        lrm -> lrm.guard() == null ? option.isProxmox() : lrm.featureLevel() >= option.featureLevel());
+            }
+        }
+    }
+
+    /** Requires that the manager that last ran on each node knows something, because any of them can become master. */
+    void requireManagers(String what, Predicate<LrmStatus> knows) {
+        for (String node : members.presence().keySet()) {
+            LrmStatus lrm = requiredLrmStatus(node);
+            HaException.require(
+                    lrm.equals(LrmStatus.MISSING) || knows.test(lrm),
+                    "the HA manager that last ran on node '" + node + "' is "
+                            + (lrm.guard() == null ? "that of Proxmox VE" : "an older release") + ", and does not know "
+                            + what + "; install this release there and restart quorate-ha");
+        }
+    }
+
     boolean hasGroups() {
         return !store.readGroups().file().sections().isEmpty();
+    }
+
+    /** Refuses a command for a service that could not be started again, because its section or one of its group is damaged. */
+    void requireNotPinned(String sid) {
+        if (store.readResources().isPinned(sid)) {
+            store.read(SectionFormat.ofService(sid)).requireIntact();
+        }
     }
 
     void requireNotInError(String sid) {
@@ -174,24 +206,24 @@ final class HaFiles {
     }
 
     /**
-     * Returns the number of nodes against which rules are checked. Proxmox counts those that a master has seen, and so refuses every
+     * Returns the nodes against which rules are checked. Proxmox counts those that a master has seen, and so refuses every
      * negative rule until a master has run. A cluster with units has no Proxmox master, and need not wait for that.
      */
-    int nodeCount() {
-        int seen = store.readManagerStatus().nodes.size();
-        return seen == 0 && !store.read(SectionFormat.UNITS).sections().isEmpty()
-                ? members.presence().size()
+    private Set<String> ruleNodes() {
+        Set<String> seen = store.readManagerStatus().nodes.keySet();
+        return seen.isEmpty() && !store.read(SectionFormat.UNITS).sections().isEmpty()
+                ? members.presence().keySet()
                 : seen;
     }
 
     CompiledRules compiledRules() {
         return CompiledRules.of(
-                store.readResources().order().withImpliedRules(Rule.enabledIn(effectiveRules())), nodeCount());
+                store.readResources().order().withImpliedRules(Rule.enabledIn(effectiveRules())), ruleNodes());
     }
 
     /** Returns the reasons against each rule that the master would drop, including those that the start order implies. */
     SortedMap<String, List<String>> ruleFindings(SectionFile rules, StartOrder order) {
-        return RuleChecks.findings(order.withImpliedRules(Rule.enabledIn(rules)), nodeCount());
+        return RuleChecks.findings(order.withImpliedRules(Rule.enabledIn(rules)), ruleNodes());
     }
 
     /** Returns a node's status, or {@link LrmStatus#MISSING} if there is none, for a check that a damaged file must not pass. */
@@ -226,7 +258,8 @@ final class HaFiles {
                 store.readOptions().port(),
                 lrms.keySet().stream()
                         .filter(node -> isConfirmedOff(node, lrms.getOrDefault(node, LrmStatus.MISSING)))
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                new ConfigurationReader(path -> host.files().read(path).orElse(""), _ -> {}).problems());
     }
 
     /** The master remembers a renamed or removed node for an hour. That is of interest only while it has services. */

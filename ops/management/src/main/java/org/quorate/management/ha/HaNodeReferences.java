@@ -1,15 +1,18 @@
 package org.quorate.management.ha;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.config.PropertyValues;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.ha.store.PveStore;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -30,8 +33,25 @@ public final class HaNodeReferences {
     }
 
     private SectionFile read(SectionFormat format) throws IOException {
-        // The master and ha-manager report the faults of these files.
-        return format.parse(managedHost.files().text(EtcPve.ROOT.resolve(format.path())), _ -> {});
+        try {
+            // The master and ha-manager report the faults of these files.
+            return new ConfigurationReader(this::text, _ -> {}).read(format);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private String text(String path) {
+        try {
+            return managedHost.files().text(EtcPve.ROOT.resolve(path));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean isNamedByDamage(SectionFile file, String node) {
+        return file.wordsOfDamage().contains(node)
+                || naming(file, node).stream().anyMatch(file::isDamaged);
     }
 
     private static List<String> naming(SectionFile file, String node) {
@@ -52,9 +72,10 @@ public final class HaNodeReferences {
             if (!naming(file, name).isEmpty()) {
                 throw new OperationException(path + " already refers to a node '" + name + "'; remove it there first");
             }
-            if (!naming(file, old).isEmpty() && file.hasIncompleteSection()) {
-                throw new OperationException(path
-                        + " has an incomplete section, so the node cannot be renamed in it; correct the file first");
+            if (isNamedByDamage(file, old) || isNamedByDamage(file, name)) {
+                throw new OperationException(
+                        path
+                                + " names the node in a damaged section, which 'ha-manager status' shows; correct the file first");
             }
         }
     }
@@ -79,6 +100,7 @@ public final class HaNodeReferences {
                     : section;
         }
         return section.get("nodes")
+                .filter(nodes -> PropertyValues.priorities(nodes).containsKey(old))
                 .map(nodes -> PropertyValues.list(nodes).stream()
                         .map(item -> (item + ':').startsWith(old + ':') ? name + item.substring(old.length()) : item)
                         .collect(Collectors.joining(",")))
@@ -91,7 +113,15 @@ public final class HaNodeReferences {
     }
 
     private static boolean isDeviceOf(String node, Section device) {
-        return (device.id() + '.').startsWith(node + '.');
+        return FenceDevice.nodeOf(device.id()).equals(node);
+    }
+
+    /** Throws if {@link #remove} would have to leave a fence device of the node behind. */
+    public void requireRemovable(String node) throws IOException {
+        if (isNamedByDamage(read(SectionFormat.FENCE_DEVICES), node)) {
+            throw new OperationException(EtcPve.ROOT.resolve(SectionFormat.FENCE_DEVICES.path())
+                    + " names the node in a damaged section, which 'ha-manager status' shows; correct the file first");
+        }
     }
 
     /** Removes the node's fence device, which would switch the wrong machine off for a later node of that name. */

@@ -167,9 +167,7 @@ final class HaParameters {
         String type = values.getOrDefault("type", "");
         Map<String, String> errors = new TreeMap<>();
         Stream.of("affinity", "nodes", "resources", "strict")
-                .filter(key -> values.containsKey(key)
-                        && !SectionFormat.requiredKeys(type).contains(key)
-                        && !SectionFormat.optionalKeys(type).contains(key))
+                .filter(key -> values.containsKey(key) && !SectionFormat.hasKey(type, key))
                 .forEach(key -> errors.put(
                         key, "property is not defined in schema and the schema does not allow additional properties"));
         SectionFormat.requiredKeys(type).stream()

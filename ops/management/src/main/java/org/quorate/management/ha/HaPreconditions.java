@@ -28,11 +28,11 @@ public final class HaPreconditions {
         this.managedHost = managedHost;
     }
 
-    /** Returns whether the cluster has an HA resource. Without one, every precondition holds. */
+    /** Returns whether the cluster has an HA resource, or damaged lines that may be one. Without one, every precondition holds. */
     public boolean isInUse() throws IOException {
         for (SectionFormat format : List.of(SectionFormat.RESOURCES, SectionFormat.UNITS)) {
             String text = managedHost.files().text(EtcPve.ROOT.resolve(format.path()));
-            if (!format.parse(text, _ -> {}).sections().isEmpty()) {
+            if (!format.parse(text, _ -> {}).blocks().isEmpty()) {
                 return true;
             }
         }

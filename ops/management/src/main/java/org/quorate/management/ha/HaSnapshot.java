@@ -1,6 +1,7 @@
 package org.quorate.management.ha;
 
 import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +21,7 @@ import org.quorate.ha.status.ServiceEntry;
  * @param scheduler the scheduler that datacenter.cfg names
  * @param nodesWithFenceDevice the nodes that the master can switch off
  * @param confirmedOff the absent nodes whose confirmation counts on this node
+ * @param configProblems the lines of the configuration that cannot be read, and what the manager does about them
  */
 public record HaSnapshot(
         ClusterMembers members,
@@ -31,7 +33,8 @@ public record HaSnapshot(
         String scheduler,
         Set<String> nodesWithFenceDevice,
         int leasePort,
-        Set<String> confirmedOff) {
+        Set<String> confirmedOff,
+        List<String> configProblems) {
     public LrmStatus lrm(String node) {
         return lrms.getOrDefault(node, LrmStatus.MISSING);
     }

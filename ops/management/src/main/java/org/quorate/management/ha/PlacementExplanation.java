@@ -12,6 +12,7 @@ import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
+import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.config.StartOrder;
 import org.quorate.ha.placement.CompiledRules;
 import org.quorate.ha.placement.HostFitness;
@@ -33,6 +34,7 @@ final class PlacementExplanation {
     private final HaSnapshot snapshot;
     private final String sid;
     private final SectionFile sections;
+    private final SectionFile ownFile;
     private final CompiledRules rules;
     private final Groups groups;
     private final Usage usage;
@@ -42,6 +44,7 @@ final class PlacementExplanation {
         this.snapshot = snapshot;
         this.sid = sid;
         this.sections = files.effectiveRules();
+        this.ownFile = files.store.read(SectionFormat.ofService(sid));
         this.rules = files.compiledRules();
         this.groups = files.store.readGroups();
         // The scheduler only ranks the candidates, so no load figures are needed.
@@ -79,11 +82,25 @@ final class PlacementExplanation {
                             : "The start order cannot keep its services on one node: "
                                     + String.join("; ", new LinkedHashSet<>(conflicts)) + '.');
         }
-        return sentences.isEmpty() ? List.of("No rule names it.") : sentences;
+        if (sections.wordsOfDamage().contains(sid)) {
+            sections.consequences().forEach(each -> sentences.add("The rule " + each + '.'));
+        }
+        if (sentences.isEmpty()) {
+            sentences.add("No rule names it.");
+        }
+        ownFile.consequence(sid).ifPresent(each -> sentences.add("The resource " + each + '.'));
+        if (snapshot.resource(sid).filter(resource -> !resource.autoRebalance()).isPresent()) {
+            sentences.add("Automatic rebalancing does not move it.");
+        }
+        return sentences;
     }
 
     private String effect(Rule rule) {
         return switch (rule) {
+            case Rule.NodeAffinity affinity
+            when !affinity.positive() ->
+                (affinity.strict() ? "forbids " : "avoids ")
+                        + String.join(", ", affinity.priorities().keySet());
             case Rule.NodeAffinity affinity ->
                 (affinity.strict() ? "allows only " : "prefers ")
                         + affinity.priorities().entrySet().stream()
@@ -149,7 +166,7 @@ final class PlacementExplanation {
             return Optional.of(state == NodeState.MAINTENANCE ? "in maintenance" : "not online (" + state.word() + ')');
         }
         Rule.NodeAffinity rule = rules.nodeRule(sid).orElse(null);
-        if (rule != null && rule.strict() && !rule.priorities().containsKey(node)) {
+        if (rule != null && !rule.allows(node)) {
             return Optional.of("not allowed by the strict rule '" + rule.id() + "'");
         }
         return unfitness(node)
@@ -168,8 +185,10 @@ final class PlacementExplanation {
         boolean isOutranked = rule != null
                 && usage.onlineNodes().stream()
                         .filter(other -> unfitness(other).isEmpty())
-                        .anyMatch(other -> rule.priorities().getOrDefault(other, -1)
-                                > rule.priorities().getOrDefault(node, -1));
+                        .anyMatch(other -> rule.priorityOf(other) > rule.priorityOf(node));
+        if (rule != null && isOutranked && !rule.positive()) {
+            return "avoided by the rule '" + rule.id() + "' while another node is available";
+        }
         return isOutranked
                 ? "allowed, but a node of higher priority is online"
                 : "allowed, but it must be together with " + String.join(", ", rules.positivePartners(sid));
@@ -180,8 +199,13 @@ final class PlacementExplanation {
         if (snapshot.status().fencing == null) {
             return Optional.empty();
         }
+        if (snapshot.resources().isPinned(sid)
+                && snapshot.entry(sid).filter(entry -> entry.node.equals(node)).isEmpty()) {
+            return Optional.of("cannot start it while its configuration is damaged");
+        }
         LrmStatus lrm = snapshot.lrm(node);
-        return HostFitness.obstacle(sid, lrm, HostFitness.seemsSilent(lrm, snapshot.status()));
+        return HostFitness.obstacle(sid, lrm, HostFitness.seemsSilent(lrm, snapshot.status()))
+                .or(() -> HostFitness.failure(sid, lrm));
     }
 
     /** The basic scheduler has nothing to report. */

@@ -16,7 +16,10 @@ import org.quorate.ha.config.PropertyValues;
 import org.quorate.ha.config.Rule;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
+import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.config.StartOrder;
+import org.quorate.ha.placement.RuleChecks;
+import org.quorate.ha.status.LrmStatus;
 import org.quorate.management.OperationException;
 import org.quorate.management.ValidatedParameters;
 
@@ -76,6 +79,7 @@ record RuleOperations(HaFiles files) {
         files.change(SET_FAILED, () -> {
             SectionFile rules = files.store.readRules();
             Sections.requireUnchanged(rules, parameters);
+            rules.requireIntact(id);
             Section rule = rules.get(id).orElseThrow(() -> new HaException("HA rule '" + id + "' does not exist"));
             if (!rule.type().equals(parameters.text("type"))) {
                 throw new HaException("HA rule '" + id + "' has the type " + rule.type() + ", which cannot be changed");
@@ -87,7 +91,7 @@ record RuleOperations(HaFiles files) {
     void remove(String id) {
         files.change("delete ha rule failed: ", () -> {
             SectionFile rules = files.store.readRules();
-            if (rules.get(id).isPresent()) {
+            if (rules.get(id).isPresent() || rules.isDamaged(id)) {
                 files.store.write(rules.without(id));
             }
         });
@@ -114,7 +118,20 @@ record RuleOperations(HaFiles files) {
                     "node",
                     "non-existent");
         }
-        SectionFile changed = rules.with(Sections.updated(former, parameters));
+        Section updated = Sections.updated(former, parameters);
+        SectionFormat.refuseProperties(updated).ifPresent(reason -> {
+            throw invalid(updated, "nodes", reason);
+        });
+        if (Rule.of(updated) instanceof Rule.NodeAffinity nodeRule
+                && !nodeRule.positive()
+                && updated.get("disable").isEmpty()) {
+            if (nodeRule.avoidsAll(files.members.presence().keySet())) {
+                throw invalid(updated, "nodes", RuleChecks.AVOIDS_ALL_NODES);
+            }
+            // A master that skips the key moves the services onto the nodes that they must avoid.
+            files.requireManagers("negative node rules", LrmStatus::hasCurrentFeatures);
+        }
+        SectionFile changed = rules.with(updated);
         StartOrder order = files.store.readResources().order();
         SortedMap<String, List<String>> findings = files.ruleFindings(changed, order);
         Set<String> dropped = files.ruleFindings(rules, order).keySet();
@@ -125,12 +142,14 @@ record RuleOperations(HaFiles files) {
                 .forEach(rule ->
                         reasons.add("it conflicts with the " + rule + ", which keeps its services on one node"));
         if (!reasons.isEmpty()) {
-            throw new UncheckedIOException(new OperationException(
-                    OperationException.Kind.PARAMETER,
-                    "Rule '" + former.id() + "' is invalid.",
-                    Map.of("resources", String.join(", ", reasons))));
+            throw invalid(updated, "resources", String.join(", ", reasons));
         }
         files.store.write(changed);
+    }
+
+    private static UncheckedIOException invalid(Section rule, String key, String reason) {
+        return new UncheckedIOException(new OperationException(
+                OperationException.Kind.PARAMETER, "Rule '" + rule.id() + "' is invalid.", Map.of(key, reason)));
     }
 
     private static void requireKnown(Collection<String> given, Set<String> known, String what, String fault) {

@@ -14,9 +14,10 @@ public final class IgnoredHaConfigCheck extends HealthCheck {
 
     public IgnoredHaConfigCheck() {
         super("QR-HA-009", DoctorCheckStage.RISK, "Part of the HA configuration is ignored", """
-                A file in /etc/pve/ha or a node's lrm_status cannot be parsed, a section has an invalid line, or a rule contradicts
-                another rule. The manager drops such a rule as a whole, so services may run where it forbids. Correct the file, or
-                change the rule with 'quorate ha-manager rules set'.
+                A file in /etc/pve/ha, a setting of datacenter.cfg or a node's lrm_status cannot be parsed, or a rule contradicts
+                another rule. A damaged section keeps its last good configuration, so changes to it have no effect. A rule
+                without one, or in conflict, is dropped as a whole, so services may run where it forbids. Correct the file in
+                an editor, or change a conflicting rule with 'quorate ha-manager rules set'.
                 """);
     }
 

@@ -1,0 +1,294 @@
+package org.quorate.ha.config;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.ha.OnIsolation;
+import org.quorate.ha.fake.FakeCluster;
+import org.quorate.ha.fake.FakeNode;
+import org.quorate.ha.spi.HaClock;
+import org.quorate.ha.spi.Load;
+import org.quorate.ha.spi.LoadFigures;
+import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.store.ConfigurationReader;
+import org.quorate.ha.store.PveStore;
+
+/** Tests what the managers of a cluster do with files that people have edited. */
+class DamagedFilesTest {
+    private static final String WEB = "systemd:web.service";
+    private static final String UNITS = SectionFormat.UNITS.path();
+    private static final String RULES = SectionFormat.RULES.path();
+    private static final String GUESTS = SectionFormat.RESOURCES.path();
+    private static final String GOOD = "systemd: web.service\n\ton-isolation kill\n";
+
+    private final FakeCluster cluster = FakeCluster.safe(3);
+    private final List<FakeNode> nodes =
+            Stream.of("n1", "n2", "n3").map(cluster::node).toList();
+
+    static Stream<String> damagedSections() {
+        return Stream.of(
+                "systemd: web.service # the shop\n",
+                "sytemd: web.service\n",
+                "systemd web.service\n",
+                "systemd: web\n",
+                "  systemd: web.service\n",
+                "syst",
+                "systemd: web.service\n\tstate stopped\n\ton-isol",
+                "systemd: web.service\n\tstate ignored\non-isolation reset\n",
+                "systemd: web.service\n\tstat stopped\n",
+                "systemd: web.service\n\tstate stoped\n",
+                "systemd: web.service\n\tstate stopped # retired\n",
+                "systemd: web.service\n\u00a0state stopped\n",
+                "systemd: web.service\n\n\tstate stopped\n",
+                "systemd: web.service\n\nstate: stopped\n",
+                "systemd: web.service\n\tstate stopped\n\tstate started\n",
+                "systemd: web.service\n\tstate stopped\n\nsystemd: web.service\n",
+                "systemd: db.service\nsystemd: web.service\n\tstate stopped\n",
+                "# systemd: web.service\n\ton-isolation kill\n");
+    }
+
+    private void edit(String path, String text) {
+        cluster.write(path, text);
+        cluster.run(80);
+    }
+
+    private Resource resource(String sid) {
+        return requireNonNull(cluster.store().readResources().bySid().get(sid));
+    }
+
+    private int starts() {
+        return nodes.stream().mapToInt(node -> node.starts).sum();
+    }
+
+    /** Makes it look as if a master of an earlier release had run since the copies were written. */
+    private void outdateCopies() {
+        cluster.write("ha/last-good/term", "1\n");
+    }
+
+    private void rebootAll() {
+        nodes.forEach(FakeNode::powerOff);
+        nodes.forEach(FakeNode::boot);
+        cluster.run(300);
+    }
+
+    @ParameterizedTest
+    @MethodSource("damagedSections")
+    void aRunningServiceKeepsItsMeaningAndFailsOverUnderANewMaster(String damaged) {
+        edit(UNITS, GOOD);
+        Resource before = resource(WEB);
+        edit(UNITS, damaged);
+        assertThat(starts()).isOne();
+        assertThat(cluster.runningOn(WEB)).containsExactly("n1");
+        assertThat(nodes).allMatch(node -> node.blocked.contains(WEB));
+        assertThat(cluster.log).anyMatch(line -> line.contains("'" + WEB + "' keeps its last good configuration"));
+
+        cluster.node("n1").powerOff();
+        cluster.runUntil(() -> cluster.runningOn(WEB).equals(List.of("n2")));
+        assertThat(resource(WEB)).isEqualTo(before);
+        assertThat(cluster.doubleRuns).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("damagedSections")
+    void withoutALastGoodMeaningARunningServiceIsHeld(String damaged) {
+        edit(UNITS, GOOD);
+        outdateCopies();
+        cluster.write(RULES, "node-affinity: away\n\tnodes n2\n\tresources " + WEB + "\n");
+        edit(UNITS, damaged);
+        assertThat(cluster.runningOn(WEB)).containsExactly("n1");
+        assertThat(nodes).allMatch(node -> node.blocked.contains(WEB));
+        assertThat(resource(WEB).options().onIsolation()).isEqualTo(OnIsolation.RESET);
+
+        rebootAll();
+        assertThat(starts()).isOne();
+        assertThat(cluster.status().services).containsOnlyKeys(WEB);
+        edit(UNITS, GOOD);
+        assertThat(cluster.runningOn(WEB)).containsExactly("n2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void stoppedAndNewServicesDoNotStart(boolean hasCopies) {
+        cluster.add("vm:100", "n1");
+        cluster.add("vm:101", "n1");
+        cluster.write(GUESTS, "vm: 100\n\tstate stopped\n");
+        edit(UNITS, GOOD + "\tstate stopped\n");
+        if (!hasCopies) {
+            outdateCopies();
+        }
+        cluster.write(GUESTS, "vm: 100\n\tstatus stopped\n\nvm: 101\n\tstopped\n");
+        edit(UNITS, GOOD + "state stopped\n\nsystemd: db.service\n\taftr ip:192.0.2.1\n");
+        rebootAll();
+        assertThat(starts()).isZero();
+        assertThat(cluster.status().services).containsOnlyKeys(WEB, "vm:100");
+    }
+
+    @Test
+    void aCommandRemovesAServiceBesideDamage() {
+        edit(UNITS, GOOD + "\npodman: shop\n");
+        cluster.store().write(cluster.store().read(SectionFormat.UNITS).without(WEB));
+        cluster.run(40);
+        assertThat(cluster.status().services).isEmpty();
+        assertThat(cluster.read(UNITS)).contains("podman: shop\n\n");
+    }
+
+    @Test
+    void aFileThatAnEditorIsRewritingLosesNoService() {
+        HaClock editor = new HaClock() {
+            @Override
+            public long monotonicMillis() {
+                return 0;
+            }
+
+            @Override
+            public long epochSeconds() {
+                return 0;
+            }
+
+            @Override
+            public void sleep(long millis) {
+                cluster.write(UNITS, GOOD);
+            }
+        };
+        PveStore store = new PveStore(cluster.node("n1"), Map::of, editor, cluster.log::add);
+        for (String text : List.of(GOOD, "")) {
+            cluster.write(UNITS, text);
+            assertThat(store.readResources().bySid()).containsOnlyKeys(WEB);
+        }
+    }
+
+    @Test
+    void aStopCommandHoldsAndErasesNothing() {
+        edit(UNITS, GOOD);
+        cluster.store().queueCommand("stop " + WEB + " 5");
+        edit(UNITS, GOOD + "typo\n");
+        assertThat(cluster.stateOf(WEB)).isEqualTo(ServiceState.STOPPED);
+        assertThat(cluster.read(UNITS)).contains(GOOD + "typo\n");
+    }
+
+    @Test
+    void aGuestWithANewKeyOfProxmoxCanStillBeStopped() {
+        cluster.add("vm:100", "n1");
+        edit(GUESTS, "vm: 100\n\tboot-weight 3\n");
+        assertThat(cluster.runningOn("vm:100")).containsExactly("n1");
+        cluster.store().queueCommand("stop vm:100 5");
+        cluster.run(40);
+        assertThat(cluster.runningOn("vm:100")).isEmpty();
+        assertThat(cluster.read(GUESTS)).contains("vm: 100\n\tstate stopped\n\tboot-weight 3\n\n");
+    }
+
+    private static String avoiding(String avoided, int strict) {
+        return "node-affinity: not-there\n\taffinity negative\n\tnodes " + avoided + "\n\tresources " + WEB
+                + "\n\tstrict " + strict + "\n";
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void anAvoidedNodeIsTheLastResortUnlessTheRuleIsStrict(int strict) {
+        edit(UNITS, GOOD);
+        edit(RULES, avoiding("n2", strict));
+        assertThat(cluster.runningOn(WEB)).containsExactly("n1");
+        edit(RULES, avoiding("n1,n2", strict));
+        assertThat(cluster.runningOn(WEB)).containsExactly("n3");
+        edit(RULES, avoiding("n1,n2", strict).replace("affinity neg", "afinity neg"));
+        assertThat(cluster.runningOn(WEB)).containsExactly("n3");
+        cluster.node("n3").powerOff();
+        cluster.run(400);
+        assertThat(cluster.runningOn(WEB)).hasSize(1 - strict);
+    }
+
+    @Test
+    void aRuleThatIsUnderstoodInPartMovesNothing() {
+        edit(UNITS, GOOD);
+        edit(RULES, avoiding("n2", 1).replace("negative", "negativ"));
+        edit(RULES, avoiding("n1", 1) + "\tweight 3\n");
+        edit(RULES, avoiding("n1:2", 1));
+        edit(RULES, avoiding("n1,n2,n3", 1));
+        assertThat(starts()).isOne();
+        assertThat(cluster.runningOn(WEB)).containsExactly("n1");
+        assertThat(String.join("\n", cluster.log))
+                .contains("cannot have priorities", "cannot name all nodes", "has no effect");
+    }
+
+    @Test
+    void theBalancerLeavesAnExemptGuestAndItsPartnerAlone() {
+        Load node = new Load(0, 8, 0, 8000);
+        Load guest = new Load(2, 2, 2000, 2000);
+        cluster.figures = new LoadFigures(
+                Map.of("n1", node, "n2", node, "n3", node),
+                Map.of("vm:100", guest, "vm:101", guest, "vm:102", guest),
+                Map.of());
+        Stream.of("vm:100", "vm:101", "vm:102").forEach(sid -> cluster.add(sid, "n1"));
+        cluster.write(DatacenterConfig.PATH, "  crs: ha=static,ha-auto-rebalance=1\n");
+        cluster.write(RULES, "resource-affinity: pair\n\taffinity positive\n\tresources vm:100,vm:101\n");
+        String guests = "vm: 100\n\nvm: 101\n\tauto-rebalance 0\n\nvm: 102\n";
+        edit(GUESTS, guests + "\tauto-rebalance 0\n");
+        assertThat(cluster.node("n1").running).hasSize(3);
+        edit(GUESTS, guests);
+        assertThat(cluster.node("n1").running).containsOnly("vm:100", "vm:101");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ha: shutdown-policy=freeze",
+                "ha: freeze",
+                "ha: shutdown_policy=frieze",
+                "ha shutdown_policy=freeze",
+                "HA: shutdown_policy=freeze",
+                "shutdown_policy: freeze",
+                "ha:",
+                "ha: shutdown_policy=freeze # note",
+                "ha: shutdown_policy=freeze,ha=static"
+            })
+    void aDamagedSettingIsReportedAndKeepsItsValue(String line) {
+        cluster.write(DatacenterConfig.PATH, "\uFEFF  ha: shutdown_policy=migrate \r\nkeyboard: de\r\n");
+        edit(UNITS, GOOD);
+        assertThat(cluster.log).noneMatch(each -> each.contains("datacenter.cfg"));
+        edit(DatacenterConfig.PATH, "max_workers: 7\n" + line + "\n");
+        assertThat(cluster.log).anyMatch(each -> each.contains("datacenter.cfg line 2"));
+        assertThat(cluster.store().readSettings())
+                .isEqualTo(HaSettings.of(Map.of("shutdown_policy", "migrate", "max_workers", "7")));
+    }
+
+    @Test
+    void aGuestWhoseContainmentWasNeverReadableGetsAReset() {
+        cluster.add("vm:100", "n1");
+        cluster.write(
+                SectionFormat.OPTIONS.path(),
+                "guest: 100\n\ton-isolation rest\n\ncluster: options\n\tlease-port 6000\n\tlease-in-vms 1\ntypo\n");
+        assertThat(resource("vm:100").options().onIsolation()).isEqualTo(OnIsolation.RESET);
+        assertThat(cluster.store().readOptions()).isEqualTo(new ClusterOptions(true, 100, 6000, false));
+    }
+
+    @Test
+    void theCopyOfAFenceDeviceIsPrivateAndNoMessageHasItsPassword() {
+        String path = SectionFormat.FENCE_DEVICES.path();
+        cluster.write(path, "node: n1\n\tagent fence_ipmilan\n\tpassword secret\n");
+        cluster.store().keepLastGood(1);
+        cluster.write(path, "pasword: secret\n\nnode: n1\n\tagent fence_apc\n\tpassword=secret\n");
+        cluster.store().keepLastGood(2);
+        assertThat(cluster.store().read(SectionFormat.FENCE_DEVICES).meaning()).contains("fence_ipmilan", "secret");
+        assertThat(ConfigurationReader.lastGoodPath(path)).startsWith("priv/");
+        assertThat(cluster.log).isNotEmpty().noneMatch(line -> line.contains("secret"));
+    }
+
+    @Test
+    void groupsAreMigratedOnlyWhenAllCanBeReadAndLeaveTheirComments() {
+        String groups = "# ask Ann\ngroup: pair\n\tnodes n1,n2\n";
+        PveStore store = cluster.store();
+        cluster.write(SectionFormat.GROUPS.path(), groups + "\ngroup: other\nnodes n3\n");
+        assertThatThrownBy(() -> store.addRulesOf(store.readGroups())).hasMessageContaining("groups.cfg line 6");
+        cluster.write(SectionFormat.GROUPS.path(), groups);
+        store.deleteGroups();
+        assertThat(cluster.read(SectionFormat.GROUPS.path())).contains("# ask Ann\n");
+    }
+}

@@ -1,0 +1,88 @@
+package org.quorate.cli.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.cli.ha.HaFixture.DB;
+import static org.quorate.cli.ha.HaFixture.WEB;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.LrmStatusJson;
+import org.quorate.ha.store.PveStore;
+
+/** Tests the commands on files that people or a newer Proxmox VE have written. */
+class HaEditedFilesTest {
+    private static final String UNITS = "ha/quorate-resources.cfg";
+    private static final String TYPO = "systemd: db.service\n\tstate ignored\non-isolation reset\n\n";
+
+    private final HaFixture cluster;
+
+    HaEditedFilesTest(@TempDir Path mount) throws IOException {
+        cluster = new HaFixture(mount);
+        cluster.runWebAndDatabase();
+        for (String node : List.of("node1", "node2", "node3")) {
+            setFeatureLevel(node, LrmStatus.FEATURE_LEVEL);
+        }
+    }
+
+    private void setFeatureLevel(String node, int level) throws IOException {
+        String path = PveStore.lrmStatusPath(node);
+        LrmStatus lrm = LrmStatusJson.parse(cluster.read(path));
+        cluster.write(
+                path,
+                LrmStatusJson.format(new LrmStatus(
+                        lrm.state(), lrm.mode(), lrm.timestamp(), lrm.results(), lrm.guard(), lrm.failures(), level)));
+    }
+
+    @Test
+    void aChangeBesideATypoKeepsItAndAChangeOfItsSectionIsRefused() throws IOException {
+        cluster.write(UNITS, "systemd: web.service\n\n" + TYPO);
+        assertThat(cluster.run("set " + WEB + " --comment changed").status()).isZero();
+        for (String command :
+                new String[] {"set " + DB + " --comment x", "remove " + DB, "relocate " + DB + " node2"}) {
+            assertThat(cluster.refusal(command)).contains("quorate-resources.cfg line 6 cannot be read");
+        }
+        assertThat(cluster.read(UNITS)).isEqualTo("systemd: web.service\n\tcomment changed\n\n" + TYPO);
+    }
+
+    @Test
+    void statusAndExplainReportTheDamage() throws IOException {
+        cluster.write(UNITS, "systemd: web.service\n\n" + TYPO);
+        cluster.write("datacenter.cfg", "ha: migrate\n");
+        for (String command : new String[] {"status", "status --json"}) {
+            assertThat(cluster.run(command).out()).contains("datacenter.cfg line 1", "is held in its present state");
+        }
+        assertThat(cluster.run("explain " + DB).out()).contains("is held in its present state");
+    }
+
+    @Test
+    void theExemptionFromBalancingIsAcceptedAndKept() throws IOException {
+        cluster.write("ha/resources.cfg", "vm: 310\n\tauto-rebalance 0\n\nvm: 320\n");
+        cluster.output("set vm:320 --auto-rebalance no");
+        assertThat(cluster.read("ha/resources.cfg"))
+                .isEqualTo("vm: 310\n\tauto-rebalance 0\n\nvm: 320\n\tauto-rebalance 0\n\n");
+        assertThat(cluster.output("config --json")).contains("\"auto_rebalance\":false");
+    }
+
+    @Test
+    void aNegativeNodeRuleHasNoPrioritiesAndLeavesANode() {
+        String add = "rules add node-affinity off --affinity negative --resources " + WEB + " --nodes ";
+        assertThat(cluster.refusal(add + "node1:2")).contains("cannot have priorities");
+        assertThat(cluster.refusal(add + "node1,node2,node3")).contains("cannot name all nodes");
+        assertThat(cluster.output(add + "node1 --dry-run")).contains("move from node1 to node2");
+        cluster.output(add + "node2");
+        assertThat(cluster.output("explain " + WEB))
+                .contains("The rule 'off' avoids node2.", "avoided by the rule 'off'");
+        assertThat(cluster.output("rules config --json")).contains("negative");
+    }
+
+    @Test
+    void aNegativeNodeRuleIsRefusedWhileAnOlderManagerCouldInvertIt() throws IOException {
+        setFeatureLevel("node2", 0);
+        assertThat(cluster.refusal("rules add node-affinity off --affinity negative --nodes node3 --resources " + WEB))
+                .contains("'node2' is an older release");
+    }
+}
