@@ -10,7 +10,6 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.ClusterOptions;
-import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.config.FenceTopology;
 import org.quorate.ha.config.Groups;
 import org.quorate.ha.config.HaSettings;
@@ -49,11 +48,6 @@ public interface HaStore {
 
     default ClusterOptions readOptions() {
         return ClusterOptions.DEFAULTS;
-    }
-
-    /** Returns the fence devices by node. */
-    default Map<String, FenceDevice> readFenceDevices() {
-        return Map.of();
     }
 
     /** Returns the fence devices of each node that has any. */

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.ClusterOptions;
-import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.config.FenceTopology;
 import org.quorate.ha.config.Groups;
 import org.quorate.ha.config.HaSettings;
@@ -260,15 +259,6 @@ public final class PveStore implements HaStore {
     @Override
     public ClusterOptions readOptions() {
         return ClusterOptions.of(read(SectionFormat.OPTIONS));
-    }
-
-    @Override
-    public Map<String, FenceDevice> readFenceDevices() {
-        Map<String, FenceDevice> devices = new TreeMap<>();
-        read(SectionFormat.FENCE_DEVICES)
-                .sections()
-                .forEach(section -> devices.put(section.id(), FenceDevice.of(section)));
-        return devices;
     }
 
     @Override
