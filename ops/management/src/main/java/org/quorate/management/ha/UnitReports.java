@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Resources;
-import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.host.ManageableUnit;
 import org.quorate.host.StandardPaths;
 import org.quorate.host.systemd.Confinement;
