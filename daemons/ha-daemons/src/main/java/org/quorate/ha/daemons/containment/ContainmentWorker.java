@@ -58,6 +58,10 @@ public final class ContainmentWorker {
      */
     public void contain(List<GuardedService> services, boolean isIsolation, Consumer<Set<String>> verified) {
         Containment containment = new Containment(services, isIsolation, canReset, text -> obstacle = text, log);
+        if (isIdle()) {
+            // Without a lease, the guard asks for the reason before the first attempt has begun.
+            obstacle = "the containment has only just begun";
+        }
         submit(containment::attempt, () -> verified.accept(containment.leftFrozen()));
     }
 
