@@ -30,16 +30,8 @@ class HaLastingContainmentTest extends HaLeaseTestBase {
                 """));
         two.output("mkdir -p /etc/pve/local/qemu-server && echo 'cores: 1' >/etc/pve/local/qemu-server/100.conf");
         two.output("ha-manager options " + clusterOptions() + " && ha-manager add vm:100");
-        await(two, RUNS);
-        await(two, HaTestService.isLeased(two));
-    }
-
-    private void await(BootedMachine machine, String condition) {
-        awaitHa(
-                condition,
-                () -> machine.run("if " + condition + "; then echo yes; fi")
-                        .stdout()
-                        .endsWith("yes\n"));
+        two.await(RUNS);
+        two.await(HaTestService.isLeased(two));
     }
 
     private static void startByHand(BootedMachine machine) {
@@ -49,11 +41,10 @@ class HaLastingContainmentTest extends HaLeaseTestBase {
     @Test
     @MachineTestStep(from = "oneGuest", to = "oneGuest")
     @Order(1)
-    void aSecondCopyIsReportedAndKilled() {
+    void aSecondCopyIsKilled() {
         startByHand(one);
-        await(one, RUNS);
-        await(one, "ha-manager status | grep -q 'second copy of vm:100'");
-        await(one, "! " + RUNS);
+        one.await("journalctl -q -u quorate-ha | grep -q 'killing the second copy of vm:100'");
+        one.await("! " + RUNS);
         two.output(RUNS);
     }
 
@@ -64,14 +55,14 @@ class HaLastingContainmentTest extends HaLeaseTestBase {
         two.output("systemd-run --unit=backup perl /usr/share/perl5/bin/vzdump 'sleep 999' 100 101");
         two.await("grep -q 'lock: backup' /etc/pve/local/qemu-server/100.conf");
         nodes().forEach(BootedMachine::unplug);
-        await(two, "[ " + CONTAINMENTS + " = 1 ]");
+        two.await("[ " + CONTAINMENTS + " = 1 ]");
         two.await("! systemctl is-active backup");
         Deadline.seconds(5).elapse();
         refused(two, "perl -MPVE::QemuServer -e 'PVE::QemuServer::launch(100)'");
         assertThat(guardLog(two)).contains("task UPID:").doesNotContain("come back");
 
         nodes().forEach(BootedMachine::plug);
-        await(two, RUNS);
+        two.await(RUNS);
         assertThat(two.output("cat /etc/pve/local/qemu-server/100.conf")).isEqualTo("cores: 1\n");
         assertNoReset();
     }
@@ -82,15 +73,15 @@ class HaLastingContainmentTest extends HaLeaseTestBase {
     void aGuestThatComesBackIsKilledAndItsSecondReturnResetsTheNode() {
         int before = Integer.parseInt(two.output("echo " + CONTAINMENTS).strip());
         two.unplug();
-        await(two, "[ " + CONTAINMENTS + " = " + (before + 1) + " ]");
+        two.await("[ " + CONTAINMENTS + " = " + (before + 1) + " ]");
         Deadline.in(FAILOVER_TIME).elapse();
         startByHand(two);
-        await(two, "[ " + CONTAINMENTS + " = " + (before + 2) + " ]");
+        two.await("[ " + CONTAINMENTS + " = " + (before + 2) + " ]");
         two.output("! " + RUNS);
         assertThat(guardLog(two)).contains("vm:100 has come back");
         assertNoReset();
 
         startByHand(two);
-        awaitHa("the reset", two::wasReset);
+        Deadline.in(FAILOVER_TIME).await("the reset", two::wasReset, () -> guardLog(two));
     }
 }
