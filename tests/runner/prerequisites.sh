@@ -22,6 +22,7 @@ FuseMount\.obstacle           fuse3
 /usr/bin/certutil             libnss3-tools
 "qemu-x86_64"                 qemu-user
 "qemu-system-x86_64"          qemu-system-x86 busybox-static cpio
+/usr/bin/qemu-io              qemu-utils
 "shellcheck"                  shellcheck
 "lintian"                     lintian
 "spin"                        spin gcc libc6-dev
@@ -79,6 +80,7 @@ provide_images() {
     ! tests_use 'MachinePool\.plainImage' || make_cached make-image || return
     ! tests_use '"trixie"' || make_cached make-image trixie || return
     ! tests_use 'MachinePool\.serviceImage' || make_cached make-service-image || return
+    ! tests_use 'MachinePool\.workloadImage' || make_cached make-workload-image || return
     sed -n 's/.* OLD_RELEASE = "\(.*\)";/\1/p' /dev/null "${test_sources[@]}" | while read -r commit; do
         make_cached make-old-package "$commit" || return
     done

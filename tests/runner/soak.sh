@@ -214,7 +214,8 @@ provide_package() {
         die "the sources have changed while the package was built; start the soak again"
     else
         make_shared_disks SharedDisksSetUp 'class.HaMachinesTestBase' &&
-            make_shared_disks SharedServiceDisksSetUp 'MachinePool\.serviceImage' || failed_steps+=(disks)
+            make_shared_disks SharedServiceDisksSetUp 'MachinePool\.serviceImage' &&
+            make_shared_disks SharedWorkloadDisksSetUp 'MachinePool\.workloadImage' || failed_steps+=(disks)
     fi
     [ ${#failed_steps[@]} -eq 0 ]
 }

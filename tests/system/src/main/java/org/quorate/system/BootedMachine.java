@@ -2,6 +2,7 @@ package org.quorate.system;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class BootedMachine implements AutoCloseable {
     static final String PASSWORD = "pässword & more";
+
+    /** Where the host has mounted the cgroups of version 2. */
+    static final Path UNIFIED_CGROUPS =
+            Path.of(Files.isDirectory(Path.of("/sys/fs/cgroup/unified")) ? "/sys/fs/cgroup/unified" : "/sys/fs/cgroup");
 
     private static final int COMMAND_SECONDS = 240;
     private static final String WATCHDOG_EVENTS = "watchdog.events";
@@ -124,13 +130,11 @@ final class BootedMachine implements AutoCloseable {
      * to track services.
      */
     private List<Path> controlGroups() throws IOException {
-        Path unified = Path.of(
-                Files.isDirectory(Path.of("/sys/fs/cgroup/unified")) ? "/sys/fs/cgroup/unified" : "/sys/fs/cgroup");
         return Files.readAllLines(Path.of("/proc/self/cgroup")).stream()
                 .map(line -> line.split(":", 3))
                 .filter(parts -> parts[1].isEmpty() || parts[1].equals("name=systemd"))
                 .map(parts -> Path.of(
-                        parts[1].isEmpty() ? unified.toString() : "/sys/fs/cgroup/systemd",
+                        parts[1].isEmpty() ? UNIFIED_CGROUPS.toString() : "/sys/fs/cgroup/systemd",
                         parts[2],
                         namespace.toString()))
                 .toList();
@@ -214,6 +218,18 @@ final class BootedMachine implements AutoCloseable {
     boolean isOn() {
         ProcessHandle init = leader;
         return init != null && init.isAlive();
+    }
+
+    /** Returns the directories of the machine's processes in its {@code /proc}, or none if it is off. */
+    List<Path> processes() {
+        ProcessHandle init = leader;
+        File[] entries = init == null
+                ? null
+                : new File("/proc/" + init.pid() + "/root/proc")
+                        .listFiles((_, name) -> Character.isDigit(name.charAt(0)));
+        return entries == null
+                ? List.of()
+                : Stream.of(entries).map(File::toPath).toList();
     }
 
     /** Unlike {@link #isOn}, this is also true while the machine boots. */

@@ -29,7 +29,7 @@ final class MachinePool implements AutoCloseable {
 
     private final List<Closeable> attached = new ArrayList<>();
 
-    /** Boots machines from the root file system that {@link #plainImage} or {@link #serviceImage} has made. */
+    /** Boots machines from a root file system such as that of {@link #plainImage}. */
     MachinePool(int count, Path image) throws IOException {
         Path cache = image.resolveSibling("");
         removeLeftovers(cache);
@@ -66,6 +66,11 @@ final class MachinePool implements AutoCloseable {
     /** Returns an image that also has fence agents, resource agents, {@code ipmi_sim} and nginx, and SBD in apt's cache. */
     static Path serviceImage() {
         return Path.of(script("src/main/sh/make-service-image").strip());
+    }
+
+    /** Returns an image that has all of {@link #serviceImage}, and PostgreSQL, MariaDB, Docker, QEMU, libvirt and keepalived. */
+    static Path workloadImage() {
+        return Path.of(script("src/main/sh/make-workload-image").strip());
     }
 
     /**

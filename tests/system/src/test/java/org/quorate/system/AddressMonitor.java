@@ -2,9 +2,12 @@ package org.quorate.system;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -36,11 +39,10 @@ final class AddressMonitor implements Closeable {
         }
     }
 
-    /** Returns the machines that have had the address after each change, in the order of time. */
-    List<Set<String>> holders(String address) throws IOException {
+    private List<Change> changes(String address) {
         List<Change> changes = new ArrayList<>();
         for (Map.Entry<String, Path> file : files.entrySet()) {
-            Files.readAllLines(file.getValue()).stream()
+            lines(file.getValue()).stream()
                     .map(CHANGE::matcher)
                     .filter(Matcher::matches)
                     .map(line -> new Change(
@@ -49,9 +51,34 @@ final class AddressMonitor implements Closeable {
                     .forEach(changes::add);
         }
         changes.sort(Comparator.comparing(Change::time));
+        return changes;
+    }
+
+    private static List<String> lines(Path file) {
+        try {
+            return Files.readAllLines(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns when a machine that has the address got it. The kernel also reports an address that is only set again. */
+    Instant lastArrival(String address, BootedMachine machine) {
+        return changes(address).reversed().stream()
+                .filter(change -> change.machine().equals(machine.toString()))
+                .takeWhile(Change::isAdded)
+                .toList()
+                .getLast()
+                .time()
+                .atZone(ZoneId.systemDefault())
+                .toInstant();
+    }
+
+    /** Returns the machines that have had the address after each change, in the order of time. */
+    List<Set<String>> holders(String address) {
         List<Set<String>> history = new ArrayList<>();
         Set<String> holders = new HashSet<>();
-        for (Change change : changes) {
+        for (Change change : changes(address)) {
             if (change.isAdded() ? holders.add(change.machine()) : holders.remove(change.machine())) {
                 history.add(Set.copyOf(holders));
             }

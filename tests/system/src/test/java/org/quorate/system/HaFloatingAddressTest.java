@@ -67,7 +67,7 @@ class HaFloatingAddressTest extends HaLeaseTestBase {
     }
 
     @AfterEach
-    void noAddressHasBeenOnTwoMachines() throws IOException {
+    void noAddressHasBeenOnTwoMachines() {
         if (addresses != null) {
             for (String address : List.of(IPV4, IPV6)) {
                 assertThat(addresses.holders(address))

@@ -153,6 +153,22 @@ abstract class HaMachinesTestBase extends BootedMachinesTestBase {
         });
     }
 
+    /** Waits for a new status of the master in which each of the services runs on one of these machines. */
+    void awaitStarted(List<String> sids, List<BootedMachine> machines) {
+        long since = Instant.now().getEpochSecond();
+        awaitHa(sids + " to run on " + machines, () -> {
+            JsonNode status = managerStatus();
+            assertThat(status.findValuesAsText("state"))
+                    .as("the states in %s", status)
+                    .doesNotContain("error");
+            return status.path("timestamp").asLong() >= since
+                    && sids.stream()
+                            .map(status.path("service_status")::path)
+                            .allMatch(entry ->
+                                    machines.stream().anyMatch(machine -> isStartedOn(machine.toString(), entry)));
+        });
+    }
+
     static boolean isStartedOn(String node, JsonNode entry) {
         return entry.path("node").asText().equals(node)
                 && entry.path("state").asText().equals("started")

@@ -1,0 +1,41 @@
+package org.quorate.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The disk of the guest {@code counting-guest.s}, which is {@code /dev/shared-guest}, and what that guest has reported. */
+final class CountingGuest {
+    private static final int SHUTDOWNS_OFFSET = 513;
+
+    private final SharedDisk disk;
+    private final Path reports;
+
+    CountingGuest(MachinePool pool) throws IOException {
+        Path sector = pool.media().resolve("counting-guest");
+        ExternalCommand.of("as", "-o", sector.toString(), "src/test/resources/ha/workloads/counting-guest.s")
+                .output();
+        ExternalCommand.of("objcopy", "-O", "binary", "-j", ".text", sector.toString())
+                .output();
+        disk = SharedDisk.attach(pool, "guest", Files.readAllBytes(sector));
+        reports = pool.shared().resolve("guest.acknowledged");
+    }
+
+    /** Returns how often the guest has obeyed its power button. */
+    int cleanShutdowns() throws IOException {
+        return disk.byteAt(SHUTDOWNS_OFFSET);
+    }
+
+    /** A lost write or a second copy repeats a number. A guest that is killed between a write and its report skips one. */
+    void assertNoWriteIsLost() throws IOException {
+        byte[] counts = Files.readAllBytes(reports);
+        assertThat(counts).isNotEmpty();
+        for (int i = 1; i < counts.length; i++) {
+            assertThat((counts[i] - counts[i - 1]) & 0xff)
+                    .as("the step to the guest's report %d", i)
+                    .isBetween(1, 2);
+        }
+    }
+}

@@ -1,0 +1,270 @@
+package org.quorate.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Real services with default options meet each kind of fault on their home, the second machine, to which a rule brings them back. None may
+ * run twice or lose an acknowledged write, and only an isolation may reset a node, if {@code add} has said so for one of its services.
+ */
+@Tag("soak")
+@SuppressWarnings("NullAway.Init") // The fields are set when the services are added.
+abstract class HaWorkloadTestBase extends HaLeaseTestBase {
+    static final Pattern POSTGRESQL = Pattern.compile("\\S+/postgres -D \\S+/15/main |postgres: 15/main: ");
+    static final Pattern QEMU = Pattern.compile("\\S*qemu-system-x86_64 .*shared-guest");
+
+    private final List<String> contained = new ArrayList<>();
+    private final List<String> resetting = new ArrayList<>();
+
+    CountingGuest guest;
+    private AddressMonitor addressMonitor;
+
+    /** Returns the command lines of the programs by their names. The file {@code NAME.acknowledged} grows while one works. */
+    abstract Map<String, Pattern> programs();
+
+    /** Returns those of the {@link #programs} that {@code database.sh} knows. */
+    abstract List<String> databases();
+
+    abstract List<String> floatingAddresses();
+
+    /** Returns the Debian packages of the services. */
+    abstract List<String> packages();
+
+    /** Prepares the machines, and calls {@link #manage} for each resource. */
+    abstract void addWorkloads() throws IOException;
+
+    @Override
+    Path image() {
+        return MachinePool.workloadImage();
+    }
+
+    void workloads() throws IOException {
+        contained.clear();
+        resetting.clear();
+        threeNodes();
+        ExternalCommand.of(
+                        "cp",
+                        "-r",
+                        "src/test/resources/ha/workloads",
+                        room.media().toString())
+                .output();
+        Path sightings = room.shared().resolve("services.log");
+        room.attach(new ProcessWitness(room, programs(), sightings));
+        log = new ServiceLog(sightings);
+        addressMonitor = room.attach(new AddressMonitor(room));
+        guest = new CountingGuest(room);
+        one.output("ha-manager options " + DEFAULT_TIMES);
+        addWorkloads();
+        one.output("ha-manager rules add node-affinity contained --nodes " + two + " --resources "
+                + String.join(",", contained));
+        if (!resetting.isEmpty()) {
+            one.output("ha-manager rules add node-affinity resetting --nodes " + two + " --resources "
+                    + String.join(",", resetting));
+        }
+        awaitStarted(resources(), List.of(two));
+        databases().forEach(name -> nodes().forEach(node -> setUp(node, "database_client " + name)));
+        awaitAtHome();
+    }
+
+    static void setUp(BootedMachine machine, String function) {
+        machine.output("bash /media/workloads/set-up.sh " + function);
+    }
+
+    /** Adds a resource, and returns whether the command has announced a reset. */
+    boolean manage(String sid, String options) {
+        String answer = two.output("ha-manager add " + sid + ' ' + options + " 2>&1");
+        answer.lines().forEach(line -> note("  " + sid + ": " + line));
+        boolean resets = answer.contains("Containment: reset");
+        (resets ? resetting : contained).add(sid);
+        return resets;
+    }
+
+    /** Adds a resource that must not need a reset. */
+    void manageWithoutReset(String sid, String options) {
+        assertThat(manage(sid, options)).as("a reset is announced for " + sid).isFalse();
+    }
+
+    private List<String> resources() {
+        return Stream.concat(contained.stream(), resetting.stream()).toList();
+    }
+
+    @Test
+    @MachineTestStep(from = "workloads", to = "workloads")
+    @Order(1)
+    void anIsolatedNodeIsResetOnlyAsAnnounced() throws IOException {
+        if (!resetting.isEmpty()) {
+            failOver("isolation with " + resetting, two::unplug);
+            assertThat(two.wasReset()).isTrue();
+            // That reset has ended the other services too, so they are isolated once more without these.
+            one.output("ha-manager rules set node-affinity resetting --nodes " + three);
+            two.plug();
+            two.bootAgain();
+            awaitStarted(resetting, List.of(three));
+            awaitStarted(contained, List.of(two));
+            awaitWork();
+            awaitProtection();
+        }
+        failOver("isolation", this::isolate);
+        assertNoReset();
+        two.plug();
+        if (!resetting.isEmpty()) {
+            one.output("ha-manager rules set node-affinity resetting --nodes " + two);
+        }
+        awaitAtHome();
+    }
+
+    /** Cuts the home off while it has only services that need no reset. */
+    void isolate() {
+        two.unplug();
+    }
+
+    @Test
+    @MachineTestStep(from = "workloads", to = "workloads")
+    @Order(2)
+    void anOutageOfTheSwitchTouchesNothing() throws IOException {
+        List<String> before = instances();
+        nodes().forEach(BootedMachine::unplug);
+        Deadline.seconds(30).elapse();
+        nodes().forEach(BootedMachine::plug);
+        assertSameInstances(before);
+    }
+
+    @Test
+    @MachineTestStep(from = "workloads", to = "workloads")
+    @Order(3)
+    void servicesMoveAfterAPowerLoss() throws IOException {
+        failOver("power loss", () -> {
+            two.pullThePlug();
+            // The network namespace outlives the container, but a machine loses its addresses with its power.
+            floatingAddresses()
+                    .forEach(address -> two.network()
+                            .command("ip", "address", "flush", "to", address)
+                            .output());
+        });
+        two.bootAgain();
+        awaitAtHome();
+    }
+
+    @Test
+    @MachineTestStep(from = "workloads", to = "workloads")
+    @Order(4)
+    void servicesReturnAfterAReboot() throws IOException {
+        reboot();
+        assertThat(two.wasReset()).isFalse();
+        two.bootAgain();
+        awaitAtHome();
+    }
+
+    /** Reboots the home, and returns when it is down. */
+    void reboot() throws IOException {
+        Instant began = Instant.now();
+        two.output("systemd-run --on-active=1 --timer-property=AccuracySec=1ms systemctl reboot");
+        Deadline.seconds(45).await(two + " to shut down", () -> !two.isOn(), two::journal);
+        note("  " + two + " is down after " + secondsBetween(began, Instant.now()) + " s");
+    }
+
+    @Test
+    @MachineTestStep(from = "workloads", to = "workloads")
+    @Order(5)
+    void anUpgradeOfQuorateTouchesNothing() throws IOException {
+        List<String> before = instances();
+        // dpkg replaces the files and runs the maintainer scripts exactly as it does for a newer version.
+        two.output("apt-get install -y --reinstall /media/quorate.deb");
+        assertSameInstances(before);
+    }
+
+    @Test
+    @MachineTestStep(from = "workloads", to = "workloads")
+    @Order(6)
+    void anUpgradeOfTheServicesSucceedsAndMovesNothing() throws IOException {
+        String upgrade = "apt-get install -y --reinstall " + String.join(" ", packages());
+        List<String> before = instances();
+        three.output(upgrade);
+        awaitAtHome();
+        assertThat(instances()).isEqualTo(before);
+
+        two.output(upgrade);
+        awaitAtHome();
+        assertThat(log.runs().stream().skip(before.size()))
+                .isNotEmpty()
+                .allMatch(run -> run.node().equals(two.toString()));
+    }
+
+    private void failOver(String fault, Runnable cause) throws IOException {
+        int earlierRuns = log.runs().size();
+        Instant began = Instant.now();
+        cause.run();
+        awaitStarted(resources(), List.of(one, three));
+        awaitWork();
+        log.runs().stream()
+                .skip(earlierRuns)
+                .forEach(run -> note("  " + fault + ": " + run.service() + " runs on " + run.node() + " after "
+                        + secondsBetween(began, run.first()) + " s"));
+    }
+
+    private void assertSameInstances(List<String> before) throws IOException {
+        // A manager that has misjudged the event acts only when it has the quorum again, and its next round.
+        Deadline.seconds(20).elapse();
+        awaitAtHome();
+        assertThat(log.runs().stream().skip(before.size())).as("new instances").isEmpty();
+    }
+
+    void awaitAtHome() throws IOException {
+        awaitStarted(resources(), List.of(two));
+        awaitWork();
+        awaitProtection();
+        assertNoReset();
+    }
+
+    private void awaitProtection() {
+        two.await(HaTestService.isLeased(two));
+        awaitLeases();
+    }
+
+    /** Waits until every program has done new work, and asserts that none of its earlier work is lost. */
+    private void awaitWork() throws IOException {
+        Instant since = Instant.now();
+        for (String name : programs().keySet()) {
+            awaitHa(
+                    name + " to work",
+                    () -> acknowledged(name).toFile().lastModified() > since.toEpochMilli()
+                            && acknowledged(name).toFile().length() > 0
+                            && log.latest(name)
+                                    .filter(run -> run.last().isAfter(since))
+                                    .isPresent());
+        }
+        for (String name : databases()) {
+            Set<String> lost = new HashSet<>(Files.readAllLines(acknowledged(name)));
+            nodeOf(name)
+                    .output("bash /media/workloads/database.sh " + name + " read")
+                    .lines()
+                    .forEach(lost::remove);
+            assertThat(lost).as("the lost rows of " + name).isEmpty();
+        }
+        guest.assertNoWriteIsLost();
+        for (String address : floatingAddresses()) {
+            assertThat(addressMonitor.holders(address))
+                    .as(address)
+                    .isNotEmpty()
+                    .allMatch(machines -> machines.size() <= 1);
+        }
+    }
+
+    Path acknowledged(String program) {
+        return room.shared().resolve(program + ".acknowledged");
+    }
+}
