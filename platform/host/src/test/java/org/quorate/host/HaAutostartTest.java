@@ -18,7 +18,9 @@ class HaAutostartTest {
         for (String name : new String[] {"ha/resources.cfg", "ha/quorate-resources.cfg"}) {
             Files.writeString(root.resolve(name), "vm: 100\n");
             assertThat(HaAutostart.isNeeded(root, units)).isTrue();
-            Files.writeString(root.resolve(name), "\n# vm: 100\n");
+            Files.writeString(root.resolve(name), "\tvm 100 # a damaged header");
+assertThat(HaAutostart.isNeeded(root, units)).isTrue();
+Files.writeString(root.resolve(name), "\n# vm: 100\n");
             assertThat(HaAutostart.isNeeded(root, units)).isFalse();
         }
 
