@@ -19,8 +19,8 @@ class HaAutostartTest {
             Files.writeString(root.resolve(name), "vm: 100\n");
             assertThat(HaAutostart.isNeeded(root, units)).isTrue();
             Files.writeString(root.resolve(name), "\tvm 100 # a damaged header");
-assertThat(HaAutostart.isNeeded(root, units)).isTrue();
-Files.writeString(root.resolve(name), "\n# vm: 100\n");
+            assertThat(HaAutostart.isNeeded(root, units)).isTrue();
+            Files.writeString(root.resolve(name), "\n# vm: 100\n");
             assertThat(HaAutostart.isNeeded(root, units)).isFalse();
         }
 

@@ -28,7 +28,8 @@ class ConvertNegativeRulesScriptTest {
                     affinity negative
                 """);
         Files.createSymbolicLink(mount.resolve("quorate"), Path.of("/bin/echo"));
-        ProcessBuilder builder = new ProcessBuilder("../../packaging/files/usr/lib/quorate/bin/convert-negative-rules", mount.toString());
+        ProcessBuilder builder = new ProcessBuilder(
+                "../../packaging/files/usr/lib/quorate/bin/convert-negative-rules", mount.toString());
         builder.environment().put("PATH", mount + ":/usr/bin:/bin");
         Process script = builder.redirectErrorStream(true).start();
 

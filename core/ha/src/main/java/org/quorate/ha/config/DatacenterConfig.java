@@ -36,7 +36,7 @@ public record DatacenterConfig(Map<String, String> values, Set<String> damaged) 
 
     private static final Pattern LINE = Pattern.compile("([^\\s:]++):\\s*+(.*)", Pattern.DOTALL);
     private static final int MAX_KEY_LENGTH = 64;
-private static final String MAX_WORKERS = "max_workers";
+    private static final String MAX_WORKERS = "max_workers";
     private static final List<String> HA_KEYS = List.of("crs", "ha", MAX_WORKERS);
     private static final Syntax FLAG = new Syntax("(?i)[01]|on|off|yes|no|true|false", "0 or 1");
     private static final Syntax PERCENT =
@@ -93,8 +93,10 @@ private static final String MAX_WORKERS = "max_workers";
     /** Returns the key of the HA manager that the first word resembles, or to which it belongs as a property. */
     private static Optional<String> keyMeantBy(String line) {
         String word = line.replaceFirst("^\\W++", "").split("[^\\w-]", 2)[0].toLowerCase(Locale.ROOT);
-        if (word.length() > MAX_KEY_LENGTH) { return Optional.empty(); }
-return Optional.ofNullable(SpellingSuggestions.nearest(word, HA_KEYS))
+        if (word.length() > MAX_KEY_LENGTH) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(SpellingSuggestions.nearest(word, HA_KEYS))
                 .or(() -> HA_KEYS.stream()
                         .filter(key -> SpellingSuggestions.nearest(
                                         word,

@@ -124,14 +124,19 @@ class HaFilesTest {
     }
 
     @Test
-void theOtherSettingsOfProxmoxAreNoTypingErrors() {
-String keys = "bwlimit consent-text console description email_from fencing http_proxy keyboard language location mac_prefix"
-+ " migration migration_unsecure next-id notify registered-tags replication tag-style u2f user-tag-access webauthn";
-for (String key : PropertyValues.list(keys)) { assertThat(DatacenterConfig.parse(key + ": x\n", warnings::add).values()).containsOnlyKeys(key); }
-assertThat(warnings).isEmpty();
-}
+    void theOtherSettingsOfProxmoxAreNoTypingErrors() {
+        String keys =
+                "bwlimit consent-text console description email_from fencing http_proxy keyboard language location mac_prefix"
+                        + " migration migration_unsecure next-id notify registered-tags replication tag-style u2f user-tag-access webauthn";
+        for (String key : PropertyValues.list(keys)) {
+            assertThat(DatacenterConfig.parse(key + ": x\n", warnings::add).values())
+                    .containsOnlyKeys(key);
+        }
+        assertThat(warnings).isEmpty();
+    }
 
-@Test void aServiceIsRefusedIfItsStatusWouldNotFit() {
+    @Test
+    void aServiceIsRefusedIfItsStatusWouldNotFit() {
         SectionFile none = SectionFormat.UNITS.parse("", warnings::add);
         Function<Integer, Resources> guests = count -> Resources.of(
                 SectionFormat.RESOURCES.parse(

@@ -6,7 +6,6 @@ import static org.quorate.cli.ha.HaFixture.WEB;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.ha.status.LrmStatus;
@@ -23,9 +22,6 @@ class HaEditedFilesTest {
     HaEditedFilesTest(@TempDir Path mount) throws IOException {
         cluster = new HaFixture(mount);
         cluster.runWebAndDatabase();
-        for (String node : List.of("node1", "node2", "node3")) {
-            setFeatureLevel(node, LrmStatus.FEATURE_LEVEL);
-        }
     }
 
     private void setFeatureLevel(String node, int level) throws IOException {
@@ -80,8 +76,9 @@ class HaEditedFilesTest {
     }
 
     @Test
-    void aNegativeNodeRuleIsRefusedWhileAnOlderManagerCouldInvertIt() throws IOException {
+    void newKeysAreRefusedWhileAnOlderManagerWouldSkipThem() throws IOException {
         setFeatureLevel("node2", 0);
+        assertThat(cluster.refusal("set " + WEB + " --check-interval 5")).contains("does not know the property");
         assertThat(cluster.refusal("rules add node-affinity off --affinity negative --nodes node3 --resources " + WEB))
                 .contains("'node2' is an older release");
     }

@@ -91,7 +91,7 @@ public final class HaFixture {
         write("ha/quorate-resources.cfg", "systemd: web.service\n\nsystemd: db.service\n");
         for (String node : List.of("node1", "node2", "node3")) {
             write("nodes/" + node + "/lrm_status", """
-                    {"state": "active", "mode": "active", "timestamp": %d, "quorate": {"guard": "armed", "watchdog": 1, "boot": "boot-%s"}}""".formatted(NOW, node));
+                    {"state": "active", "mode": "active", "timestamp": %d, "quorate": {"guard": "armed", "watchdog": 1, "features": 1, "boot": "boot-%s"}}""".formatted(NOW, node));
         }
         ManagerStatus status = new ManagerStatus();
         status.masterNode = "node1";

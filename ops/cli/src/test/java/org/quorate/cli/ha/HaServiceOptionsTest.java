@@ -51,12 +51,12 @@ class HaServiceOptionsTest {
             add ip:10.0.0.5/24 | without a prefix length
             add ip:fd00:0::5 | write the address as fd00::5
             add ip:10.0.0.5 --on-isolation freeze | only a unit or a guest can be frozen
-            add ip:10.0.0.5 --params a=b | only an ocf resource has it
+            add ip:10.0.0.5 --params a=b | only resources of the type ocf have it
             add ocf:data | needs --agent
             add ocf:data --agent heartbeat:Missing | /usr/lib/ocf/resource.d/heartbeat/Missing is not an executable file
             add ocf:data --agent ../../bin:sh | is not the name of an agent
-            add vm:100 --check tcp:22 | a guest cannot have it
-            set systemd:web.service --interface eth0 | only an ip resource has it
+            add vm:100 --check tcp:22 | only resources of the type systemd or ip or ocf have it
+            set systemd:web.service --interface eth0 | only resources of the type ip have it
             set systemd:web.service --check ping | is not a check
             set systemd:web.service --check-timeout 601 | from 1 to 600
             set systemd:web.service --after vm:100 | a guest cannot be a prerequisite

@@ -81,7 +81,7 @@ record ResourceOperations(HaFiles files, HaHost host) {
         ServiceChecks checks = new ServiceChecks(files, host);
         if (ServiceIds.isUnit(sid) && ServiceIds.name(sid).contains(".")) {
             checkUnit(ServiceIds.name(sid));
-        } else if (ServiceIds.isAddress(sid) || ServiceIds.isOcf(sid)) {
+        } else if (ServiceIds.isHostService(sid) && !ServiceIds.isUnit(sid)) {
             checks.checkNew(sid, parameters);
         } else {
             checkGuest(sid);

@@ -8,14 +8,14 @@ import java.util.stream.Stream;
 import org.quorate.base.IpAddress;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ResourceOption;
+import org.quorate.ha.ResourceType;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.PropertyValues;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFormat;
-import org.quorate.ha.config.ServiceOptions;
-import org.quorate.ha.status.LrmStatus;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.management.OperationException;
@@ -35,7 +35,8 @@ record ServiceChecks(HaFiles files, HaHost host) {
         });
         if (ServiceIds.isAddress(sid)) {
             requireNoNodeAddress(IpAddress.of(ServiceIds.name(sid)));
-        } else if (!parameters.has("agent")) {
+        }
+        if (SectionFormat.requiredKeys(ServiceIds.type(sid)).contains("agent") && !parameters.has("agent")) {
             throw new HaException("an ocf resource needs --agent PROVIDER:NAME, such as heartbeat:Filesystem");
         }
         requireCurrentManagers("resources of the type " + ServiceIds.type(sid));
@@ -64,19 +65,16 @@ record ServiceChecks(HaFiles files, HaHost host) {
         if (!given.isEmpty()) {
             requireCurrentManagers("the property '" + given.getFirst() + "'");
         }
+        files.requireKnownProperties(parameters);
         new FreezeCheck(files, host).check(sid, parameters);
     }
 
     private static void requireApplicable(String sid, String key) {
-        if (!key.equals(ServiceOptions.ON_ISOLATION)
-                && !Sections.keys(ServiceIds.type(sid)).contains(key)) {
-            throw new HaException(
-                    switch (key) {
-                        case "interface" -> "only an ip resource has it";
-                        case "agent", "params" -> "only an ocf resource has it";
-                        default -> "a guest cannot have it; only systemd, ip and ocf resources can";
-                    });
-        }
+        List<String> types =
+                ResourceType.words(type -> type.has(ResourceOption.find(key).orElseThrow()));
+        HaException.require(
+                types.contains(ServiceIds.type(sid)),
+                "only resources of the type " + String.join(" or ", types) + " have it");
     }
 
     /** The driver finds what it has started by these properties, so it could neither stop nor contain that after a change. */
@@ -98,16 +96,8 @@ record ServiceChecks(HaFiles files, HaHost host) {
 
     /** A manager drops what it does not know when it writes the file of the resources. */
     private void requireCurrentManagers(String what) {
-        for (String node : files.members.presence().keySet()) {
-            LrmStatus lrm = files.requiredLrmStatus(node);
-            if (!lrm.equals(LrmStatus.MISSING)
-                    && (lrm.guard() == null || lrm.guard().boot().isEmpty())) {
-                throw new HaException("the HA manager that last ran on node '" + node + "' is "
-                        + (lrm.guard() == null ? "that of Proxmox VE" : "an older release") + ", and does not know "
-                        + what
-                        + "; install this release there and restart quorate-ha");
-            }
-        }
+        files.requireManagers(
+                what, lrm -> lrm.guard() != null && !lrm.guard().boot().isEmpty());
     }
 
     /** The guard takes a floating address away from an isolated node, which must not cut the node's own links. */

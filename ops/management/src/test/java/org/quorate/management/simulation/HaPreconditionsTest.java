@@ -83,16 +83,27 @@ class HaPreconditionsTest {
     }
 
     @Test
-void aRenameKeepsUnknownLinesAndIsRefusedIfTheyNameTheNode() {
-FakeCluster cluster = withHaGuest(THREE, "a");
-cluster.addName("second", cluster.node("b"));
-String rules = "# why\nnode-affinity: near\n\tnodes b\n\tresources vm:500\n\norder: first\n\tnodes c\n\n";
-assertRefused(after(cluster, write("a", "ha/rules.cfg", rules.replace("nodes c", "nodes b:2"))), rename("b", "second"), "names the node in a damaged section");
-assertRefused(after(cluster, write("a", SectionFormat.FENCE_DEVICES.path(), "device: b.psu\nagent fence_apc\n")), delnode("b"), "names the node in a damaged section");
-assertThat(file(after(after(cluster, write("a", "ha/rules.cfg", rules)), rename("b", "second")), "a", "ha/rules.cfg")).isEqualTo(rules.replace("nodes b", "nodes second"));
-}
+    void aRenameKeepsUnknownLinesAndIsRefusedIfTheyNameTheNode() {
+        FakeCluster cluster = withHaGuest(THREE, "a");
+        cluster.addName("second", cluster.node("b"));
+        String rules = "# why\nnode-affinity: near\n\tnodes b\n\tresources vm:500\n\norder: first\n\tnodes c\n\n";
+        assertRefused(
+                after(cluster, write("a", "ha/rules.cfg", rules.replace("nodes c", "nodes b:2"))),
+                rename("b", "second"),
+                "names the node in a damaged section");
+        assertRefused(
+                after(cluster, write("a", SectionFormat.FENCE_DEVICES.path(), "device: b.psu\nagent fence_apc\n")),
+                delnode("b"),
+                "names the node in a damaged section");
+        assertThat(file(
+                        after(after(cluster, write("a", "ha/rules.cfg", rules)), rename("b", "second")),
+                        "a",
+                        "ha/rules.cfg"))
+                .isEqualTo(rules.replace("nodes b", "nodes second"));
+    }
 
-@Test void aDirectoryThatIsNotEmptyIsReportedWithTheReason() {
+    @Test
+    void aDirectoryThatIsNotEmptyIsReportedWithTheReason() {
         assertThat(OperationException.of(new DirectoryNotEmptyException("/etc/pve/nodes/b")))
                 .hasMessage("/etc/pve/nodes/b: Directory not empty");
     }
