@@ -44,6 +44,9 @@ public record Confinement(Level level, String reason) {
             + "|(docker|podman|docker-compose|podman-compose|nerdctl|ctr|lxc|incus|machinectl|virsh|qm|pct|systemctl)"
             + "[ \\t](?:[^\\n;&|]{0,200}?[ \\t])??(run|start|up|exec|launch))(?![\\w./-])");
 
+    /** The names of the processes that wait for such work. */
+    private static final Pattern CLIENT = Pattern.compile("(systemd-run|docker|podman|docker-compose|nerdctl|ctr)\n");
+
     /** Members of these groups may use a daemon that runs as root. */
     private static final Set<String> PRIVILEGED_GROUPS =
             Set.of("0", "root", "sudo", "wheel", "docker", "lxd", "incus", "incus-admin", "libvirt");
@@ -64,7 +67,7 @@ public record Confinement(Level level, String reason) {
     /** Returns the confinement of one unit, without its parts. */
     public static Confinement of(UnitDefinition unit, Path root) throws IOException {
         SmallFiles files = new SmallFiles(root);
-        Matcher delegation = DELEGATION.matcher(startText(unit, files));
+        Matcher delegation = DELEGATION.matcher(startText(unit, files) + runningClients(unit, files));
         if (delegation.find()) {
             String command =
                     delegation.group(1) != null ? delegation.group(1) : delegation.group(2) + ' ' + delegation.group(3);
@@ -108,6 +111,26 @@ public record Confinement(Level level, String reason) {
                     text.append(files.script(word)
                                     .replaceAll("(?m)^[ \\t]*(#.*|(echo|printf)[ \\t][^\\n;&|]*)", "")
                                     .replace("\\\n", " "))
+                            .append('\n');
+                }
+            }
+        }
+        return text.toString();
+    }
+
+    /** Returns the command lines of the clients in the unit's cgroup, which a program may run without naming them in a script. */
+    private static String runningClients(UnitDefinition unit, SmallFiles files) throws IOException {
+        String group = unit.properties().get("ControlGroup");
+        if (group.isEmpty() || unknownCommands(unit).isEmpty()) {
+            return "";
+        }
+        StringBuilder text = new StringBuilder();
+        for (String hierarchy : List.of("/sys/fs/cgroup", "/sys/fs/cgroup/unified")) {
+            for (String pid :
+                    files.text(hierarchy + group + "/cgroup.procs").lines().toList()) {
+                // Reading the command line of just any process can hang together with that process.
+                if (CLIENT.matcher(files.text("/proc/" + pid + "/comm")).matches()) {
+                    text.append(files.text("/proc/" + pid + "/cmdline").replace('\0', ' '))
                             .append('\n');
                 }
             }

@@ -37,6 +37,12 @@ record SmallFiles(Path root) {
         }
         try (InputStream in = Files.newInputStream(Path.of(root.toString(), path))) {
             return new String(in.readNBytes(bytes), UTF_8);
+        } catch (IOException e) {
+            // The files of a process or a cgroup end with it.
+            if (exists(path)) {
+                throw e;
+            }
+            return "";
         }
     }
 

@@ -17,7 +17,7 @@ public record UnitDefinition(UnitProperties properties) {
     private static final String PROPERTIES =
             "LoadState,UnitFileState,FragmentPath,DropInPaths,DefaultDependencies,Type,Where,"
                     + "Requires,Wants,BindsTo,Upholds,Triggers,PartOf,StopWhenUnneeded,RequiredBy,WantedBy,BoundBy,UpheldBy,TriggeredBy,"
-                    + "User,Group,DynamicUser,SupplementaryGroups,PermissionsStartOnly,PAMName,WorkingDirectory,"
+                    + "User,Group,DynamicUser,SupplementaryGroups,PermissionsStartOnly,PAMName,WorkingDirectory,ControlGroup,"
                     + "ExecConditionEx,ExecStartPreEx,ExecStartEx,ExecStartPostEx,ExecStop,ExecStopPost";
 
     private static final Pattern COMMAND = Pattern.compile("\\{ path=(.*?) ; argv\\[]=(.*) ; flags=([^;]*);.*");

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.ha.OnIsolation;
+import org.quorate.ha.ResourceType;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.address.FloatingAddresses;
 import org.quorate.ha.daemons.ocf.OcfDefinitions;
@@ -119,7 +120,7 @@ final class Containment {
         }
         // A service that is paused, or has just died by itself, may have left mounts and writes behind as well.
         long others = services.stream()
-                        .filter(each -> !ServiceIds.isAddress(each.sid()))
+                        .filter(each -> !ResourceType.Trait.STATELESS.appliesTo(each.sid()))
                         .count()
                 - frozen.stream()
                         .filter(each -> each.service().onIsolation() == OnIsolation.FREEZE)

@@ -137,6 +137,7 @@ final class ManagedUnits {
     void stop(String unit, Optional<Duration> grace) throws IOException {
         requireWellNamed(unit);
         host.permits().revoke(unit);
+        blocker.prepareStop(unit);
         FamilyStatus before = host.status(unit);
         if (!host.isOwnName(unit, before.unit().id())) {
             throw alias(before);

@@ -36,6 +36,9 @@ final class UnitBlocker {
     /** Scripts, accounts, and units that systemd has not loaded can change without a reload. */
     private static final Duration EXAMINATION_INTERVAL = Duration.ofMinutes(1);
 
+    /** The starts or stops of many units share one examination for this long. */
+    private static final Duration FRESH_TIME = Duration.ofSeconds(5);
+
     private final UnitHost host;
     private List<String> units = List.of();
     private Set<String> agentMounts = Set.of();
@@ -70,8 +73,17 @@ final class UnitBlocker {
     /** Ensures that a unit which is about to start has the drop-ins and the record of its present definition. */
     synchronized void prepareStart(String unit) throws IOException {
         if (units.contains(unit)) {
-            isExamined &= host.since(examinedNanos).compareTo(WRITE_TIME) < 0;
+            isExamined &= host.since(examinedNanos).compareTo(FRESH_TIME) < 0;
             update();
+        }
+    }
+
+    /** Ensures that the record of a unit which is about to stop has the work that it has handed over since it was examined. */
+    synchronized void prepareStop(String unit) throws IOException {
+        if (units.contains(unit)
+                && host.records().of(unit).confinement().level() == Confinement.Level.UNKNOWN
+                && host.since(examinedNanos).compareTo(FRESH_TIME) >= 0) {
+            examine();
         }
     }
 
@@ -91,7 +103,6 @@ final class UnitBlocker {
                 || host.since(examinedNanos).compareTo(EXAMINATION_INTERVAL) > 0) {
             examine();
             isExamined = true;
-            examinedNanos = host.nanoTime().getAsLong();
             examinedGeneration = generation;
         }
         long began = host.nanoTime().getAsLong();
@@ -151,6 +162,7 @@ final class UnitBlocker {
         }
         dropIns = texts;
         kept = names;
+        examinedNanos = host.nanoTime().getAsLong();
     }
 
     private UnitRecord record(UnitFamily family, Predicate<String> isFree) throws IOException {

@@ -395,6 +395,20 @@ class ManagedUnitsTest {
         assertThat(dropIn(WEB)).content().endsWith("goes on.\nExecStopPost=-docker stop  'a p'\n");
     }
 
+    @Test
+    void aClientThatAnUnknownProgramRunsIsFoundBeforeTheStop() throws IOException {
+        properties.put(WEB, "ExecStartEx={ path=launcher ; argv[]=launcher ; flags= ; pid=0 }\n");
+        adopt(WEB);
+        write(root.resolve("sys/fs/cgroup/web.service/cgroup.procs"), "7\n8\n");
+        write(root.resolve("proc/8/comm"), "docker\n");
+        write(root.resolve("proc/8/cmdline"), "/usr/bin/docker\0run\0app\0");
+        nanos += Duration.ofSeconds(5).toNanos();
+
+        assertThatIOException()
+                .isThrownBy(() -> units.stop(WEB, Optional.empty()))
+                .withMessageContaining("docker run");
+    }
+
     private void adopt(String... names) throws IOException {
         units.blockExactly(List.of(names), Set.of());
         for (String unit : names) {
