@@ -6,12 +6,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.guest.GuestProcesses.Qemu;
@@ -24,6 +26,9 @@ public final class GuestDriver implements ResourceDriver {
     private static final Duration RECEIVER_EXIT_TIME = Duration.ofSeconds(30);
     private static final Duration POLL_TIME = Duration.ofMillis(50);
 
+    /** How long the paused target of a migration that the master does not know of may wait for the VM's file. */
+    static final Duration HANDOVER_TIME = Duration.ofSeconds(60);
+
     /** The locks that a recovery removes too, without {@code mounted} and {@code suspended}, which are meant to outlast their task. */
     private static final Set<String> TASK_LOCKS =
             Set.of("backup", "clone", "migrate", "rollback", "snapshot", "snapshot-delete", "suspending");
@@ -33,6 +38,7 @@ public final class GuestDriver implements ResourceDriver {
     private final IdleQemus idleQemus;
     private final ProxmoxPerl perl;
     private final GuestProcesses processes;
+    private final LongSupplier nanoTime;
     private final Consumer<String> log;
 
     /**
@@ -41,15 +47,21 @@ public final class GuestDriver implements ResourceDriver {
      * @param log receives the progress of the guests' tasks
      */
     public GuestDriver(String node, ClusterFileSystem files, ProxmoxPerl perl, Consumer<String> log) {
-        this(node, files, perl, GuestProcesses.LOCAL, log);
+        this(node, files, perl, GuestProcesses.LOCAL, System::nanoTime, log);
     }
 
     GuestDriver(
-            String node, ClusterFileSystem files, ProxmoxPerl perl, GuestProcesses processes, Consumer<String> log) {
+            String node,
+            ClusterFileSystem files,
+            ProxmoxPerl perl,
+            GuestProcesses processes,
+            LongSupplier nanoTime,
+            Consumer<String> log) {
         this.node = node;
         this.files = new GuestFiles(node, files);
         this.perl = perl;
         this.processes = processes;
+        this.nanoTime = nanoTime;
         this.log = log;
         idleQemus = new IdleQemus(this.files, perl, processes, log);
     }
@@ -140,7 +152,7 @@ public final class GuestDriver implements ResourceDriver {
      * rolls the volume back. The parent is killed first, because it answers the death of its child with that rollback.
      */
     private void killReceivers(String sid) throws IOException {
-        long began = System.nanoTime();
+        long began = nanoTime.getAsLong();
         List<HostProcess> killed = new ArrayList<>();
         while (true) {
             GuestTasks tasks = processes.tasks();
@@ -155,7 +167,7 @@ public final class GuestDriver implements ResourceDriver {
             if (killed.isEmpty()) {
                 return;
             }
-            if (System.nanoTime() - began > RECEIVER_EXIT_TIME.toNanos()) {
+            if (nanoTime.getAsLong() - began > RECEIVER_EXIT_TIME.toNanos()) {
                 throw new IOException(
                         "process " + killed.getFirst().pid() + " receives one of its volumes, and has not exited "
                                 + RECEIVER_EXIT_TIME.toSeconds() + " s after SIGKILL");
@@ -178,7 +190,7 @@ public final class GuestDriver implements ResourceDriver {
             task("kill", sid);
         }
         // The task that has just migrated a running guest here is on another node.
-        boolean mayBeArriving = lock.equals("migrate") && isIncoming(id);
+        boolean mayBeArriving = lock.equals("migrate") && incoming(id).isPresent();
         if (TASK_LOCKS.contains(lock) && !mayBeArriving && files.unlock(sid, file)) {
             log.accept("removed the stale lock '" + lock + "' from " + sid);
         }
@@ -188,14 +200,10 @@ public final class GuestDriver implements ResourceDriver {
     private void killSecondCopy(String sid) throws IOException {
         String id = id(sid);
         if (isVm(sid)
-                && files.readAnywhere(sid).map(GuestFiles::lockIn).orElse("").equals("migrate")) {
-            // Either end of a migration is without the file for a while, but never executes the guest then.
-            String status = perl.qemuStatuses(Set.of(id)).getOrDefault(id, "");
-            boolean isTarget = isIncoming(id) && !status.equals("running");
-            if (isTarget || status.equals("postmigrate")) {
-                throw new IOException("it takes part in a live migration. If that has died, run 'qm unlock " + id
-                        + "' on the node that has the VM's file");
-            }
+                && files.readAnywhere(sid).map(GuestFiles::lockIn).orElse("").equals("migrate")
+                && mayBeMigrating(id)) {
+            throw new IOException("it takes part in a live migration. If that has died, run 'qm unlock " + id
+                    + "' on the node that has the VM's file");
         }
         if (files.read(sid).isPresent()) {
             throw new IOException("it has just migrated to this node");
@@ -204,8 +212,22 @@ public final class GuestDriver implements ResourceDriver {
         task("kill", sid);
     }
 
-    private boolean isIncoming(String id) throws IOException {
-        return processes.qemu(id).filter(Qemu::isIncoming).isPresent();
+    /** Either end of a migration is without the file for a while, but never executes the guest then. */
+    private boolean mayBeMigrating(String id) throws IOException {
+        Optional<Qemu> target = incoming(id);
+        String status = perl.qemuStatuses(Set.of(id)).getOrDefault(id, "");
+        if (target.isPresent() && status.equals("paused")) {
+            // A stale lock may stay for good, because the start that removes it can be waiting for this copy to go.
+            return idleQemus
+                            .notePausedTarget(id, target.get(), nanoTime.getAsLong())
+                            .compareTo(HANDOVER_TIME)
+                    < 0;
+        }
+        return status.equals("postmigrate") || (target.isPresent() && !status.equals("running"));
+    }
+
+    private Optional<Qemu> incoming(String id) throws IOException {
+        return processes.qemu(id).filter(Qemu::isIncoming);
     }
 
     /** Guests need no block, because Proxmox's own commands hand a managed guest to the manager. */

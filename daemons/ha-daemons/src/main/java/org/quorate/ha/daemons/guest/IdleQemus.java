@@ -1,6 +1,7 @@
 package org.quorate.ha.daemons.guest;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,9 @@ import org.quorate.ha.daemons.guest.GuestProcesses.Qemu;
  * migration whose task has died. In doubt, a guest executes. Any thread may call it.
  */
 final class IdleQemus {
+    /** The target of a migration that has received everything is paused. A living task gives it the VM's file right after that. */
+    private record PausedTarget(Qemu qemu, long sinceNanos) {}
+
     private final GuestFiles files;
     private final ProxmoxPerl perl;
     private final GuestProcesses processes;
@@ -24,11 +28,25 @@ final class IdleQemus {
     /** The processes that have completed an incoming migration, by the id of their VM. This saves a start of Perl in every round. */
     private final Map<String, Qemu> arrived = new ConcurrentHashMap<>();
 
+    private final Map<String, PausedTarget> pausedTargets = new ConcurrentHashMap<>();
+
     IdleQemus(GuestFiles files, ProxmoxPerl perl, GuestProcesses processes, Consumer<String> log) {
         this.files = files;
         this.perl = perl;
         this.processes = processes;
         this.log = log;
+    }
+
+    /**
+     * Notes a paused target for which the master knows of no migration, and returns for how long it has been one. Once a recovery has
+     * brought the VM's file here, nothing else tells this process from a VM that its user has paused.
+     */
+    Duration notePausedTarget(String id, Qemu qemu, long nowNanos) {
+        PausedTarget target = pausedTargets.merge(
+                id,
+                new PausedTarget(qemu, nowNanos),
+                (known, found) -> known.qemu().equals(qemu) ? known : found);
+        return Duration.ofNanos(nowNanos - target.sinceNanos());
     }
 
     /** Returns the ids of those VMs whose process is idle. This starts Perl at most once. */
@@ -66,8 +84,10 @@ final class IdleQemus {
         // A live migration brings its lock to the target, whereas a recovery removes it.
         boolean isLocked = lock.equals("migrate");
         boolean isSuspect = isLocked || (qemu.isIncoming() && !qemu.equals(arrived.get(id)));
+        PausedTarget target = pausedTargets.get(id);
+        String ofTarget = target != null && target.qemu().equals(qemu) ? "paused" : "inmigrate";
         return isSuspect && !processes.tasks().has(task -> task.mayHold(id, "migrate"))
-                ? Optional.of(isLocked ? "postmigrate" : "inmigrate")
+                ? Optional.of(isLocked ? "postmigrate" : ofTarget)
                 : Optional.empty();
     }
 }

@@ -33,6 +33,7 @@ class GuestDriverTest {
 
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final List<ProcessHandle> helpers = new ArrayList<>();
+    private long skippedNanos;
     private Path modules;
     private GuestProcesses processes;
     private GuestDriver driver;
@@ -61,7 +62,12 @@ class GuestDriverTest {
 
     private GuestDriver driver(Path directory) {
         return new GuestDriver(
-                "a", new MountedFileSystem(root.resolve("etc/pve")), new ProxmoxPerl(directory), processes, lines::add);
+                "a",
+                new MountedFileSystem(root.resolve("etc/pve")),
+                new ProxmoxPerl(directory),
+                processes,
+                () -> System.nanoTime() + skippedNanos,
+                lines::add);
     }
 
     private Path file(String sid, String node) {
@@ -263,6 +269,28 @@ class GuestDriverTest {
         giveAway(VM, "");
         driver.stop(VM, OptionalInt.empty());
         assertThat(processes.qemu(ID)).isEmpty();
+    }
+
+    private long pausedTarget() throws IOException {
+        long pid = qemu("-incoming defer -status paused", "");
+        giveAway(VM, "lock: migrate\n");
+        assertFails(() -> driver.stop(VM, OptionalInt.empty()), "live migration");
+        return pid;
+    }
+
+    @Test
+    void aPausedTargetThatNeverGetsTheFileIsKilled() throws IOException {
+        pausedTarget();
+        skippedNanos = GuestDriver.HANDOVER_TIME.toNanos();
+        driver.stop(VM, OptionalInt.empty());
+        assertThat(processes.qemu(ID)).isEmpty();
+    }
+
+    @Test
+    void aPausedTargetIsReplacedByTheRecoveredGuestButAPausedGuestIsNot() throws IOException {
+        long leftover = pausedTarget();
+        configure(VM, "args: -incoming defer -status paused\n");
+        assertIsReplaced(leftover);
     }
 
     @Test
