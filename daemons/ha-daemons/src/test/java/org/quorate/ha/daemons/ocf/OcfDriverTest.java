@@ -91,6 +91,32 @@ class OcfDriverTest implements ResourceDriver {
         }
     }
 
+    private int terminate(Path group) throws IOException, InterruptedException {
+        ProcessBuilder script = new ProcessBuilder(root.resolve("ocf-agent").toString(), "data", "terminate");
+        script.environment().put("QUORATE_OCF_CGROUP", group.toString());
+        return script.start().waitFor();
+    }
+
+    @Test
+    void whatAStopHasLeftInTheUnitGetsTimeToExit() throws IOException, InterruptedException {
+        Process leftover = new ProcessBuilder("sh", "-c", "trap 'sleep 0.3; : >saved; exit' TERM; echo; read line")
+                .directory(root.toFile())
+                .start();
+        try {
+            assertThat(leftover.getInputStream().read()).isEqualTo('\n');
+            Path session = Files.createDirectory(root.resolve("session-1.scope"));
+            Files.writeString(session.resolve("cgroup.procs"), leftover.pid() + "\n");
+            assertThat(terminate(session)).isEqualTo(64);
+            assertThat(leftover.isAlive()).isTrue();
+
+            assertThat(terminate(Files.move(session, root.resolve("quorate-ocf@data.service"))))
+                    .isZero();
+            assertThat(root.resolve("saved")).exists();
+        } finally {
+            leftover.destroyForcibly();
+        }
+    }
+
     @Test
     void theAgentGetsItsParametersAsTextAndTheDefinitionLastsUntilTheStop() throws IOException {
         Resource resource = manage("test:Agent");
