@@ -78,7 +78,7 @@ public record BlockDevice(Path directory) {
     }
 
     /** Returns the storage network, such as {@code iSCSI}, over which one of its disks is reached. */
-    Optional<String> network() throws IOException {
+    public Optional<String> network() throws IOException {
         for (BlockDevice disk : disks()) {
             Matcher name = NETWORK_DEVICE.matcher(disk.name());
             String place = disk.directory.toString();

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 
 /**
  * Watches the kernel dispose of the io_uring instances of dead processes. A process exits without waiting for the requests of its ring,
@@ -22,6 +23,9 @@ record RingTeardown(Path proc) {
 
     /** What the file {@code wchan} has for a thread that runs, or for all threads if the kernel does not disclose where they sleep. */
     private static final String NO_WAIT_CHANNEL = "0";
+
+    /** A teardown also sleeps in its helpers, such as {@code io_sq_thread_park}, and while it flushes other work. */
+    private static final Pattern RING_FUNCTION = Pattern.compile("_*io_");
 
     private static final Duration PAUSE = Duration.ofMillis(10);
     private static final int SAMPLES = 20;
@@ -45,8 +49,7 @@ record RingTeardown(Path proc) {
      * @throws IOException if one may be left
      */
     void await() throws IOException {
-        // A teardown that is still queued has a worker by the second pass, or the one that was woken for it counts as
-        // running.
+        // A teardown that is still queued has a worker by the second pass, or a woken one that counts as running.
         awaitWorkers();
         LockSupport.parkNanos(PAUSE.toNanos());
         awaitWorkers();
@@ -85,9 +88,9 @@ record RingTeardown(Path proc) {
             return true;
         }
         String channel = read(pid, "wchan");
-        return channel.startsWith("io_ring_")
-                || channel.startsWith("io_uring_")
-                || (channel.equals(NO_WAIT_CHANNEL) && (!name.contains("+") || name.endsWith("+events_unbound")));
+        boolean isInconclusive = channel.equals(NO_WAIT_CHANNEL) || channel.startsWith("__flush_work");
+        return RING_FUNCTION.matcher(channel).lookingAt()
+                || (isInconclusive && (!name.contains("+") || name.endsWith("+events_unbound")));
     }
 
     /** Returns an empty string if the thread has exited. */

@@ -150,8 +150,7 @@ final class SharedStorage {
                 }
             }
         }
-        // A process with a mount namespace of its own has other ids for the same file systems, except in inherited
-        // descriptors.
+        // Another mount namespace has other ids for the same file systems, except in inherited descriptors.
         Stream.concat(Mount.seenBy(process).stream(), storage.mounts().stream())
                 .filter(mount -> lines.contains(MOUNT_ID + mount.id()))
                 .forEach(mount -> usedFileSystems.add(mount.device()));

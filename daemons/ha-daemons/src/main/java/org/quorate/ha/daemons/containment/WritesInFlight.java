@@ -21,9 +21,13 @@ final class WritesInFlight {
     /**
      * Waits briefly for a moment at which the device has no write in flight.
      *
-     * @throws IOException if there is none, or if the device does not count its requests
+     * @throws IOException if there is none, or if the device does not count all of its requests
      */
     static void awaitIdle(BlockDevice device) throws IOException {
+        if (device.network().isPresent()) {
+            throw new IOException(
+                    "writes to " + device.name() + " may wait for a lost path, which its counters do not show");
+        }
         if (Files.exists(device.directory().resolve("mq"))
                 && device.attribute("queue/iostats").equals("0")) {
             throw new IOException("writes to " + device.name() + " may be in flight, and its queue/iostats is off");

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.host.BlockDevice;
 import org.quorate.host.Mount;
 import org.quorate.host.NodeStorage;
 
@@ -176,6 +177,16 @@ class SharedStorageTest {
     }
 
     @Test
+    void idleCountersProveNothingForADiskOnANetwork() throws IOException {
+        BlockDevice attached = new BlockDevice(disk("8:0", RAID));
+        BlockDevice remote = new BlockDevice(disk("8:16", ISCSI));
+        assertThatNoException().isThrownBy(() -> WritesInFlight.awaitIdle(attached));
+        assertThatIOException()
+                .isThrownBy(() -> WritesInFlight.awaitIdle(remote))
+                .withMessageContaining("lost path");
+    }
+
+    @Test
     void theRingOfADeadProcessMustBeSeenToEnd() throws IOException {
         SharedStorage storage = storage(NFS, "");
         openOnNfs("/mnt/a b/image", "anon_inode:[io_uring]");
@@ -184,7 +195,12 @@ class SharedStorageTest {
 
         kernelThread(2, "kthreadd", "kthreadd");
         kernelThread(8, "kworker/u8:0+kcryptd", "0");
-        for (String worker : List.of("iou_exit 0", "events_unbound io_ring_exit_work", "events_unbound 0")) {
+        for (String worker : List.of(
+                "iou_exit 0",
+                "events_unbound io_ring_exit_work",
+                "events_unbound io_sq_thread_park",
+                "events_unbound __flush_work.isra.0",
+                "events_unbound 0")) {
             String[] words = worker.split(" ", 2);
             kernelThread(9, "kworker/u8:1+" + words[0], words[1]);
             assertThatIOException().isThrownBy(storage::settle).withMessageContaining("requests in flight");
