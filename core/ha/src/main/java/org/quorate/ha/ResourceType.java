@@ -52,7 +52,7 @@ public enum ResourceType {
             .byDefault(CHECK_INTERVAL, "10")
             .byDefault(CHECK_TIMEOUT, "20")
             .byDefault(CHECK_FAILURES, "1")
-            .with(Trait.BUILT_IN_CHECK));
+            .with(Trait.BUILT_IN_CHECK, Trait.EXCLUSIVE_CHECK));
 
     /** What the code outside the drivers needs to know about a type. */
     public enum Trait {
@@ -64,6 +64,8 @@ public enum ResourceType {
         FREEZES,
         /** Its driver checks its health even without the property {@code check}. */
         BUILT_IN_CHECK,
+        /** Its check must not overlap with its start or its stop. */
+        EXCLUSIVE_CHECK,
         /** It has neither processes nor data, so the services that need it survive if it is taken away and put back. */
         STATELESS;
 

@@ -2,6 +2,7 @@ package org.quorate.ha.fencing;
 
 import java.util.Set;
 import org.quorate.ha.HaTimes;
+import org.quorate.ha.ResourceType;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.spi.HaEnvironment;
@@ -63,8 +64,9 @@ public final class RoundScheduler {
         servicePollMillis = Long.MAX_VALUE;
         status.services.forEach((sid, entry) -> {
             if (ServiceIds.isHostService(sid)) {
-                servicePollMillis =
-                        Math.min(servicePollMillis, ServiceIds.isAddress(sid) ? ADDRESS_POLL_MILLIS : CALM_POLL_MILLIS);
+                servicePollMillis = Math.min(
+                        servicePollMillis,
+                        ResourceType.Trait.STATELESS.appliesTo(sid) ? ADDRESS_POLL_MILLIS : CALM_POLL_MILLIS);
                 if (entry.state.isMove()) {
                     expectAnswer();
                 }

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ResourceType;
 import org.quorate.ha.ResourceType.Trait;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
@@ -89,7 +90,7 @@ final class HealthMonitor {
     /** Returns whether an OCF agent of the group is being run. Agents expect one action at a time. */
     boolean isMonitoring(String group) {
         return checks.entrySet().stream()
-                .anyMatch(each -> ServiceIds.isOcf(each.getKey())
+                .anyMatch(each -> ResourceType.Trait.EXCLUSIVE_CHECK.appliesTo(each.getKey())
                         && order.ruleOf(each.getKey()).equals(group)
                         && each.getValue().outcome().get().isEmpty());
     }

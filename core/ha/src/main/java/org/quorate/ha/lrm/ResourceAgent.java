@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaException;
 import org.quorate.ha.HaPolicy;
+import org.quorate.ha.ResourceType;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.spi.HaClock;
@@ -130,7 +131,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             context.findings().isExcused = true;
             return JobResult.SUCCESS;
         }
-        if (restarts && !ServiceIds.isAddress(sid)) {
+        if (restarts && !ResourceType.Trait.STATELESS.appliesTo(sid)) {
             return stopInOrder(sid, null, context) == JobResult.SUCCESS
                     ? start(resource, context)
                     : fail(context, "it could not be stopped for a restart");
@@ -147,7 +148,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         if (!hasPrerequisites(context)) {
             return JobResult.WAITING;
         }
-        if (ServiceIds.isAddress(resource.sid())) {
+        if (ResourceType.Trait.STATELESS.appliesTo(resource.sid())) {
             return fail(context, "it has disappeared from its interface");
         }
         // If this fails, the next start or move tries it again.
@@ -163,7 +164,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
     private static int failCheck(String sid, JobContext context, String problem) {
         context.findings().isUnhealthy = true;
         context.findings().isRetryDisruptive =
-                !ServiceIds.isAddress(sid) || !context.group().isEmpty();
+                !ResourceType.Trait.STATELESS.appliesTo(sid) || !context.group().isEmpty();
         return fail(context, "its health check fails: " + problem);
     }
 
@@ -177,7 +178,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             return JobResult.WAITING;
         }
         // What has lost its file system or its database starts again with it. An address can come and go.
-        if (!ServiceIds.isAddress(sid) && !stopDependents(context)) {
+        if (!ResourceType.Trait.STATELESS.appliesTo(sid) && !stopDependents(context)) {
             return fail(context, "a service that depends on it could not be stopped");
         }
         log.info("starting service " + sid);

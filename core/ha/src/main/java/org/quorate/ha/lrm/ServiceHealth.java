@@ -2,7 +2,7 @@ package org.quorate.ha.lrm;
 
 import java.util.Optional;
 import org.quorate.ha.HaTimes;
-import org.quorate.ha.ServiceIds;
+import org.quorate.ha.ResourceType;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.spi.HaEnvironment;
 import org.quorate.ha.spi.HaEvent;
@@ -151,7 +151,7 @@ final class ServiceHealth {
     }
 
     boolean isCheckDue() {
-        boolean isHurried = failedChecks > 0 && ServiceIds.isAddress(resource.sid());
+        boolean isHurried = failedChecks > 0 && ResourceType.Trait.STATELESS.appliesTo(resource.sid());
         return !isJobDue
                 && (phase == Phase.RUNNING || phase == Phase.GIVEN_UP)
                 && now() - checkedAt >= intervalMillis() / (isHurried ? ADDRESS_RETRY_DIVISOR : 1);
@@ -227,7 +227,7 @@ final class ServiceHealth {
     private void fail(JobFindings findings) {
         String sid = resource.sid();
         // To add an address again repairs nothing that its check tests.
-        boolean isFutile = hasGivenUp() || (findings.isUnhealthy && ServiceIds.isAddress(sid));
+        boolean isFutile = hasGivenUp() || (findings.isUnhealthy && ResourceType.Trait.STATELESS.appliesTo(sid));
         boolean restarts = failures.add(findings, isFutile ? 0 : resource.maxRestart(), now());
         env.log().warn("service " + sid + " has failed - " + findings.problem);
         if (!hasGivenUp()) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.quorate.ha.ResourceType;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.HealthCheck;
 import org.quorate.ha.config.Resource;
@@ -114,11 +115,13 @@ record NodeResourceDriver(ResourceDriver units, ResourceDriver addresses, Resour
     }
 
     private ResourceDriver driverOf(String sid) {
-        return switch (ServiceIds.type(sid)) {
-            case ServiceIds.UNIT_TYPE -> units;
-            case ServiceIds.ADDRESS_TYPE -> addresses;
-            case ServiceIds.OCF_TYPE -> agents;
-            default -> guests;
-        };
+        return ResourceType.find(ServiceIds.type(sid))
+                .map(type -> switch (type) {
+                    case UNIT -> units;
+                    case ADDRESS -> addresses;
+                    case OCF -> agents;
+                    case VM, CT -> guests;
+                })
+                .orElse(guests);
     }
 }
