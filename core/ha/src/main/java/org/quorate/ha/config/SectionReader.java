@@ -27,6 +27,11 @@ final class SectionReader {
     private static final Pattern HEADER = Pattern.compile("(\\h*+)([^\\s:]++):\\s*+([^\\s#]++)(.*)", Pattern.DOTALL);
 
     private static final Pattern PROPERTY = Pattern.compile("\\s++(\\S++)(.*)", Pattern.DOTALL);
+    private static final Pattern WORD = Pattern.compile("[a-z][a-z0-9_-]{0,63}");
+
+    /** The parameters of an agent, a URL and a command can have a password. */
+    private static final Pattern MAY_BE_SECRET = Pattern.compile("(=|://|exec:|\\bcheck:?\\s).+", Pattern.DOTALL);
+
     private static final List<String> RESOURCE_KEYS =
             Stream.of(ResourceOption.values()).map(ResourceOption::key).toList();
 
@@ -122,17 +127,40 @@ final class SectionReader {
         return remarks.toString();
     }
 
-    /** A line that may be a property stays with the section above it, because that may be incomplete without it. */
+    /**
+     * A line that may be a property stays with the section above it, because that may be incomplete without it. Below a header that is
+     * commented out, it belongs to that header instead.
+     */
     private boolean beginsBlock(String line) {
-        return gap != Gap.NONE
-                && header(line)
-                        .filter(header -> format.types().contains(header.type())
-                                || (!Character.isWhitespace(line.charAt(0)) && !isKey(header.type())))
-                        .isPresent();
+        if (gap == Gap.NONE) {
+            return false;
+        }
+        boolean lacksColon = format.types().stream().anyMatch(type -> line.startsWith(type + ' '));
+        return hasKnownType(line)
+                || lacksColon
+                || between.stream().anyMatch(remark -> hasKnownType(remark.replaceFirst("^[\\s#]++", "")))
+                || (!Character.isWhitespace(line.charAt(0))
+                        && header(line)
+                                .filter(header -> !resembles(header.type(), keys()))
+                                .isPresent());
     }
 
-    private boolean isKey(String word) {
-        return format.types().stream().anyMatch(type -> SectionFormat.hasKey(type, word));
+    private boolean hasKnownType(String line) {
+        return header(line)
+                .filter(header -> format.types().contains(header.type()))
+                .isPresent();
+    }
+
+    private List<String> keys() {
+        return format.types().stream()
+                .flatMap(type -> Stream.concat(
+                        SectionFormat.requiredKeys(type).stream(), SectionFormat.optionalKeys(type).stream()))
+                .toList();
+    }
+
+    private static boolean resembles(String word, List<String> keys) {
+        return word.matches("state.*|(start|stop|enable|disable|ignore)(p?e?d)?")
+                || (WORD.matcher(word).matches() && SpellingSuggestions.nearest(word, keys) != null);
     }
 
     private Optional<Section> header(String line) {
@@ -201,7 +229,7 @@ final class SectionReader {
                     open.sections.size() - 1, section.with(key, encoded ? PropertyValues.decodeComment(value) : value));
         } catch (HaException refused) {
             String message = " (section '" + key() + "') - unable to parse value of '" + (isKnown ? key : shown(key))
-                    + "': " + refused.getMessage();
+                    + "': " + String.valueOf(refused.getMessage()).replace("'" + text + "'", "'" + shown(text) + "'");
             if (text.equals(section.properties().get(key))) {
                 warn(lineNumber, message);
             } else if (mayBeNewInProxmox(key)) {
@@ -219,9 +247,9 @@ final class SectionReader {
      */
     private boolean mayBeNewInProxmox(String key) {
         return format == SectionFormat.RESOURCES
-                && key.matches("[a-z][a-z0-9_-]{0,63}")
-                && !key.matches("state.*|(start|stop|enable|disable|ignore)(p?e?d)?")
-                && SpellingSuggestions.nearest(key, RESOURCE_KEYS) == null;
+                && WORD.matcher(key).matches()
+                && !format.types().contains(key)
+                && !resembles(key, RESOURCE_KEYS);
     }
 
     private void close(boolean mayBeTruncated) {
@@ -265,8 +293,13 @@ final class SectionReader {
                 block.sections().stream().map(format::key).anyMatch(contested::contains) ? block.damaged() : block);
     }
 
-    private String shown(String line) {
-        return format == SectionFormat.FENCE_DEVICES ? "(not shown, because it may contain a password)" : line;
+    /** Warnings end up in the journal, in the status and in reports that operators pass on. */
+    private String shown(String text) {
+        return switch (format) {
+            case FENCE_DEVICES -> "(not shown, because it may contain a password)";
+            case UNITS -> MAY_BE_SECRET.matcher(text).replaceFirst("$1...");
+            default -> text;
+        };
     }
 
     private void fault(Condition condition, int line, String rest) {

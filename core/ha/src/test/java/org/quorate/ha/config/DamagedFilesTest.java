@@ -49,6 +49,8 @@ class DamagedFilesTest {
                 "systemd: web.service\n\u00a0state stopped\n",
                 "systemd: web.service\n\n\tstate stopped\n",
                 "systemd: web.service\n\nstate: stopped\n",
+                "systemd: web.service\n\nstatus: stopped\n",
+                "systemd: web.service\n\t\n// retired\n\tstate stopped\n",
                 "systemd: web.service\n\tstate stopped\n\tstate started\n",
                 "systemd: web.service\n\tstate stopped\n\nsystemd: web.service\n",
                 "systemd: db.service\nsystemd: web.service\n\tstate stopped\n",
@@ -129,6 +131,50 @@ class DamagedFilesTest {
         rebootAll();
         assertThat(starts()).isZero();
         assertThat(cluster.status().services).containsOnlyKeys(WEB, "vm:100");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\nsystemd db.service\n\tstate stopped\n",
+                "\n#systemd: db.service\n\tstate stopped\n",
+                "\t\n# systemd: db.service\n\tstate stopped\n"
+            })
+    void linesThatCannotBelongToASectionLeaveItsFailoverAloneAfterAnUpgrade(String below) {
+        edit(UNITS, GOOD);
+        outdateCopies();
+        edit(UNITS, GOOD + below);
+        cluster.node("n1").powerOff();
+        cluster.runUntil(() -> cluster.runningOn(WEB).equals(List.of("n2")));
+        assertThat(cluster.log).anyMatch(line -> line.contains("ignore config line"));
+        cluster.store().requestStopped(WEB);
+        assertThat(cluster.read(UNITS)).contains(GOOD + "\tstate stopped\n\n" + below.stripLeading() + "\n");
+    }
+
+    @Test
+    void aMistypedHeaderIsNoNewKeyOfProxmox() {
+        assertThat(SectionFormat.RESOURCES
+                        .parse("vm: 100\n\t\n\tvm 101\n\tstate stopped\n", _ -> {})
+                        .damage())
+                .containsOnlyKeys("vm:100");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "params passwd=hunter2",
+                "\tpasswd=hunter2",
+                "\tagent fence_apc passwd=hunter2",
+                "\tdelay 5 password hunter2",
+                "\tcheck http://ann:hunter2@localhost/",
+                "check exec:mysqladmin -phunter2 ping"
+            })
+    void noWarningQuotesAPassword(String line) {
+        Map.of(SectionFormat.UNITS, "ocf: db\n", SectionFormat.FENCE_DEVICES, "node: n1\n")
+                .forEach((format, header) -> assertThat(format.parse(header + line + "\n", cluster.log::add)
+                                .isIntact())
+                        .isFalse());
+        assertThat(cluster.log).anyMatch(each -> each.contains("line 2")).noneMatch(each -> each.contains("hunter2"));
     }
 
     @Test
