@@ -31,6 +31,9 @@ public final class RoundScheduler {
     /** The rounds become short this long before the lease of an absent node ends. */
     private static final long PRELUDE_MILLIS = 2_000;
 
+    /** Without heartbeats, only the LRMs' next writes prove that a lease has ended, so the rounds around that moment are this short. */
+    private static final long TESTIMONY_ROUND_MILLIS = 500;
+
     private final HaEnvironment env;
     private final LeaseMode leases;
     private final long hurriedRoundMillis;
@@ -113,6 +116,9 @@ public final class RoundScheduler {
         }
         if (env.view().members().keySet().stream().anyMatch(this::isLosingLease)) {
             hurry();
+            if (heard.isEmpty() && now - roundBeganAt >= TESTIMONY_ROUND_MILLIS) {
+                return true;
+            }
         }
         return now < hurriedUntil && hasRested();
     }
