@@ -102,7 +102,19 @@ class HaContainedWorkloadsTest extends HaWorkloadTestBase {
                 node.output("cp -r /media/perl/. /usr/share/perl5 && rm /usr/share/perl5/PVE/Notify.pm"));
         two.output("mkdir -p /etc/pve/local/qemu-server && echo 'args: " + QEMU_ARGUMENTS
                 + "' >/etc/pve/local/qemu-server/100.conf");
-        manageWithoutReset("vm:100", "");
+        manageWithoutReset("vm:100", "--failback 0");
+    }
+
+    /** The stand-ins cannot migrate a running guest, which a failback would ask of them. */
+    @Override
+    void awaitAtHome() throws IOException {
+        if (log.latest("guest").filter(run -> !named(run.node()).equals(two)).isPresent()) {
+            awaitHa(
+                    two + " to be online",
+                    () -> managerStatus().at("/node_status/" + two).asText().equals("online"));
+            one.output("ha-manager relocate vm:100 " + two);
+        }
+        super.awaitAtHome();
     }
 
     /** A backup waits in its hook script meanwhile. If it went on after the containment, it would start the guest again. */
