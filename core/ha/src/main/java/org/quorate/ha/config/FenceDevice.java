@@ -62,12 +62,28 @@ public record FenceDevice(
         return partners.contains(other.name()) || other.partners.contains(name());
     }
 
+    /**
+     * Returns whether two devices that must switch different things have the same agent and parameters. Such a copy passes every test,
+     * because the other machine or outlet is on as well.
+     */
+    public boolean duplicates(FenceDevice other) {
+        return !id.equals(other.id)
+                && (!node().equals(other.node()) || isPairedWith(other))
+                && !target().isEmpty()
+                && agent.equals(other.agent)
+                && parameters.equals(other.parameters);
+    }
+
+    private Map<String, String> target() {
+        Map<String, String> target = new TreeMap<>(parameters);
+        target.keySet().removeIf(key -> key.contains("passw"));
+        return target;
+    }
+
     /** Returns a text that changes when the device is pointed elsewhere. The password has no part in it, so that it can be corrected
      * while the node is lost. */
     public String fingerprint() {
-        Map<String, String> target = new TreeMap<>(parameters);
-        target.keySet().removeIf(key -> key.contains("passw"));
-        return Integer.toHexString((agent + target).hashCode());
+        return Integer.toHexString((agent + target()).hashCode());
     }
 
     /** Leaves out the parameters, which are secret. */

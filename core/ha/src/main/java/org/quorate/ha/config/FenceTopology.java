@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The fence devices of one node.
@@ -34,14 +35,31 @@ public record FenceTopology(List<Level> levels) {
     }
 
     /** Returns the topology of each node that has a section, sorted by node. */
-    public static Map<String, FenceTopology> byNode(List<Section> sections) {
-        return sections.stream()
-                .map(FenceDevice::of)
+    public static Map<String, FenceTopology> byNode(SectionFile file) {
+        return file.sections().stream()
+                .map(section -> withDamagedPartners(FenceDevice.of(section), file))
                 .sorted(Comparator.comparing(device -> !device.name().isEmpty()))
                 .collect(Collectors.groupingBy(
                         FenceDevice::node,
                         TreeMap::new,
                         Collectors.collectingAndThen(Collectors.toList(), FenceTopology::of)));
+    }
+
+    /** A damaged section may be the only one that says that this device is half of a pair. */
+    private static FenceDevice withDamagedPartners(FenceDevice device, SectionFile file) {
+        Stream<String> damaged = file.blocks().stream()
+                .filter(block ->
+                        !block.isIntact() && PropertyValues.list(block.text()).contains(device.name()))
+                .flatMap(block -> block.sections().stream())
+                .map(Section::id)
+                .filter(id -> id.startsWith(device.node() + '.') && file.isHeld(id))
+                .map(FenceDevice::nameOf);
+        return new FenceDevice(
+                device.id(),
+                device.agent(),
+                device.parameters(),
+                device.delaySeconds(),
+                Stream.concat(device.partners().stream(), damaged).distinct().toList());
     }
 
     /** One mention joins two devices, so that a line that is lost from one section cannot split a pair. */

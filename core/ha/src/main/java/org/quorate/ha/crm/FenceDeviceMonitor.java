@@ -103,7 +103,9 @@ final class FenceDeviceMonitor {
         ended.keySet().retainAll(levels);
         for (Level level : levels) {
             try {
-                advance(level);
+                if (!refuseDuplicates(level, devices)) {
+                    advance(level);
+                }
             } catch (HaException failure) {
                 env.log()
                         .warn("unable to ask the fence device of node '" + level.node() + "' - "
@@ -133,6 +135,22 @@ final class FenceDeviceMonitor {
     private long lastBegan(Level level) {
         Query last = ended.get(level);
         return last == null ? Long.MIN_VALUE : last.call().beganAtMillis();
+    }
+
+    /** Nothing shows which of two copies is right, unless one is left over from a former member. */
+    private boolean refuseDuplicates(Level level, List<FenceDevice> all) {
+        List<FenceDevice> copies = level.devices().stream()
+                .filter(device -> all.stream()
+                        .anyMatch(other ->
+                                device.duplicates(other) && env.view().members().containsKey(other.node())))
+                .toList();
+        if (copies.isEmpty()) {
+            return false;
+        }
+        copies.forEach(device -> change(device, FenceDeviceState.DUPLICATE, ""));
+        pending.remove(level);
+        ended.remove(level);
+        return true;
     }
 
     private void advance(Level level) {

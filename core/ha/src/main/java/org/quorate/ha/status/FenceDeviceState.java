@@ -12,6 +12,7 @@ public enum FenceDeviceState implements Keyword {
     FAILED("does not answer, and has not reported its running node as on"),
     REPORTS_OFF("reports its running node as off"),
     UNSUITABLE("has an agent that cannot prove that a node is off"),
+    DUPLICATE("has the same agent and parameters as that of another node or outlet"),
     INCOMPLETE("must be switched off together with a device that is not configured");
 
     private final String description;

@@ -263,7 +263,7 @@ public final class PveStore implements HaStore {
 
     @Override
     public Map<String, FenceTopology> readFenceTopologies() {
-        return FenceTopology.byNode(read(SectionFormat.FENCE_DEVICES).sections());
+        return FenceTopology.byNode(read(SectionFormat.FENCE_DEVICES));
     }
 
     @Override

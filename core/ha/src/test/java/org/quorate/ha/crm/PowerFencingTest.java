@@ -212,6 +212,33 @@ class PowerFencingTest {
         assertThat(switched).containsExactly("n2", "n2.left", "n2.right");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCopiedSectionIsNotUsedUntilItIsCorrected(boolean isCorrected) {
+        String copy = BMC.replace("n2", "n1");
+        start("n2", BMC + copy);
+        assertThat(stateOf("n2")).isEqualTo(FenceDeviceState.DUPLICATE);
+        configure(BMC + (isCorrected ? copy.replace("bmc", "other") : copy));
+        run(30);
+        lose("n2");
+        run(400);
+        assertThat(switched).isEqualTo(isCorrected ? List.of("n2") : List.of());
+    }
+
+    @Test
+    void theSectionOfAFormerMemberIsNoRival() {
+        start("n2", BMC + BMC.replace("n2", "gone"));
+        assertThat(stateOf("n2")).isEqualTo(FenceDeviceState.TESTED);
+    }
+
+    @Test
+    void aDeviceWhosePartnerWasNeverReadableIsNotUsed() {
+        start("n2", LEFT.replace("with", "wiht") + RIGHT);
+        lose("n2");
+        assertWaits();
+        assertThat(switched).isEmpty();
+    }
+
     @Test
     void halfOfAPairProvesNothing() {
         start("n2", RIGHT + LEFT);

@@ -95,13 +95,9 @@ record FenceDeviceOperations(HaFiles files, HaHost host) {
         }
     }
 
-    /** A copied command passes every test, because the other machine or the other outlet is on as well. */
     private static void requireOwnTarget(SectionFile file, FenceDevice device) {
         for (FenceDevice other : file.sections().stream().map(FenceDevice::of).toList()) {
-            if ((!other.node().equals(device.node()) || other.isPairedWith(device))
-                    && !device.parameters().keySet().stream().allMatch(FenceAgent::isSecret)
-                    && other.agent().equals(device.agent())
-                    && other.parameters().equals(device.parameters())) {
+            if (device.duplicates(other)) {
                 throw new HaException(
                         "the " + other + " has the same agent and parameters, so both would switch the same"
                                 + " machine or outlet; give each device its own address or plug");
@@ -139,9 +135,7 @@ record FenceDeviceOperations(HaFiles files, HaHost host) {
     }
 
     private static List<FenceDevice> devicesIn(SectionFile file, String node) {
-        return FenceTopology.byNode(file.sections())
-                .getOrDefault(node, FenceTopology.NONE)
-                .devices();
+        return FenceTopology.byNode(file).getOrDefault(node, FenceTopology.NONE).devices();
     }
 
     /** Removes the named device, or else the unnamed one. */
@@ -162,12 +156,13 @@ record FenceDeviceOperations(HaFiles files, HaHost host) {
         SectionFile file = files.store.read(SectionFormat.FENCE_DEVICES);
         List<ObjectNode> answers = new ArrayList<>();
         List<String> failures = new ArrayList<>();
-        for (FenceTopology.Level level : FenceTopology.byNode(file.sections())
+        for (FenceTopology.Level level : FenceTopology.byNode(file)
                 .getOrDefault(node, FenceTopology.NONE)
                 .levels()) {
             for (FenceDevice device : level.devices()) {
                 try {
                     if (!parameters.has("name") || device.id().equals(idIn(parameters))) {
+                        requireOwnTarget(file, device);
                         answers.add(ask(device, level));
                     }
                 } catch (HaException failure) {
