@@ -45,6 +45,18 @@ class HaEditedFilesTest {
     }
 
     @Test
+    void aGuestWithDamagedOptionsCanBeStoppedAndIsNotRemovedByHalf() throws IOException {
+        cluster.write("ha/manager_status", "{}");
+        cluster.write("ha/last-good/term", "1\n");
+        cluster.write("ha/last-good/quorate.cfg.copy", "guest: 310\n\ton-isolation reset\n");
+        cluster.write("ha/quorate.cfg", "guest: 310\n\ton-isolation kil\n");
+        cluster.write("ha/resources.cfg", "vm: 310\n");
+        assertThat(cluster.run("set vm:310 --state stopped").status()).isZero();
+        assertThat(cluster.refusal("remove vm:310")).contains("quorate.cfg line 2 cannot be read");
+        assertThat(cluster.read("ha/resources.cfg")).isEqualTo("vm: 310\n\tstate stopped\n\n");
+    }
+
+    @Test
     void statusAndExplainReportTheDamage() throws IOException {
         cluster.write(UNITS, "systemd: web.service\n\n" + TYPO);
         cluster.write("datacenter.cfg", "ha: migrate\n");

@@ -154,11 +154,11 @@ record ResourceOperations(HaFiles files, HaHost host) {
                 options.get(former.id()).filter(_ -> !isNew).orElse(Section.of(GUEST, former.id())),
                 parameters,
                 deleted.stream().filter(isOption).toList());
-        SectionFile changedOptions = own.properties().isEmpty() ? options.without(own.id()) : options.with(own);
         PveStore.requireWritable(changed);
         // The options go first, so that a new guest never runs without them.
-        if (!changedOptions.equals(options)) {
-            files.store.write(changedOptions);
+        // Unchanged ones are left alone, so that damage in them does not keep anybody from stopping the guest.
+        if (!own.equals(options.get(own.id()).orElse(Section.of(GUEST, own.id())))) {
+            files.store.write(own.properties().isEmpty() ? options.without(own.id()) : options.with(own));
         }
         files.store.write(changed);
     }
@@ -238,14 +238,14 @@ record ResourceOperations(HaFiles files, HaHost host) {
             Optional<SectionFile> rules =
                     !parameters.has("purge") || parameters.isOn("purge") ? rulesWithout(sid) : Optional.empty();
             rules.ifPresent(PveStore::requireWritable);
+            SectionFile options = files.store.read(SectionFormat.OPTIONS);
+            Optional<SectionFile> remainingOptions = options.get(ServiceIds.name(sid))
+                    .filter(_ -> format == SectionFormat.RESOURCES)
+                    .map(own -> options.without(own.id()));
             // The resource goes first, because the master could move a service that has already lost its rules.
             files.store.write(files.store.read(format).without(sid));
             rules.ifPresent(files.store::write);
-            SectionFile options = files.store.read(SectionFormat.OPTIONS);
-            if (format == SectionFormat.RESOURCES
-                    && options.get(ServiceIds.name(sid)).isPresent()) {
-                files.store.write(options.without(ServiceIds.name(sid)));
-            }
+            remainingOptions.ifPresent(files.store::write);
         });
     }
 
