@@ -179,6 +179,6 @@ final class LeaseExchange {
                 news.keySet(),
                 remembering,
                 grantor.holders(now),
-                grantor.ends(config.roster(), config.self()));
+                grantor.ends(config.roster(), config.self()), tally.removedExpiredAt());
     }
 }

@@ -83,14 +83,18 @@ final class LeaseGrantor {
         quietUntil = Math.max(quietUntil, until);
     }
 
-    /** Returns for how long each of the other nodes has been without a lease from this guard. */
+    /** Returns for how long each of the other nodes, also a former member, has been without a lease from this guard. */
     SortedMap<Integer, Long> expired(Roster roster, int self, long now) {
         SortedMap<Integer, Long> expired = new TreeMap<>();
         ends(roster, self).forEach((node, end) -> {
-            if (now > end && roster.has(node)) {
+            if (now > end) {
                 expired.put(node, now - end);
             }
         });
+        if (expired.size() >= Roster.MAX_MEMBERS) {
+            // The reply must fit into one datagram.
+            expired.keySet().removeIf(node -> !roster.has(node));
+        }
         return expired;
     }
 

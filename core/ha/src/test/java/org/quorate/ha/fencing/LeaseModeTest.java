@@ -1,5 +1,7 @@
 package org.quorate.ha.fencing;
 
+import org.quorate.ha.StatusVersion;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -43,7 +45,7 @@ final class LeaseModeTest {
                 new TreeSet<>(),
                 new TreeSet<>(),
                 new TreeMap<>(Map.of(2, now)),
-                GuardStatus.Peers.UNKNOWN);
+                new GuardStatus.Peers(StatusVersion.NONE, Set.of(), Set.of(), Set.of(), new TreeMap<>(), new TreeMap<>(Map.of(4, now))));
     }
 
     private void extend() {
@@ -80,6 +82,13 @@ final class LeaseModeTest {
         leases.update();
         assertThat(hasExpiredAfter(EXTENSION)).isFalse();
         assertThat(hasExpiredAfter(1000)).isTrue();
+    }
+
+    @Test
+    void theRemainingGuardsMustBeAMajorityOfTheVotesOfARemovedNode() {
+        assertThat(LeaseMode.expiryByHeartbeats(guardStatus(), 4, "1=1,2=1,3=1,4=1")).isEqualTo(now);
+        assertThat(LeaseMode.expiryByHeartbeats(guardStatus(), 4, "1=1,2=1,4=1,5=1")).isNegative();
+        assertThat(LeaseMode.expiryByHeartbeats(guardStatus(), 2, "1=1,2=1,3=1,4=1")).isNegative();
     }
 
     @Test

@@ -89,7 +89,7 @@ final class RandomMessages {
                         new TreeSet<>(some(random::nextInt)),
                         new TreeSet<>(some(random::nextInt)),
                         new TreeSet<>(some(random::nextInt)),
-                        times()));
+                        times(), times()));
     }
 
     private StatusVersion version() {
