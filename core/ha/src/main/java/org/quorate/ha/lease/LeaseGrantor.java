@@ -106,7 +106,8 @@ final class LeaseGrantor {
                 .filter(id -> id != self)
                 .forEach(nodes::add);
         SortedMap<Integer, Long> ends = new TreeMap<>();
-        nodes.forEach(node -> ends.put(node, Math.max(quietUntil, of(node).until)));
+        // A former member cannot rejoin, so it gets no time for that.
+        nodes.forEach(node -> ends.put(node, roster.has(node) ? Math.max(quietUntil, of(node).until) : of(node).until));
         return ends;
     }
 
