@@ -1,8 +1,8 @@
 package org.quorate.ha.fencing;
 
-import java.util.List;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -354,8 +354,13 @@ public final class LeaseMode {
         if (guard.votes().equals(votes)) {
             return guard.expiredAt().getOrDefault(node, -1L);
         }
-        List<Integer> voters = Roster.ofVotes(guard.votes()).stream().flatMap(own -> own.members().stream()).map(Roster.Member::id).toList();
-        return Roster.ofVotes(votes).filter(counted -> counted.isMajority(voters)).isPresent()
+        List<Integer> voters = Roster.ofVotes(guard.votes()).stream()
+                .flatMap(own -> own.members().stream())
+                .map(Roster.Member::id)
+                .toList();
+        return Roster.ofVotes(votes)
+                        .filter(counted -> counted.isMajority(voters))
+                        .isPresent()
                 ? guard.peers().removedExpiredAt().getOrDefault(node, -1L)
                 : -1;
     }

@@ -49,9 +49,15 @@ public record GuardStatus(
             Set<Integer> informing,
             Set<Integer> remembering,
             Set<Integer> holders,
-            SortedMap<Integer, Long> grantEnds, SortedMap<Integer, Long> removedExpiredAt) {
-        public static final Peers UNKNOWN =
-                new Peers(StatusVersion.NONE, Set.of(), Set.of(), Set.of(), Collections.emptySortedMap(), Collections.emptySortedMap());
+            SortedMap<Integer, Long> grantEnds,
+            SortedMap<Integer, Long> removedExpiredAt) {
+        public static final Peers UNKNOWN = new Peers(
+                StatusVersion.NONE,
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                Collections.emptySortedMap(),
+                Collections.emptySortedMap());
     }
 
     /** What the guard does with the services. */

@@ -282,7 +282,10 @@ public final class LeaseCodec {
             writeList(out, peers.remembering(), DataOutputStream::writeInt);
             writeList(out, peers.holders(), DataOutputStream::writeInt);
             writeTimes(out, peers.grantEnds());
-if (!peers.removedExpiredAt().isEmpty()) { out.write(ADDENDUM); writeTimes(out, peers.removedExpiredAt()); }
+            if (!peers.removedExpiredAt().isEmpty()) {
+                out.write(ADDENDUM);
+                writeTimes(out, peers.removedExpiredAt());
+            }
         }
     }
 
@@ -305,7 +308,12 @@ if (!peers.removedExpiredAt().isEmpty()) { out.write(ADDENDUM); writeTimes(out, 
                 readTimes(in),
                 follows(in, ADDENDUM)
                         ? new GuardStatus.Peers(
-                                readVersion(in), readNodes(in), readNodes(in), readNodes(in), readTimes(in), follows(in, ADDENDUM) ? readTimes(in) : new TreeMap<>())
+                                readVersion(in),
+                                readNodes(in),
+                                readNodes(in),
+                                readNodes(in),
+                                readTimes(in),
+                                follows(in, ADDENDUM) ? readTimes(in) : new TreeMap<>())
                         : GuardStatus.Peers.UNKNOWN);
     }
 

@@ -179,6 +179,7 @@ final class LeaseExchange {
                 news.keySet(),
                 remembering,
                 grantor.holders(now),
-                grantor.ends(config.roster(), config.self()), tally.removedExpiredAt());
+                grantor.ends(config.roster(), config.self()),
+                tally.removedExpiredAt());
     }
 }

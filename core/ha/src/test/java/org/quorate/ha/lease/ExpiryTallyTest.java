@@ -13,7 +13,10 @@ class ExpiryTallyTest {
 
     private void answer(int voter) {
         Heartbeat.Stamp request = new Heartbeat.Stamp(1, 1000);
-        tally.count(new Heartbeat.Reply(voter, Heartbeat.Stamp.NONE, request, 0, new TreeMap<>(Map.of(4, 500L)), null), roster, 1010);
+        tally.count(
+                new Heartbeat.Reply(voter, Heartbeat.Stamp.NONE, request, 0, new TreeMap<>(Map.of(4, 500L)), null),
+                roster,
+                1010);
     }
 
     @Test

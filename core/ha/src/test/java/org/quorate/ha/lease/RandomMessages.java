@@ -89,7 +89,8 @@ final class RandomMessages {
                         new TreeSet<>(some(random::nextInt)),
                         new TreeSet<>(some(random::nextInt)),
                         new TreeSet<>(some(random::nextInt)),
-                        times(), times()));
+                        times(),
+                        times()));
     }
 
     private StatusVersion version() {
