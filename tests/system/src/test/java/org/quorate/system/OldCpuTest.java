@@ -183,6 +183,8 @@ class OldCpuTest extends InteropTest {
         }
         machine.output("/usr/lib/quorate/bin/shorten-leases deconfigure");
         programsRun.add("shorten-leases");
+        machine.output("/usr/lib/quorate/bin/convert-negative-rules /nonexistent");
+        programsRun.add("convert-negative-rules");
         TOOLS.entrySet().parallelStream().forEach(tool -> run(machine, tool.getKey(), tool.getValue()));
     }
 

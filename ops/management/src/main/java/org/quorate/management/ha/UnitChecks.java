@@ -111,12 +111,12 @@ record UnitChecks(HaFiles files, HaHost host) {
         if (!report.hazards().isEmpty()) {
             throw refusal(resource, "on " + node + ", " + report.hazards().getFirst());
         }
-        report.sharedMounts().forEach((mount, unit) -> {
+        report.sharedParts().forEach((part, unit) -> {
             String other = ServiceIds.UNIT_TYPE + ':' + unit;
             if (!resource.options().after().contains(other)) {
                 throw refusal(
                         resource,
-                        other + " needs " + mount + " too, which only one node may mount; pass --after " + other);
+                        other + " needs " + part + " too, which runs on only one node; pass --after " + other + ", or enable that unit if every node may run it");
             }
         });
     }

@@ -70,7 +70,7 @@ public record UnitReports(ManagedHost machine) {
                 .put("confinement", report.confinement().level().name().toLowerCase(Locale.ROOT))
                 .put("reason", report.confinement().reason());
         report.parts().forEach(json.putArray("parts")::add);
-        report.sharedMounts().forEach(json.putObject("shared-mounts")::put);
+        report.sharedParts().forEach(json.putObject("shared-parts")::put);
         report.hazards().forEach(json.putArray("hazards")::add);
         return json;
     }
@@ -89,7 +89,7 @@ public record UnitReports(ManagedHost machine) {
                 json.path("starts-at-boot").asBoolean(),
                 new Confinement(level, json.path("reason").asText()),
                 json.path("parts").valueStream().map(JsonNode::asText).toList(),
-                ApiJson.texts(json.path("shared-mounts")),
+                ApiJson.texts(json.path("shared-parts")),
                 json.path("hazards").valueStream().map(JsonNode::asText).toList()));
     }
 }

@@ -15,11 +15,12 @@ import org.quorate.host.BlockedUnits;
 /** The settings of one unit that decide what belongs to it and where its work runs. */
 public record UnitDefinition(UnitProperties properties) {
     private static final String PROPERTIES =
-            "LoadState,UnitFileState,FragmentPath,DropInPaths,DefaultDependencies,Type,Where,"
+            "LoadState,UnitFileState,FragmentPath,DropInPaths,DefaultDependencies,Type,Where,Options,ConsistsOf,"
                     + "Requires,Wants,BindsTo,Upholds,Triggers,PartOf,StopWhenUnneeded,RequiredBy,WantedBy,BoundBy,UpheldBy,TriggeredBy,"
                     + "User,Group,DynamicUser,SupplementaryGroups,PermissionsStartOnly,PAMName,WorkingDirectory,ControlGroup,"
                     + "ExecConditionEx,ExecStartPreEx,ExecStartEx,ExecStartPostEx,ExecStop,ExecStopPost";
 
+    private static final Pattern LOCAL_CLEANUP = Pattern.compile("\\{ path=(\\S*/)?(true|sleep|rm|rmdir|touch|kill|echo|logger) ;");
     private static final Pattern COMMAND = Pattern.compile("\\{ path=(.*?) ; argv\\[]=(.*) ; flags=([^;]*);.*");
 
     /**
@@ -82,9 +83,17 @@ public record UnitDefinition(UnitProperties properties) {
         return properties.get("FragmentPath").matches("(?!(/usr)?/lib/|/run/systemd/generator.late/).+");
     }
 
+    /** Returns whether a stop runs anything that could end work in another cgroup. */
     boolean hasStopCommand() {
-        return !properties.get("ExecStop").isEmpty()
-                || !properties.get("ExecStopPost").isEmpty();
+        return Stream.concat(properties.all("ExecStop").stream(), properties.all("ExecStopPost").stream())
+                .anyMatch(command -> !LOCAL_CLEANUP.matcher(command).lookingAt());
+    }
+
+    /** Returns whether this is a step before a start that leaves nothing to stop or unmount. */
+    boolean isPreparation() {
+        return properties.get("Type").equals("oneshot")
+                && !hasStopCommand()
+                && pulls().stream().noneMatch(unit -> unit.endsWith(".mount") && !unit.equals("-.mount"));
     }
 
     /** Returns the units that a start of this one starts. */

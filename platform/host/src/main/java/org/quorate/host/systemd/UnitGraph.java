@@ -1,5 +1,6 @@
 package org.quorate.host.systemd;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,14 +33,14 @@ public final class UnitGraph {
     }
 
     /**
-     * Returns the family of each unit, by the names asked for. None of these units is a part of another, and a mount that several need
+     * Returns the family of each unit, by the names asked for. None of these units is a part of another, and what several need
      * is a part of each.
      */
     public Map<String, UnitFamily> families(Collection<String> units) throws IOException {
         Map<String, UnitFamily> families = new LinkedHashMap<>();
         List<UnitDefinition> roots = load(units);
         // One call for all saves one for each.
-        List<UnitDefinition> _ = pulledBy(roots);
+        List<UnitDefinition> _ = dependenciesOf(roots);
         Map<String, Integer> users = new HashMap<>();
         roots.forEach(root -> root.pulls().forEach(name -> users.merge(name, 1, Integer::sum)));
         Set<String> managed = Set.copyOf(units);
@@ -55,14 +56,14 @@ public final class UnitGraph {
         for (int before = 0; before < members.size(); ) {
             before = members.size();
             prerequisites.clear();
-            for (UnitDefinition next : pulledBy(members.values())) {
+            for (UnitDefinition next : candidates(unit, members.values())) {
                 if (members.containsKey(next.id()) || !next.isLoaded()) {
                     continue;
                 }
                 boolean isShared = users.getOrDefault(next.id(), 0) > 1;
                 if (!managed.contains(next.id()) && isPart(next, unit, members.keySet(), managed, isShared)) {
                     members.put(next.id(), next);
-                } else if (next.isOrdinaryService()) {
+                } else if (next.isOrdinaryService() || (next.isMount() && !isNetworkFileSystem(next))) {
                     prerequisites.add(next);
                 }
             }
@@ -73,6 +74,14 @@ public final class UnitGraph {
                         .thenComparing(UnitDefinition::mountPoint, Comparator.reverseOrder()))
                 .toList();
         return new UnitFamily(unit, parts, prerequisites);
+    }
+
+    /** The instances for which an umbrella stands may be enabled by themselves instead of being started by it. */
+    private List<UnitDefinition> candidates(UnitDefinition unit, Collection<UnitDefinition> members) throws IOException {
+        List<UnitDefinition> instances = load(unit.doesNothing() ? unit.properties().names("ConsistsOf") : List.of());
+        return Stream.concat(dependenciesOf(members).stream(), instances.stream().filter(each -> each.isDaemon() && each.isEnabled()))
+                .distinct()
+                .toList();
     }
 
     /** What starts services goes first, then the services, their mounts, and what the mounts need. */
@@ -98,7 +107,7 @@ public final class UnitGraph {
         boolean isPrivate = next.isLocal()
                 || MOUNT_HELPER.matcher(next.id()).matches()
                 || (unit.doesNothing() && next.isOrdinaryService());
-        return isPrivate && !isShared && !startsAtBoot(next, members, managed);
+        return isPrivate && !(isShared && next.isPreparation()) && !startsAtBoot(next, members, managed);
     }
 
     /** Several nodes may mount such a file system at once. */
@@ -124,7 +133,7 @@ public final class UnitGraph {
         return false;
     }
 
-    private List<UnitDefinition> pulledBy(Collection<UnitDefinition> units) throws IOException {
+    private List<UnitDefinition> dependenciesOf(Collection<UnitDefinition> units) throws IOException {
         return load(units.stream()
                 .flatMap(unit -> unit.pulls().stream())
                 .filter(POSSIBLE_PART.asMatchPredicate())

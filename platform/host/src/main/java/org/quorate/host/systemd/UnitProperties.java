@@ -1,5 +1,6 @@
 package org.quorate.host.systemd;
 
+import java.util.regex.Pattern;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
  * @param text lines of the form {@code NAME=VALUE}
  */
 public record UnitProperties(String text) {
+    private static final Pattern COMMAND_START = Pattern.compile("Exec\\w+=\\{ path=");
+    private static final Pattern COMMAND_END = Pattern.compile(" ; status=\\S* }$");
+
     /**
      * Asks for all units in one call, and returns the answers by the names asked for.
      *
@@ -28,7 +32,7 @@ public record UnitProperties(String text) {
         }
         List<String> words = new ArrayList<>(List.of("show", "--property=Id," + names, "--"));
         words.addAll(units);
-        String[] answers = systemctl.run(limit, words).strip().split("\n\n", -1);
+        String[] answers = joinCommands(systemctl.run(limit, words)).strip().split("\n\n", -1);
         if (answers.length != units.size()) {
             throw new IOException("systemctl show described " + answers.length + " of " + units.size() + " units");
         }
@@ -37,6 +41,17 @@ public record UnitProperties(String text) {
             all.put(unit, new UnitProperties(answers[next++]));
         }
         return all;
+    }
+
+    /** systemctl prints the line breaks in a command's arguments as they are. */
+    private static String joinCommands(String output) {
+        StringBuilder text = new StringBuilder();
+        boolean isInCommand = false;
+        for (String line : output.lines().toList()) {
+            isInCommand = (isInCommand || COMMAND_START.matcher(line).lookingAt()) && !COMMAND_END.matcher(line).find();
+            text.append(line).append(isInCommand ? ' ' : '\n');
+        }
+        return text.toString();
     }
 
     /** Returns the unit's own name, which differs from the name asked for if that is an alias. */

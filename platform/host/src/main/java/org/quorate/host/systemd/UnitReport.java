@@ -1,5 +1,7 @@
 package org.quorate.host.systemd;
 
+import java.util.TreeSet;
+import java.util.Set;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param startsAtBoot whether the unit is enabled, or another unit starts it
  * @param parts the units that are managed with it
- * @param sharedMounts the mounts among them that another managed unit needs too, each with that unit
+ * @param sharedParts those among them that another managed unit needs too, each with that unit
  * @param hazards why it could run twice, each with what to do
  */
 public record UnitReport(
@@ -24,7 +26,7 @@ public record UnitReport(
         boolean startsAtBoot,
         Confinement confinement,
         List<String> parts,
-        Map<String, String> sharedMounts,
+        Map<String, String> sharedParts,
         List<String> hazards) {
     /**
      * Examines a unit.
@@ -47,18 +49,14 @@ public record UnitReport(
                 hazards.add("it is already managed as a part of systemd:" + other + "; remove that resource first");
             }
         });
-        if (family.unit().doesNothing()
-                && !family.isUmbrella()
-                && !family.prerequisites().isEmpty()) {
-            hazards.add("its work is done by " + String.join(", ", ids(family.prerequisites()))
-                    + ", which it does not control; manage that unit instead");
-        }
-        Map<String, String> sharedMounts = new TreeMap<>();
+        uncontrolledWork(family).ifPresent(hazards::add);
+        family.prerequisites().forEach(each -> uncontrolledMount(each).ifPresent(hazards::add));
+        Map<String, String> sharedParts = new TreeMap<>();
         for (UnitDefinition member : family.members()) {
             hazard(member, root).ifPresent(hazards::add);
             families.forEach((other, theirs) -> {
-                if (member.isMount() && ids(theirs.parts()).contains(member.id())) {
-                    sharedMounts.putIfAbsent(member.id(), other);
+                if (ids(theirs.parts()).contains(member.id())) {
+                    sharedParts.putIfAbsent(member.id(), other);
                 }
             });
         }
@@ -68,8 +66,33 @@ public record UnitReport(
                         || !ids(family.members()).containsAll(family.unit().pulledBy()),
                 Confinement.of(family, root),
                 ids(family.parts()),
-                sharedMounts,
+                sharedParts,
                 hazards);
+    }
+
+    private static Optional<String> uncontrolledWork(UnitFamily family) {
+        UnitDefinition unit = family.unit();
+        if (!unit.doesNothing() || !family.parts().isEmpty()) {
+            return Optional.empty();
+        }
+        Set<String> workers = new TreeSet<>(unit.properties().names("ConsistsOf"));
+        family.prerequisites().stream().filter(UnitDefinition::isOrdinaryService).forEach(each -> workers.add(each.id()));
+        if (workers.isEmpty()) {
+            return Optional.of("it starts nothing; manage the instance that does the work instead").filter(_ -> !unit.isLocal());
+        }
+        return Optional.of("its work is done by " + String.join(", ", workers) + ", which it does not control; manage that unit instead");
+    }
+
+    /** A node's own system directories may well be on a disk in the network. */
+    private static Optional<String> uncontrolledMount(UnitDefinition mount) {
+        if (!mount.isMount() || !mount.isLocal() || mount.mountPoint().matches("/(usr|home|tmp|var|var/(tmp|log|lib))")) {
+            return Optional.empty();
+        }
+        if (mount.pulledBy().stream().anyMatch(unit -> unit.endsWith(".automount"))) {
+            return Optional.of("any node would mount " + mount.mountPoint() + " on demand; remove its automount");
+        }
+        return Optional.of("every node mounts the network disk of " + mount.mountPoint() + " at boot; give it the option noauto")
+                .filter(_ -> mount.properties().get("Options").contains("_netdev"));
     }
 
     private static Optional<String> hazard(UnitDefinition unit, Path root) throws IOException {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UnitReportTest {
     private static final String APP = "app.service";
     private static final String LOCAL = "FragmentPath=/etc/systemd/system/x";
-    private static final String STOP = "ExecStop={ path=stop }";
+    private static final String STOP = "ExecStop={ path=stop ; status=0/0 }";
 
     @TempDir
     Path root;
@@ -69,7 +69,7 @@ class UnitReportTest {
 
     @Test
     void aCommandThatIgnoresTheUserMustBeKnown() throws IOException {
-        String post = "ExecStartPostEx={ path=%1$s ; argv[]=%1$s ; flags=no-setuid ; pid=0 }";
+        String post = "ExecStartPostEx={ path=%1$s ; argv[]=%1$s ; flags=no-setuid ; status=0/0 }";
         define(APP, start("/bin/sh -c exec mariadbd"), "User=app", post.formatted("/etc/mysql/debian-start"));
         assertThat(report().confinement().level()).isEqualTo(Confinement.Level.CONFINED);
 
@@ -79,7 +79,7 @@ class UnitReportTest {
 
     @Test
     void delegatedWorkThatNothingStopsIsAHazard() throws IOException {
-        define(APP, start("systemd-run --wait tick"));
+        define(APP, start("/bin/sh -c printf a\n\nb; systemd-run --wait tick"), "ExecStopPost={ path=/bin/rm ; status=0/0 }");
 
         assertThat(report().hazards()).singleElement().asString().contains("systemd-run", "add an ExecStop=");
     }
@@ -122,7 +122,8 @@ class UnitReportTest {
         assertThat(report().confinement().reason()).startsWith("worker.service runs 'plain'");
 
         define("other.service", start("sleep 1"), "Requires=\"a\\\\x2db.mount\" worker.service");
-        assertThat(report("other.service").sharedMounts()).isEqualTo(Map.of("a\\x2db.mount", "other.service"));
+        assertThat(report("other.service").sharedParts()).containsOnlyKeys(report().parts()).containsValue("other.service");
+        define("worker.service", LOCAL, "Type=oneshot");
         assertThat(report("other.service").parts()).doesNotContain("worker.service");
     }
 
@@ -140,6 +141,26 @@ class UnitReportTest {
         define(APP, "PartOf=db.service", "WantedBy=db.service");
         assertThat(report().startsAtBoot()).isTrue();
         assertThat(report("db.service").hazards()).singleElement().asString().contains("a part of systemd:db.service");
+    }
+
+    @Test
+    void anUmbrellaStandsForEnabledInstancesButNotForHandStartedOnes() throws IOException {
+        define(APP, "Type=oneshot", start("/bin/true"), "ConsistsOf=db.service");
+        define("db.service", "PartOf=app.service");
+        assertThat(report().hazards()).singleElement().asString().contains("its work is done by db.service");
+
+        define("db.service", "PartOf=app.service", "UnitFileState=enabled");
+        assertThat(report().parts()).containsExactly("db.service");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TriggeredBy=data.automount", "RequiredBy=remote-fs.target\nOptions=rw,_netdev"})
+    void aDiskThatEveryNodeWouldMountIsAHazard(String cause) throws IOException {
+        define(APP, start("sleep 1"), "Requires=data.mount");
+        define("data.mount", LOCAL, "Where=/data", cause);
+        define("data.automount", "RequiredBy=local-fs.target");
+
+        assertThat(report().hazards()).singleElement().asString().contains("/data");
     }
 
     private static String start(String line) {

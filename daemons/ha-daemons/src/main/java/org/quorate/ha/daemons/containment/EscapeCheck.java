@@ -24,7 +24,7 @@ final class EscapeCheck {
     /** The units as they were before the first attempt has killed them. */
     private final Map<String, FamilyStatus> units = new TreeMap<>();
 
-    /** The units that were active without a process. Their work is in the kernel or in another daemon, until their stop succeeds. */
+    /** The units that were active without a process. */
     private final Set<String> withoutProcesses = new TreeSet<>();
 
     EscapeCheck(Systemctl systemctl, Path root) {
@@ -40,8 +40,10 @@ final class EscapeCheck {
                     && each.delegation().isEmpty();
             if (each.managedUnit().isPresent() && !isVouchedFor) {
                 units.putIfAbsent(each.service().sid(), each.managedUnit().get());
-                if (each.runs() && !ServiceProcesses.isPopulated(each.groups())) {
-                    withoutProcesses.addAll(each.units());
+                for (UnitStatus member : each.managedUnit().get().members()) {
+                    if (member.isActiveWithoutProcess(root.resolve("sys/fs/cgroup"))) {
+                        withoutProcesses.add(member.id());
+                    }
                 }
             }
         }

@@ -123,7 +123,7 @@ record ServiceProcesses(
                 service, null, groups, !runs || isPopulated(groups), runs || isPopulated(groups), runs);
     }
 
-    static boolean isPopulated(List<ControlGroup> groups) throws IOException {
+    private static boolean isPopulated(List<ControlGroup> groups) throws IOException {
         for (ControlGroup group : groups) {
             if (group.isPopulated()) {
                 return true;

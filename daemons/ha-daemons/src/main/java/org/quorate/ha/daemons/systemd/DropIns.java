@@ -25,12 +25,6 @@ final class DropIns {
                 [Unit]
                 AssertPathExists=%s
                 """.formatted(permit));
-        boolean isOwner = member.equals(family.unit());
-        // A mount or its file system check is ordered before the basic system, so an order after the guard would be a
-        // cycle.
-        if (!isOwner && !member.isOrdinaryService()) {
-            return text.toString();
-        }
         List<String> own = member.assignments(root);
         // systemd needs only one condition with '|' to hold, so these would override the unit's own.
         if (own.stream().noneMatch(line -> line.matches("Condition\\w+=\\|.*"))) {
@@ -39,6 +33,12 @@ final class DropIns {
                     ConditionPathExists=|%s
                     ConditionDirectoryNotEmpty=|!/%s
                     """.formatted(permit, PackageUpgrade.JOURNAL));
+        }
+        boolean isOwner = member.equals(family.unit());
+        // A mount or its file system check is ordered before the basic system, so an order after the guard would be a
+        // cycle.
+        if (!isOwner && !member.isOrdinaryService()) {
+            return text.toString();
         }
         text.append("""
                 Before=quorate-ha-services.target

@@ -143,20 +143,29 @@ final class ManagedUnits {
             throw alias(before);
         }
         Confinement confinement = before.record().confinement();
-        boolean needsProof = confinement.level().delegates() && before.isUp();
-        for (String member : before.record().members()) {
-            stopMember(member, grace);
+        boolean delegates = confinement.level().delegates();
+        List<String> needProof = new ArrayList<>();
+        for (UnitStatus member : before.members()) {
+            if (delegates ? before.isUp() : member.isActiveWithoutProcess(host.cgroupRoot())) {
+                needProof.add(member.id());
+            }
         }
-        if (needsProof) {
-            host.records()
-                    .setUnstopped(
-                            unit,
-                            confinement.level() == Confinement.Level.UNSTOPPABLE
-                                    || host.status(unit).members().stream().anyMatch(UnitStatus::hasFailedToStop));
+        try {
+            for (String member : before.record().members()) {
+                stopMember(member, grace);
+            }
+        } finally {
+            // The driver of a resource agent keeps track of its stop itself.
+            if (!needProof.isEmpty() && host.records().find(unit).isPresent()) {
+                boolean hasFailed = UnitStatus.query(systemctl, needProof).values().stream().anyMatch(UnitStatus::hasFailedToStop);
+                if (hasFailed || before.isUp()) {
+                    host.records().setUnstopped(unit, hasFailed || confinement.level() == Confinement.Level.UNSTOPPABLE);
+                }
+            }
         }
         Path marker = host.records().unstoppedMarker(unit);
         if (Files.exists(marker)) {
-            throw new IOException(confinement.reason()
+            throw new IOException((delegates ? confinement.reason() : unit + " has work without a process")
                     + ", and no ExecStop= has ended that work; end it by hand, and delete " + marker);
         }
     }
@@ -170,16 +179,25 @@ final class ManagedUnits {
             if (grace.isPresent() && waited.compareTo(grace.get()) >= 0) {
                 kill(unit);
             }
-            if (!status(unit).isInactive()) {
-                Optional<String> done =
-                        systemctl.attempt(STOP_SLICE, List.of("stop", "--job-mode=" + mode, "--", unit));
-                if (done.isEmpty()) {
-                    waited = waited.plus(STOP_SLICE);
-                    continue;
-                }
+            if (!status(unit).isInactive() && !awaitStop(unit, mode)) {
+                waited = waited.plus(STOP_SLICE);
+                continue;
             }
             killLeftovers(unit);
             return;
+        }
+    }
+
+    /** Orders the stop, and returns whether it has ended within one slice. */
+    private boolean awaitStop(String unit, String mode) throws IOException {
+        try {
+            return systemctl.attempt(STOP_SLICE, List.of("stop", "--job-mode=" + mode, "--", unit)).isPresent();
+        } catch (IOException e) {
+            // An operator's restart cancels the job, but without a permit the unit stops all the same.
+            if (String.valueOf(e.getMessage()).contains("canceled")) {
+                return false;
+            }
+            throw new IOException("cannot stop " + unit + (unit.endsWith(".mount") ? ", which may be in use" : "") + " - " + e.getMessage(), e);
         }
     }
 

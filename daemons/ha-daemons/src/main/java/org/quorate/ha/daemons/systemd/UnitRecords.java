@@ -63,7 +63,7 @@ public record UnitRecords(Path directory) {
         return directory.resolve("units").resolve(unit);
     }
 
-    /** Returns the file that exists while work that the unit has handed to another cgroup may outlive the unit. */
+    /** Returns the file that exists while work outside of the unit's cgroups may have outlived it. */
     Path unstoppedMarker(String unit) {
         return directory.resolve("unstopped").resolve(unit);
     }

@@ -91,6 +91,11 @@ public record UnitStatus(UnitProperties properties) {
         return !isInactive() || (!controlGroup().isEmpty() && hasProcesses(cgroupRoot));
     }
 
+    /** Returns whether this is an active service without a process. Its work is in the kernel or elsewhere until its stop succeeds. */
+    public boolean isActiveWithoutProcess(Path cgroupRoot) throws IOException {
+        return id().endsWith(".service") && activeState().equals("active") && (controlGroup().isEmpty() || !hasProcesses(cgroupRoot));
+    }
+
     private boolean hasProcesses(Path cgroupRoot) throws IOException {
         for (String hierarchy : HIERARCHIES) {
             Path top = cgroupRoot.resolve(hierarchy);

@@ -37,6 +37,7 @@ class ManagedUnitsTest {
     private String jobs = "";
     private String failing = "";
     private boolean stopHangs;
+    private boolean cancelsStop;
     private boolean hadPermit;
     private ManagedUnits units;
 
@@ -77,6 +78,10 @@ class ManagedUnitsTest {
             }
             case "start" -> hadPermit = Files.exists(root.resolve("permits").resolve(unit));
             case "stop" -> {
+                if (cancelsStop) {
+                    cancelsStop = false;
+                    throw new IOException("Job for " + unit + " canceled.");
+                }
                 if (stopHangs) {
                     return Optional.empty();
                 }
@@ -374,7 +379,7 @@ class ManagedUnitsTest {
 
     @Test
     void delegatedWorkCountsAsRunningUntilAStopCommandHasEndedIt() throws IOException {
-        String start = "FragmentPath=/web\nExecStartEx={ path=docker ; argv[]=docker run app ; flags= ; pid=0 }\n";
+        String start = "FragmentPath=/web\nExecStartEx={ path=docker ; argv[]=docker run app ; flags= ; status=0/0 }\n";
         String stop =
                 "ExecStop={ path=docker ; argv[]=docker stop app ; ignore_errors=no ; code=exited ; status=%d }\n";
         write(root.resolve("web"), "[Service]\nExecStop=old\nExecStop=\nExecStop = docker stop \\\n'a p'\n");
@@ -397,7 +402,7 @@ class ManagedUnitsTest {
 
     @Test
     void aClientThatAnUnknownProgramRunsIsFoundBeforeTheStop() throws IOException {
-        properties.put(WEB, "ExecStartEx={ path=launcher ; argv[]=launcher ; flags= ; pid=0 }\n");
+        properties.put(WEB, "ExecStartEx={ path=launcher ; argv[]=launcher ; flags= ; status=0/0 }\n");
         adopt(WEB);
         write(root.resolve("sys/fs/cgroup/web.service/cgroup.procs"), "7\n8\n");
         write(root.resolve("proc/8/comm"), "docker\n");
@@ -407,6 +412,39 @@ class ManagedUnitsTest {
         assertThatIOException()
                 .isThrownBy(() -> units.stop(WEB, Optional.empty()))
                 .withMessageContaining("docker run");
+    }
+
+    @Test
+    void aUnitWithoutAProcessRunsOnIfItsStopCommandFails() throws IOException {
+        properties.put(WEB, "ExecStop={ path=umount ; ignore_errors=no ; code=exited ; status=32 }\n");
+        adopt(WEB);
+
+        assertThatIOException().isThrownBy(() -> units.stop(WEB, Optional.empty())).withMessageContaining("without a process");
+        assertThat(units.running(List.of(WEB))).containsExactly(WEB);
+    }
+
+    @Test
+    void aRestartByTheOperatorDoesNotFailAStop() throws IOException {
+        adopt(WEB);
+        cancelsStop = true;
+
+        units.stop(WEB, Optional.empty());
+
+        assertThat(states).isEmpty();
+    }
+
+    @Test
+    void toReplaceOneInstanceOfAnUmbrellaIsNoFailure() throws IOException {
+        properties.put(WEB, "Type=oneshot\nWants=db.service old.service\n");
+        states.putAll(Map.of(DB, "active", "old.service", "active"));
+        adopt(WEB);
+        states.remove("old.service");
+        properties.put(WEB, "Type=oneshot\nWants=db.service new.service\n");
+        nanos += Duration.ofMinutes(2).toNanos();
+        units.blockExactly(List.of(WEB), Set.of());
+
+        assertThat(units.running(List.of(WEB))).containsExactly(WEB);
+        assertThat(units.isDegraded(WEB)).isFalse();
     }
 
     private void adopt(String... names) throws IOException {
