@@ -1,5 +1,6 @@
 package org.quorate.ha.fencing;
 
+import org.quorate.ha.config.SectionFile;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -276,6 +277,11 @@ class SafePolicyTest {
         assertThat(requireNonNull(cluster.status().fencing).unprobed()).containsExactly("n3");
         cluster.node("n3").powerOff();
         cluster.confirmOff("n3");
+        cluster.run(60);
+        assertThat(cluster.runningOn(UNIT)).as("it may be enabled on n3").isEmpty();
+
+        SectionFile units = cluster.store().read(SectionFormat.UNITS);
+        cluster.store().write(units.with(units.get(UNIT).orElseThrow().with("disabled-on", "n3")));
         assertThat(awaitAwayFrom(UNIT, "n3")).isLessThan(30);
     }
 

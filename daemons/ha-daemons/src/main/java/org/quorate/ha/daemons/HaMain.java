@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons;
 
+import org.quorate.ha.daemons.containment.ForeignWork;
 import static org.quorate.host.StandardPaths.ETC_PVE;
 
 import java.io.IOException;
@@ -30,7 +31,7 @@ import org.quorate.ha.daemons.log.FencingNotifier;
 import org.quorate.ha.daemons.log.JournalWriter;
 import org.quorate.ha.daemons.systemd.ManagerJobs;
 import org.quorate.ha.daemons.systemd.SystemTransition;
-import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.daemons.systemd.SystemdDriver;
 import org.quorate.ha.daemons.systemd.WaitingStarts;
 import org.quorate.ha.lrm.ExitReason;
@@ -144,7 +145,7 @@ public final class HaMain {
                 environment(node, crmLog),
                 environment(node, lrmLog),
                 NodeResourceDriver.of(
-                        new SystemdDriver(RUN.resolve("permits")),
+                        new SystemdDriver(RUN.resolve("permits"), ForeignWork.LOCAL),
                         new GuestDriver(node, files, perl, lrmLog::info),
                         lrmLog::warn));
     }

@@ -115,7 +115,7 @@ public final class HaTarget {
                 new PmxcfsClusterLogWriter(daemon.clientSockets().toString()),
                 Optional::empty,
                 () -> ringOf(daemon),
-                new LinuxHaAgents(null),
+                new LinuxHaAgents(), (_, _) -> Optional.empty(),
                 Machine.PLAIN::bootId);
     }
 

@@ -51,6 +51,7 @@ public final class HaFixture {
     List<Integer> ring = List.of(1, 2);
     Runnable duringPause = () -> {};
     Optional<String> openSharedStorage = Optional.empty();
+    HaHost.UnitExaminer units = (_, _) -> Optional.empty();
     boolean isTerminal;
     boolean answersYes;
     String typedPassword = "";
@@ -207,7 +208,7 @@ public final class HaFixture {
                 clusterLog::add,
                 () -> watchdogProblem,
                 () -> ring,
-                agents(),
+                agents(), units,
                 () -> "boot-node1");
     }
 

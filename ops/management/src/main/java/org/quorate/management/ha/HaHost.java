@@ -1,5 +1,6 @@
 package org.quorate.management.ha;
 
+import org.quorate.host.systemd.UnitReport;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -35,7 +36,7 @@ public record HaHost(
         ClusterLogWriter clusterLog,
         Supplier<Optional<String>> watchdogProblem,
         Ring ring,
-        HaAgents agents,
+        HaAgents agents, UnitExaminer units,
         Supplier<String> bootId) {
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
@@ -44,6 +45,13 @@ public record HaHost(
     public interface Ring {
         List<Integer> members() throws OperationException;
     }
+    /** Asks a node of the cluster about a unit. */
+    @FunctionalInterface
+    public interface UnitExaminer {
+        /** Returns the node's report, or nothing if systemd does not run its units. */
+        Optional<UnitReport> examine(String node, String unit) throws IOException;
+    }
+
     /** Returns the host of a real node. */
     public static HaHost of(ManagedHost machine) {
         return new HaHost(
@@ -53,7 +61,7 @@ public record HaHost(
                 machine.clusterLog(),
                 WatchdogAvailability::problem,
                 machine.ring()::members,
-                new LinuxHaAgents(new UnitReports(machine)),
+                new LinuxHaAgents(), new UnitReports(machine)::of,
                 () -> bootIdOf(machine));
     }
 

@@ -81,7 +81,7 @@ record UnitChecks(HaFiles files, HaHost host) {
         List<String> lacking = new ArrayList<>();
         for (String node : nodes(true)) {
             try {
-                host.agents().examineUnit(node, ServiceIds.name(sid)).ifPresent(report -> {
+                host.units().examine(node, ServiceIds.name(sid)).ifPresent(report -> {
                     if (report.installed()) {
                         reports.put(node, report);
                     } else {

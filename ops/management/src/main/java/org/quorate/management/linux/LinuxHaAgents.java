@@ -15,22 +15,6 @@ import org.quorate.management.spi.HaAgents;
 
 /** The resource agents and fence agents of this machine. */
 public final class LinuxHaAgents implements HaAgents {
-    private final @Nullable UnitReports reports;
-
-    /**
-     * Creates the agents.
-     *
-     * @param reports null for a local test cluster, whose units are not those of this machine
-     */
-    public LinuxHaAgents(@Nullable UnitReports reports) {
-        this.reports = reports;
-    }
-
-    @Override
-    public Optional<UnitReport> examineUnit(String node, String unit) throws IOException {
-        return reports == null ? Optional.empty() : reports.of(node, unit);
-    }
-
     @Override
     public boolean isExecutable(Path program) {
         return Files.isRegularFile(program) && Files.isExecutable(program);

@@ -18,11 +18,6 @@ public interface HaAgents {
     /** Asks a fence device whether its node has power, and throws if the device does not say. */
     boolean isOn(FenceDevice device) throws IOException;
 
-    /** Returns what a node of the cluster finds out about a unit, or nothing if its units are not run by systemd. */
-    default Optional<UnitReport> examineUnit(String node, String unit) throws IOException {
-        return Optional.empty();
-    }
-
     /** Describes shared storage that the service has open on this machine. */
     Optional<String> sharedStorageOf(String sid) throws IOException;
 }

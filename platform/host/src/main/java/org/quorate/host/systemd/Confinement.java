@@ -44,6 +44,9 @@ public record Confinement(Level level, String reason) {
             + "|(docker|podman|docker-compose|podman-compose|nerdctl|ctr|lxc|incus|machinectl|virsh|qm|pct|systemctl)"
             + "[ \\t](?:[^\\n;&|]{0,200}?[ \\t])??(run|start|up|exec|launch))(?![\\w./-])");
 
+    /** The comments and messages of a script. */
+    private static final String PROSE = "(?m)(^|[ \\t])#.*|(^|[;&|{]|then|else)[ \\t]*(echo|printf|die|fail|error|warn\\w*|log\\w*)[ \\t][^\\n;&|]*";
+
     /** The names of the processes that wait for such work. */
     private static final Pattern CLIENT = Pattern.compile("(systemd-run|docker|podman|docker-compose|nerdctl|ctr)\n");
 
@@ -109,7 +112,7 @@ public record Confinement(Level level, String reason) {
             for (String word : command.line().split("[\\s;&|]+")) {
                 if (word.startsWith("/")) {
                     text.append(files.script(word)
-                                    .replaceAll("(?m)^[ \\t]*(#.*|(echo|printf)[ \\t][^\\n;&|]*)", "")
+                                    .replaceAll(PROSE, "")
                                     .replace("\\\n", " "))
                             .append('\n');
                 }

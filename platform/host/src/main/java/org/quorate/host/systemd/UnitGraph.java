@@ -70,7 +70,7 @@ public final class UnitGraph {
         }
         List<UnitDefinition> parts = members.values().stream()
                 .skip(1)
-                .sorted(Comparator.comparingInt(UnitGraph::stopRank)
+                .sorted(Comparator.comparingInt((UnitDefinition part) -> stopRank(part, members.values()))
                         .thenComparing(UnitDefinition::mountPoint, Comparator.reverseOrder()))
                 .toList();
         return new UnitFamily(unit, parts, prerequisites);
@@ -85,9 +85,10 @@ public final class UnitGraph {
     }
 
     /** What starts services goes first, then the services, their mounts, and what the mounts need. */
-    private static int stopRank(UnitDefinition part) {
+    private static int stopRank(UnitDefinition part, Collection<UnitDefinition> members) {
         if (part.id().endsWith(".service")) {
-            return part.isOrdinaryService() ? 1 : 3;
+            boolean isBelowMount = members.stream().anyMatch(each -> each.isMount() && each.pulls().contains(part.id()));
+ return part.isOrdinaryService() && !isBelowMount ? 1 : 3;
         }
         return part.isMount() ? 2 : 0;
     }

@@ -35,7 +35,7 @@ class UnitReportTest {
         write("etc/group", "root:x:0:\napp:x:100:\ndocker:x:99:bob,ci\nadmins:x:98:ops\n");
         write("etc/sudoers.d/admins", "# not app\n%admins ALL=(ALL) NOPASSWD: ALL\n");
         write("srv/launch", "#!/bin/sh\nexec docker --log-level warn \\\n  run app\n");
-        write("srv/plain", "#!/bin/sh\n# not docker run\necho try systemctl start db\nexec server\n");
+        write("srv/plain", "#!/bin/sh\n# not docker run\necho try systemctl start db\nping db || die try docker start db\nexec server\n");
         write("nas/launch", "#!/bin/sh\nexec docker run app\n");
     }
 

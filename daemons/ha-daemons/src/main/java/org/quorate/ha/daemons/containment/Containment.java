@@ -25,7 +25,7 @@ import org.quorate.ha.ResourceType;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.address.FloatingAddresses;
 import org.quorate.ha.daemons.ocf.OcfDefinitions;
-import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.daemons.systemd.UnitStatus;
 import org.quorate.ha.lease.GuardedService;
 import org.quorate.host.HaAutostart;

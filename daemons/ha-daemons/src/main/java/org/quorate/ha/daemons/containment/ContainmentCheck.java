@@ -12,7 +12,7 @@ import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.address.FloatingAddresses;
 import org.quorate.ha.daemons.guest.GuestContainment;
 import org.quorate.ha.daemons.guest.GuestStartBarrier;
-import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.lease.ContainedServices;
 import org.quorate.ha.lease.ContainedServices.Violation;
 import org.quorate.ha.lease.GuardedService;

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.daemons.systemd.FamilyStatus;
-import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.daemons.systemd.UnitStatus;
 import org.quorate.host.systemd.Confinement;
 
@@ -57,7 +57,7 @@ final class EscapeCheck {
      */
     void requireNone(List<ControlGroup> guarded) throws IOException {
         for (FamilyStatus unit : units.values()) {
-            if (unit.record().confinement().level().delegates()) {
+            if (unit.record().delegates()) {
                 throw new IOException(unit.record().confinement().reason());
             }
         }

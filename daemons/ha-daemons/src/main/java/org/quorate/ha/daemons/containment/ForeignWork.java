@@ -1,5 +1,7 @@
 package org.quorate.ha.daemons.containment;
 
+import org.quorate.ha.daemons.systemd.WorkFinder;
+import org.quorate.host.BlockedUnits;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
@@ -12,7 +14,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.host.ManageableUnit;
 import org.quorate.host.systemd.UnitProperties;
 
@@ -23,7 +25,9 @@ import org.quorate.host.systemd.UnitProperties;
  * @param root the root directory of the machine
  * @param guarded the cgroups that the guard contains anyway
  */
-record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) {
+public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) implements WorkFinder {
+ public static final ForeignWork LOCAL = new ForeignWork(Systemctl.LOCAL, Path.of("/"), Set.of());
+
     /** The kernel gives the start of a process in these units, on all architectures that have a JDK. */
     private static final long MICROS_PER_TICK = 10_000;
 
@@ -33,13 +37,9 @@ record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) {
 
     private static final Pattern SESSION = Pattern.compile("session-(\\w+)\\.scope");
 
-    /**
-     * Returns a suspect cgroup.
-     *
-     * @param sinceMicros when the unit first started, by the monotonic clock. That is behind the clock of processes after a suspend,
-     *     which makes more of them suspect.
-     */
-    Optional<String> find(long sinceMicros) throws IOException {
+    /** The monotonic clock is behind that of processes after a suspend, which only makes more of them suspect. */
+ @Override
+ public Optional<String> find(long sinceMicros) throws IOException {
         Path top = root.resolve("sys/fs/cgroup");
         top = Files.exists(top.resolve("cgroup.controllers")) ? top : top.resolve("unified");
         List<Path> young = new ArrayList<>();
@@ -89,7 +89,8 @@ record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) {
                     .lines()
                     .anyMatch(line -> line.matches("SERVICE=(sshd|login|cron)"));
         }
-        return SYSTEM_UNIT.matcher(name).matches() || ManageableUnit.isInfrastructure(name);
+        return SYSTEM_UNIT.matcher(name).matches() || ManageableUnit.isInfrastructure(name)
+ || Files.exists(BlockedUnits.dropIn(Path.of(root.toString(), BlockedUnits.UNIT_DIRECTORY.toString()), name));
     }
 
     private boolean isYoung(ControlGroup group, long sinceTicks) throws IOException {

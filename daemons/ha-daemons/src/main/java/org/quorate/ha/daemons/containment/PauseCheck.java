@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.host.systemd.UnitProperties;
 
 /** Decides which frozen services with {@code on-isolation auto} may stay frozen. Whatever is not known to be safe rules that out. */

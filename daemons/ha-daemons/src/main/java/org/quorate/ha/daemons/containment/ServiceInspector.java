@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.address.FloatingAddresses;
-import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.lease.GuardedService;
 
 /** Checks whether services run. It has a thread of its own, so that a check which hangs on a sick node delays no containment. */

@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.containment;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.guest.GuestContainment;
 import org.quorate.ha.daemons.ocf.OcfDefinitions;
 import org.quorate.ha.daemons.systemd.FamilyStatus;
-import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.daemons.systemd.UnitRecords;
 import org.quorate.ha.daemons.systemd.UnitStatus;
 import org.quorate.ha.lease.GuardedService;
@@ -89,9 +90,14 @@ record ServiceProcesses(
                                 .allMatch(each -> each.activeState().matches("active|reloading")));
     }
 
-    /** Returns the unit that runs the service and its parts, in the order in which they are stopped. A guest has none. */
+    /** Returns the unit that runs the service and its active parts, in the order in which they are stopped. A guest has none. */
     List<String> units() {
-        return family == null ? List.of() : family.record().members();
+        if (family == null) {
+            return List.of();
+        }
+        // systemd refuses to stop an inactive part whose file is gone.
+        Stream<String> parts = family.members().stream().skip(1).filter(part -> !part.isInactive()).map(UnitStatus::id);
+        return Stream.concat(Stream.of(family.record().unit()), parts).toList();
     }
 
     /** Returns the unit of a {@code systemd} resource. An OCF resource is contained by its agent's stop, wherever it runs. */

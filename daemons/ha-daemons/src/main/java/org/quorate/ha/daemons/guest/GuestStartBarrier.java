@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.ServiceIds;
-import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.host.systemd.Systemctl;
 
 /**
  * Makes systemd refuse the start of contained guests. Some starts bypass HA and quorum, but each needs the VM's scope or the container's

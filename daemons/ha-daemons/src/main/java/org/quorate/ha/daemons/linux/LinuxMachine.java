@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.linux;
 
+import org.quorate.ha.spi.Machine.PowerOutcome;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.FenceDevice;
-import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.spi.Machine;
 import org.quorate.host.FenceAgent;
 import org.quorate.host.SharedStorageScan;

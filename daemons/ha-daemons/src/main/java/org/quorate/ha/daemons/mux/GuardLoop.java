@@ -20,7 +20,7 @@ import org.quorate.ha.daemons.containment.ContainmentWatch;
 import org.quorate.ha.daemons.containment.ContainmentWorker;
 import org.quorate.ha.daemons.containment.ServiceInspector;
 import org.quorate.ha.daemons.guest.GuestStartBarrier;
-import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.lease.Guard;
 import org.quorate.ha.lease.GuardConfig;
 import org.quorate.ha.lease.GuardHandover;

@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.systemd;
 
+import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,9 +33,9 @@ public record FamilyStatus(UnitRecord record, List<UnitStatus> members, boolean 
             List<UnitStatus> members = record.members().stream()
                     .map(member -> Objects.requireNonNull(states.get(member)))
                     .toList();
-            families.put(
-                    record.unit(),
-                    new FamilyStatus(record, members, Files.exists(records.unstoppedMarker(record.unit()))));
+            boolean isUnstopped = Files.exists(records.unstoppedMarker(record.unit()))
+                    || (record.delegates() && members.stream().anyMatch(UnitStatus::mayHaveLostItsWork));
+            families.put(record.unit(), new FamilyStatus(record, members, isUnstopped));
         }
         return families;
     }
@@ -83,3 +84,4 @@ public record FamilyStatus(UnitRecord record, List<UnitStatus> members, boolean 
                 .orElse(0);
     }
 }
+

@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.systemd;
 
+import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,12 +42,14 @@ final class ManagedUnits {
     private final Systemctl systemctl;
     private final UnitBlocker blocker;
     private final UnitMonitor monitor;
+    private final StopProof proof;
 
     ManagedUnits(UnitHost host) {
         this.host = host;
         this.systemctl = host.systemctl();
         this.blocker = new UnitBlocker(host);
         this.monitor = new UnitMonitor(host);
+ this.proof = new StopProof(host);
     }
 
     /** See {@link UnitBlocker#blockExactly}. */
@@ -85,6 +88,7 @@ final class ManagedUnits {
     void start(String unit, long token) throws IOException {
         requireWellNamed(unit);
         blocker.prepareStart(unit);
+ proof.settle(host.records().of(unit));
         FamilyStatus before = host.status(unit);
         if (!before.unit().id().equals(unit)) {
             throw alias(before);
@@ -95,7 +99,7 @@ final class ManagedUnits {
             }
             if (member.hasFailed()) {
                 // The manager counts the restarts itself, so systemd's start limit must not refuse one.
-                systemctl.run(Systemctl.ANSWER_TIME, List.of("reset-failed", "--", member.id()));
+                host.resetFailed(member.id());
             }
         }
         try {
@@ -142,32 +146,15 @@ final class ManagedUnits {
         if (!host.isOwnName(unit, before.unit().id())) {
             throw alias(before);
         }
-        Confinement confinement = before.record().confinement();
-        boolean delegates = confinement.level().delegates();
-        List<String> needProof = new ArrayList<>();
-        for (UnitStatus member : before.members()) {
-            if (delegates ? before.isUp() : member.isActiveWithoutProcess(host.cgroupRoot())) {
-                needProof.add(member.id());
-            }
-        }
+        List<String> witnesses = proof.witnesses(before);
         try {
             for (String member : before.record().members()) {
                 stopMember(member, grace);
             }
         } finally {
-            // The driver of a resource agent keeps track of its stop itself.
-            if (!needProof.isEmpty() && host.records().find(unit).isPresent()) {
-                boolean hasFailed = UnitStatus.query(systemctl, needProof).values().stream().anyMatch(UnitStatus::hasFailedToStop);
-                if (hasFailed || before.isUp()) {
-                    host.records().setUnstopped(unit, hasFailed || confinement.level() == Confinement.Level.UNSTOPPABLE);
-                }
-            }
+            proof.noteStop(before, witnesses);
         }
-        Path marker = host.records().unstoppedMarker(unit);
-        if (Files.exists(marker)) {
-            throw new IOException((delegates ? confinement.reason() : unit + " has work without a process")
-                    + ", and no ExecStop= has ended that work; end it by hand, and delete " + marker);
-        }
+        proof.require(before.record());
     }
 
     private void stopMember(String unit, Optional<Duration> grace) throws IOException {
@@ -250,3 +237,4 @@ final class ManagedUnits {
                 .toList();
     }
 }
+

@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.systemd;
 
+import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -25,3 +26,4 @@ public final class ManagerJobs {
                                 && (job.type().equals("stop") || RESTARTS.contains(job.type())));
     }
 }
+

@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.systemd;
 
+import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.util.List;
 
@@ -21,3 +22,4 @@ public enum SystemTransition {
         return units.contains("reboot.target") || units.contains("soft-reboot.target") ? REBOOT : SHUTDOWN;
     }
 }
+

@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.systemd;
 
+import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,9 +34,9 @@ public final class SystemdDriver implements ResourceDriver {
      *
      * @param permits a directory that is emptied whenever the manager's process ends
      */
-    public SystemdDriver(Path permits) {
+    public SystemdDriver(Path permits, WorkFinder work) {
         units = new ManagedUnits(new UnitHost(
-                Systemctl.LOCAL, Path.of("/"), new Permits(permits, TOKENS), UnitRecords.LOCAL, System::nanoTime));
+                Systemctl.LOCAL, Path.of("/"), new Permits(permits, TOKENS), UnitRecords.LOCAL, work, System::nanoTime));
     }
 
     @Override
@@ -144,3 +145,4 @@ public final class SystemdDriver implements ResourceDriver {
         return sids.stream().map(ServiceIds::name).collect(Collectors.toCollection(TreeSet::new));
     }
 }
+

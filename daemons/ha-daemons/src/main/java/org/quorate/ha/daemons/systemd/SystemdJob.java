@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.systemd;
 
+import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.util.List;
 
@@ -20,3 +21,4 @@ record SystemdJob(String unit, String type, boolean isWaiting) {
                 .toList();
     }
 }
+

@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.systemd;
 
+import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.quorate.host.ManageableUnit;
  * @param root its root directory
  * @param nanoTime its monotonic clock, which systemd uses too
  */
-record UnitHost(Systemctl systemctl, Path root, Permits permits, UnitRecords records, LongSupplier nanoTime) {
+record UnitHost(Systemctl systemctl, Path root, Permits permits, UnitRecords records, WorkFinder work, LongSupplier nanoTime) {
     Path unitDirectory() {
         return Path.of(root.toString(), BlockedUnits.UNIT_DIRECTORY.toString());
     }
@@ -34,6 +35,10 @@ record UnitHost(Systemctl systemctl, Path root, Permits permits, UnitRecords rec
                 FamilyStatus.query(systemctl, records, List.of(unit)).get(unit));
     }
 
+    void resetFailed(String unit) throws IOException {
+        systemctl.run(Systemctl.ANSWER_TIME, List.of("reset-failed", "--", unit));
+    }
+
     /** An upgrade can turn the name into an alias while the unit runs. The drop-in shows that the name was the unit's own. */
     boolean isOwnName(String unit, String id) {
         return id.equals(unit)
@@ -41,3 +46,4 @@ record UnitHost(Systemctl systemctl, Path root, Permits permits, UnitRecords rec
                         && ManageableUnit.problem(id).isEmpty());
     }
 }
+

@@ -25,6 +25,11 @@ public record UnitRecord(
         return Stream.concat(Stream.of(unit), parts.stream()).toList();
     }
 
+    /** Returns whether the unit is known to hand its work to another cgroup. */
+    public boolean delegates() {
+        return confinement.level().delegates();
+    }
+
     UnitRecord startedAt(long micros) {
         return new UnitRecord(unit, parts, daemons, confinement, micros);
     }

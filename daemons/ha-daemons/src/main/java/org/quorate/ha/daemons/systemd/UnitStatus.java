@@ -1,5 +1,7 @@
 package org.quorate.ha.daemons.systemd;
 
+import org.quorate.host.systemd.Systemctl;
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -12,7 +14,8 @@ import org.quorate.host.systemd.UnitProperties;
 
 /** What systemd says about the state of a unit. */
 public record UnitStatus(UnitProperties properties) {
-    private static final String PROPERTIES = "ActiveState,ControlGroup,Job,InvocationID,Result,ExecStop,"
+    private static final String PROPERTIES = "ActiveState,ControlGroup,Job,InvocationID,Result,ExecStop,ExecStopPost,"
+ + "ExecMainCode,ExecMainStatus,"
             + "ConditionResult,ConditionTimestampMonotonic,InactiveExitTimestampMonotonic";
 
     /** The places of systemd's hierarchy below /sys/fs/cgroup, in the unified and in the hybrid layout. */
@@ -69,6 +72,19 @@ public record UnitStatus(UnitProperties properties) {
                         .anyMatch(command -> command.matches(".* ; ignore_errors=no ; .* ; status=[1-9][^;]*"));
     }
 
+    /**
+     * Returns whether the client of delegated work has ended for another reason than the end of that work, and no stop command has
+     * succeeded since. Docker and Podman exit with 125 for an error of their own. The drop-in's command is the last one.
+     */
+    boolean mayHaveLostItsWork() {
+        boolean wasKilled = properties.get("ExecMainCode").matches("[23]");
+        return hasFailed()
+                && (wasKilled || properties.get("ExecMainStatus").equals("125") || hasFailedToStop())
+                && Stream.of("ExecStop", "ExecStopPost")
+                        .map(properties::all)
+                        .noneMatch(commands -> !commands.isEmpty() && commands.getLast().contains(" ; code=exited ; status=0"));
+    }
+
     /** Returns whether a condition has prevented the last start. */
     boolean wasSkipped() {
         return isInactive()
@@ -112,3 +128,4 @@ public record UnitStatus(UnitProperties properties) {
         return Files.exists(Path.of(cgroupRoot.resolve("systemd") + controlGroup()));
     }
 }
+

@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.systemd;
 
+import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,3 +40,4 @@ public final class WaitingStarts {
         return !status.activeState().equals("active");
     }
 }
+

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.ha.daemons.systemd.Systemctl;
+import org.quorate.host.systemd.Systemctl;
 
 @SuppressWarnings("NullAway.Init") // The field is set before each test.
 class GuestContainmentTest {

@@ -36,6 +36,7 @@ class ManagedUnitsTest {
     private Runnable afterShow = () -> {};
     private String jobs = "";
     private String failing = "";
+    private Optional<String> foreignWork = Optional.of("docker-1f.scope");
     private boolean stopHangs;
     private boolean cancelsStop;
     private boolean hadPermit;
@@ -49,7 +50,7 @@ class ManagedUnitsTest {
                 root,
                 new Permits(root.resolve("permits"), root.resolve("tokens")),
                 new UnitRecords(root.resolve("records")),
-                () -> nanos));
+                _ -> foreignWork, () -> nanos));
     }
 
     private Optional<String> systemctl(@SuppressWarnings("UnusedVariable") Duration limit, List<String> words)
@@ -91,7 +92,8 @@ class ManagedUnitsTest {
                 stopHangs = false;
                 populate(unit, 0);
             }
-            default -> assertThat(words.getFirst()).isIn("daemon-reload", "reset-failed", "restart");
+            case "reset-failed" -> states.remove(unit);
+            default -> assertThat(words.getFirst()).isIn("daemon-reload", "restart");
         }
         return Optional.of("");
     }
@@ -445,6 +447,27 @@ class ManagedUnitsTest {
 
         assertThat(units.running(List.of(WEB))).containsExactly(WEB);
         assertThat(units.isDegraded(WEB)).isFalse();
+    }
+
+    @Test
+    void theWorkOfADeadClientRunsOnUntilItIsSeenToHaveEnded() throws IOException {
+        String docker = """
+                ExecStartEx={ path=docker ; argv[]=docker run app ; flags= ; status=0/0 }
+                ExecStopPost={ path=docker ; argv[]=docker stop app ; ignore_errors=yes ; code=exited ; status=1 }
+                """;
+        properties.put(WEB, docker + "ExecMainStatus=3\n");
+        adopt(WEB);
+        states.put(WEB, "failed");
+        assertThat(units.running(List.of(WEB))).isEmpty();
+
+        properties.put(WEB, docker + "ExecMainStatus=125\n");
+        assertThat(units.running(List.of(WEB))).containsExactly(WEB);
+        assertThatIOException().isThrownBy(() -> units.stop(WEB, Optional.empty()));
+        assertThat(units.running(List.of(WEB))).containsExactly(WEB);
+
+        foreignWork = Optional.empty();
+        units.stop(WEB, Optional.empty());
+        assertThat(units.running(List.of(WEB))).isEmpty();
     }
 
     private void adopt(String... names) throws IOException {

@@ -1,0 +1,61 @@
+package org.quorate.ha.daemons.systemd;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.ArrayList;
+import java.io.IOException;
+import org.quorate.host.systemd.Confinement;
+import java.nio.file.Files;
+/** Decides whether the work that a unit does outside of its cgroups has ended. Until that is shown, the unit counts as running. */
+record StopProof(UnitHost host) {
+    /** Returns the members whose stop commands must succeed. The driver of a resource agent keeps track of its stop itself. */
+    List<String> witnesses(FamilyStatus status) throws IOException {
+        List<String> witnesses = new ArrayList<>();
+        if (host.records().find(status.record().unit()).isPresent()) {
+            for (UnitStatus member : status.members()) {
+                if (status.record().delegates() ? status.isUp() : member.isActiveWithoutProcess(host.cgroupRoot())) {
+                    witnesses.add(member.id());
+                }
+            }
+        }
+        return witnesses;
+    }
+
+    /** Notes how the stop commands have ended. */
+    void noteStop(FamilyStatus before, List<String> witnesses) throws IOException {
+        boolean hasFailed = UnitStatus.query(host.systemctl(), witnesses).values().stream().anyMatch(UnitStatus::hasFailedToStop);
+        if (hasFailed || (before.isUp() && !witnesses.isEmpty())) {
+            UnitRecord record = before.record();
+            host.records().setUnstopped(record.unit(), hasFailed || record.confinement().level() == Confinement.Level.UNSTOPPABLE);
+        }
+    }
+
+    /** Looks for delegated work that is in doubt, and keeps the result, which must outlast systemd's memory of the failure. */
+    void settle(UnitRecord record) throws IOException {
+        if (!record.delegates()) {
+            return;
+        }
+        FamilyStatus status = host.status(record.unit());
+        if (status.isUnstopped()) {
+            List<UnitStatus> failed = status.members().stream().filter(UnitStatus::hasFailed).toList();
+            // Without the marker, the work of all earlier starts has ended.
+            long since = Files.exists(host.records().unstoppedMarker(record.unit()))
+                    ? status.firstStartMicros()
+                    : failed.stream().mapToLong(UnitStatus::startMicros).min().orElse(0);
+            host.records().setUnstopped(record.unit(), host.work().find(since).isPresent());
+            for (UnitStatus member : failed) {
+                host.resetFailed(member.id());
+            }
+        }
+    }
+
+    /** Throws with advice for the operator unless all work of a unit that was just stopped has ended. */
+    void require(UnitRecord record) throws IOException {
+        settle(record);
+        Path marker = host.records().unstoppedMarker(record.unit());
+        if (Files.exists(marker)) {
+            throw new IOException((record.delegates() ? record.confinement().reason() : record.unit() + " has work without a process")
+                    + ", and no ExecStop= has ended that work; end it by hand, and delete " + marker);
+        }
+    }
+}

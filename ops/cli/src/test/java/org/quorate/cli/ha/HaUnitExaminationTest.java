@@ -1,0 +1,74 @@
+package org.quorate.cli.ha;
+
+import java.util.Optional;
+import org.quorate.host.systemd.Confinement;
+import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.quorate.host.systemd.UnitReport;
+import java.io.IOException;
+import java.util.List;
+/** Tests what {@code add} and {@code set} make of the nodes' reports on a unit. */
+class HaUnitExaminationTest {
+    private static final String ADD = "add systemd:app.service";
+    private static final String UNITS = "ha/quorate-resources.cfg";
+
+    private final HaFixture cluster;
+
+    HaUnitExaminationTest(@TempDir Path mount) throws IOException {
+        cluster = new HaFixture(mount);
+        cluster.runWebAndDatabase();
+    }
+
+    @Test
+    void theLeastConfinedNodeDecides() throws IOException {
+        cluster.units = (node, _) -> report(node.equals("node3") ? Confinement.Level.DELEGATED : Confinement.Level.CONFINED, Map.of());
+
+        assertThat(cluster.refusal(ADD + " --on-isolation kill")).contains("use reset");
+        assertThat(cluster.run(ADD).err()).contains("Containment: reset, because it is DELEGATED on node3.");
+        assertThat(cluster.read(UNITS)).contains("on-isolation reset");
+        assertThat(cluster.refusal("set systemd:app.service --on-isolation kill")).contains("use reset");
+    }
+
+    @Test
+    void aHazardIsRefusedAlsoWhenAnIgnoredUnitComesBack() {
+        cluster.units = (_, _) -> report(Confinement.Level.UNSTOPPABLE, Map.of(), "nothing stops it");
+
+        assertThat(cluster.refusal(ADD)).contains("on node1, nothing stops it");
+        cluster.output(ADD + " --state ignored");
+        assertThat(cluster.refusal("set systemd:app.service --state started")).contains("nothing stops it");
+    }
+
+    @Test
+    void aSharedPartNeedsAStartOrder() {
+        cluster.units = (_, _) -> report(Confinement.Level.CONFINED, Map.of("data.mount", "web.service"));
+
+        assertThat(cluster.refusal(ADD)).contains("data.mount", "--after systemd:web.service");
+        cluster.output(ADD + " --after systemd:web.service");
+    }
+
+    @Test
+    void anEnabledUnitNeedsAWordOnEachAbsentNode() throws IOException {
+        cluster.units = (_, _) -> report(Confinement.Level.CONFINED, Map.of());
+        cluster.setMembers(true, false);
+
+        assertThat(cluster.refusal(ADD)).contains("--disabled-on node3");
+        cluster.output(ADD + " --disabled-on node3");
+    }
+
+    @Test
+    void aNodeThatDoesNotAnswerIsNamed() throws IOException {
+        cluster.units = (_, _) -> {
+            throw new IOException("connection refused");
+        };
+
+        assertThat(cluster.run(ADD).err()).contains("could not be examined on node2", "connection refused");
+        assertThat(cluster.read(UNITS)).contains("app.service");
+    }
+
+    private static Optional<UnitReport> report(Confinement.Level level, Map<String, String> sharedParts, String... hazards) {
+        return Optional.of(new UnitReport(true, true, new Confinement(level, "it is " + level), List.of(), sharedParts, List.of(hazards)));
+    }
+}
