@@ -1,6 +1,5 @@
 package org.quorate.system;
 
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

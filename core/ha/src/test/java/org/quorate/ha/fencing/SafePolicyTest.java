@@ -1,6 +1,5 @@
 package org.quorate.ha.fencing;
 
-import org.quorate.ha.config.SectionFile;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.HaPolicy;
 import org.quorate.ha.config.RequestedState;
+import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.fake.FakeCluster;
 import org.quorate.ha.fake.FakeNode;

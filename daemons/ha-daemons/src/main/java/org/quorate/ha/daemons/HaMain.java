@@ -1,6 +1,5 @@
 package org.quorate.ha.daemons;
 
-import org.quorate.ha.daemons.containment.ForeignWork;
 import static org.quorate.host.StandardPaths.ETC_PVE;
 
 import java.io.IOException;
@@ -15,6 +14,7 @@ import org.quorate.base.RandomSource;
 import org.quorate.base.log.Level;
 import org.quorate.ha.HaPolicy;
 import org.quorate.ha.HaTimes;
+import org.quorate.ha.daemons.containment.ForeignWork;
 import org.quorate.ha.daemons.guest.GuestDriver;
 import org.quorate.ha.daemons.guest.ProxmoxPerl;
 import org.quorate.ha.daemons.history.HaHistory;
@@ -31,7 +31,6 @@ import org.quorate.ha.daemons.log.FencingNotifier;
 import org.quorate.ha.daemons.log.JournalWriter;
 import org.quorate.ha.daemons.systemd.ManagerJobs;
 import org.quorate.ha.daemons.systemd.SystemTransition;
-import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.daemons.systemd.SystemdDriver;
 import org.quorate.ha.daemons.systemd.WaitingStarts;
 import org.quorate.ha.lrm.ExitReason;
@@ -47,6 +46,7 @@ import org.quorate.host.HaAutostart;
 import org.quorate.host.HeapShrinker;
 import org.quorate.host.HostName;
 import org.quorate.host.WatchdogAvailability;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
 import org.quorate.posix.event.Poll;

@@ -115,7 +115,8 @@ public final class HaTarget {
                 new PmxcfsClusterLogWriter(daemon.clientSockets().toString()),
                 Optional::empty,
                 () -> ringOf(daemon),
-                new LinuxHaAgents(), (_, _) -> Optional.empty(),
+                new LinuxHaAgents(),
+                (_, _) -> Optional.empty(),
                 Machine.PLAIN::bootId);
     }
 

@@ -208,7 +208,8 @@ public final class HaFixture {
                 clusterLog::add,
                 () -> watchdogProblem,
                 () -> ring,
-                agents(), units,
+                agents(),
+                units,
                 () -> "boot-node1");
     }
 

@@ -1,15 +1,17 @@
 package org.quorate.cli.ha;
 
-import java.util.Optional;
-import org.quorate.host.systemd.Confinement;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import org.quorate.host.systemd.UnitReport;
+
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.host.systemd.Confinement;
+import org.quorate.host.systemd.UnitReport;
+
 /** Tests what {@code add} and {@code set} make of the nodes' reports on a unit. */
 class HaUnitExaminationTest {
     private static final String ADD = "add systemd:app.service";
@@ -24,12 +26,14 @@ class HaUnitExaminationTest {
 
     @Test
     void theLeastConfinedNodeDecides() throws IOException {
-        cluster.units = (node, _) -> report(node.equals("node3") ? Confinement.Level.DELEGATED : Confinement.Level.CONFINED, Map.of());
+        cluster.units = (node, _) ->
+                report(node.equals("node3") ? Confinement.Level.DELEGATED : Confinement.Level.CONFINED, Map.of());
 
         assertThat(cluster.refusal(ADD + " --on-isolation kill")).contains("use reset");
         assertThat(cluster.run(ADD).err()).contains("Containment: reset, because it is DELEGATED on node3.");
         assertThat(cluster.read(UNITS)).contains("on-isolation reset");
-        assertThat(cluster.refusal("set systemd:app.service --on-isolation kill")).contains("use reset");
+        assertThat(cluster.refusal("set systemd:app.service --on-isolation kill"))
+                .contains("use reset");
     }
 
     @Test
@@ -68,7 +72,9 @@ class HaUnitExaminationTest {
         assertThat(cluster.read(UNITS)).contains("app.service");
     }
 
-    private static Optional<UnitReport> report(Confinement.Level level, Map<String, String> sharedParts, String... hazards) {
-        return Optional.of(new UnitReport(true, true, new Confinement(level, "it is " + level), List.of(), sharedParts, List.of(hazards)));
+    private static Optional<UnitReport> report(
+            Confinement.Level level, Map<String, String> sharedParts, String... hazards) {
+        return Optional.of(new UnitReport(
+                true, true, new Confinement(level, "it is " + level), List.of(), sharedParts, List.of(hazards)));
     }
 }

@@ -1,6 +1,5 @@
 package org.quorate.management.ha;
 
-import org.quorate.host.systemd.UnitReport;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -14,6 +13,7 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.spi.HaClock;
 import org.quorate.host.WatchdogAvailability;
+import org.quorate.host.systemd.UnitReport;
 import org.quorate.management.OperationException;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
@@ -36,7 +36,8 @@ public record HaHost(
         ClusterLogWriter clusterLog,
         Supplier<Optional<String>> watchdogProblem,
         Ring ring,
-        HaAgents agents, UnitExaminer units,
+        HaAgents agents,
+        UnitExaminer units,
         Supplier<String> bootId) {
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
@@ -61,7 +62,8 @@ public record HaHost(
                 machine.clusterLog(),
                 WatchdogAvailability::problem,
                 machine.ring()::members,
-                new LinuxHaAgents(), new UnitReports(machine)::of,
+                new LinuxHaAgents(),
+                new UnitReports(machine)::of,
                 () -> bootIdOf(machine));
     }
 

@@ -53,7 +53,8 @@ public final class HaOperations {
                 _ -> {},
                 host.watchdogProblem(),
                 host.ring(),
-                host.agents(), host.units(),
+                host.agents(),
+                host.units(),
                 host.bootId());
         return new DryRun(new HaOperations(inMemory, console).run(request, parameters), files.written());
     }

@@ -116,7 +116,8 @@ record UnitChecks(HaFiles files, HaHost host) {
             if (!resource.options().after().contains(other)) {
                 throw refusal(
                         resource,
-                        other + " needs " + part + " too, which runs on only one node; pass --after " + other + ", or enable that unit if every node may run it");
+                        other + " needs " + part + " too, which runs on only one node; pass --after " + other
+                                + ", or enable that unit if every node may run it");
             }
         });
     }

@@ -5,12 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.quorate.ha.config.FenceDevice;
 import org.quorate.host.FenceAgent;
 import org.quorate.host.SharedStorageScan;
-import org.quorate.host.systemd.UnitReport;
-import org.quorate.management.ha.UnitReports;
 import org.quorate.management.spi.HaAgents;
 
 /** The resource agents and fence agents of this machine. */

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.quorate.ha.config.FenceDevice;
-import org.quorate.host.systemd.UnitReport;
 
 /** The resource agents and fence agents of a machine, and what its services have open. */
 public interface HaAgents {

@@ -45,7 +45,8 @@ public record Confinement(Level level, String reason) {
             + "[ \\t](?:[^\\n;&|]{0,200}?[ \\t])??(run|start|up|exec|launch))(?![\\w./-])");
 
     /** The comments and messages of a script. */
-    private static final String PROSE = "(?m)(^|[ \\t])#.*|(^|[;&|{]|then|else)[ \\t]*(echo|printf|die|fail|error|warn\\w*|log\\w*)[ \\t][^\\n;&|]*";
+    private static final String PROSE =
+            "(?m)(^|[ \\t])#.*|(^|[;&|{]|then|else)[ \\t]*(echo|printf|die|fail|error|warn\\w*|log\\w*)[ \\t][^\\n;&|]*";
 
     /** The names of the processes that wait for such work. */
     private static final Pattern CLIENT = Pattern.compile("(systemd-run|docker|podman|docker-compose|nerdctl|ctr)\n");
@@ -111,9 +112,7 @@ public record Confinement(Level level, String reason) {
             text.append(command.line()).append('\n');
             for (String word : command.line().split("[\\s;&|]+")) {
                 if (word.startsWith("/")) {
-                    text.append(files.script(word)
-                                    .replaceAll(PROSE, "")
-                                    .replace("\\\n", " "))
+                    text.append(files.script(word).replaceAll(PROSE, "").replace("\\\n", " "))
                             .append('\n');
                 }
             }

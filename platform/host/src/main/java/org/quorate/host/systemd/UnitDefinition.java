@@ -20,7 +20,8 @@ public record UnitDefinition(UnitProperties properties) {
                     + "User,Group,DynamicUser,SupplementaryGroups,PermissionsStartOnly,PAMName,WorkingDirectory,ControlGroup,"
                     + "ExecConditionEx,ExecStartPreEx,ExecStartEx,ExecStartPostEx,ExecStop,ExecStopPost";
 
-    private static final Pattern LOCAL_CLEANUP = Pattern.compile("\\{ path=(\\S*/)?(true|sleep|rm|rmdir|touch|kill|echo|logger) ;");
+    private static final Pattern LOCAL_CLEANUP =
+            Pattern.compile("\\{ path=(\\S*/)?(true|sleep|rm|rmdir|touch|kill|echo|logger) ;");
     private static final Pattern COMMAND = Pattern.compile("\\{ path=(.*?) ; argv\\[]=(.*) ; flags=([^;]*);.*");
 
     /**

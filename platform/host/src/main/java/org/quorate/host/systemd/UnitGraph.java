@@ -1,6 +1,5 @@
 package org.quorate.host.systemd;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.host.ManageableUnit;
 import org.quorate.host.NodeStorage;
 
@@ -77,9 +77,13 @@ public final class UnitGraph {
     }
 
     /** The instances for which an umbrella stands may be enabled by themselves instead of being started by it. */
-    private List<UnitDefinition> candidates(UnitDefinition unit, Collection<UnitDefinition> members) throws IOException {
-        List<UnitDefinition> instances = load(unit.doesNothing() ? unit.properties().names("ConsistsOf") : List.of());
-        return Stream.concat(dependenciesOf(members).stream(), instances.stream().filter(each -> each.isDaemon() && each.isEnabled()))
+    private List<UnitDefinition> candidates(UnitDefinition unit, Collection<UnitDefinition> members)
+            throws IOException {
+        List<UnitDefinition> instances =
+                load(unit.doesNothing() ? unit.properties().names("ConsistsOf") : List.of());
+        return Stream.concat(
+                        dependenciesOf(members).stream(),
+                        instances.stream().filter(each -> each.isDaemon() && each.isEnabled()))
                 .distinct()
                 .toList();
     }
@@ -87,8 +91,9 @@ public final class UnitGraph {
     /** What starts services goes first, then the services, their mounts, and what the mounts need. */
     private static int stopRank(UnitDefinition part, Collection<UnitDefinition> members) {
         if (part.id().endsWith(".service")) {
-            boolean isBelowMount = members.stream().anyMatch(each -> each.isMount() && each.pulls().contains(part.id()));
- return part.isOrdinaryService() && !isBelowMount ? 1 : 3;
+            boolean isBelowMount = members.stream()
+                    .anyMatch(each -> each.isMount() && each.pulls().contains(part.id()));
+            return part.isOrdinaryService() && !isBelowMount ? 1 : 3;
         }
         return part.isMount() ? 2 : 0;
     }

@@ -1,6 +1,5 @@
 package org.quorate.host.systemd;
 
-import java.util.regex.Pattern;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -48,7 +48,8 @@ public record UnitProperties(String text) {
         StringBuilder text = new StringBuilder();
         boolean isInCommand = false;
         for (String line : output.lines().toList()) {
-            isInCommand = (isInCommand || COMMAND_START.matcher(line).lookingAt()) && !COMMAND_END.matcher(line).find();
+            isInCommand = (isInCommand || COMMAND_START.matcher(line).lookingAt())
+                    && !COMMAND_END.matcher(line).find();
             text.append(line).append(isInCommand ? ' ' : '\n');
         }
         return text.toString();

@@ -1,7 +1,5 @@
 package org.quorate.host.systemd;
 
-import java.util.TreeSet;
-import java.util.Set;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -76,22 +76,29 @@ public record UnitReport(
             return Optional.empty();
         }
         Set<String> workers = new TreeSet<>(unit.properties().names("ConsistsOf"));
-        family.prerequisites().stream().filter(UnitDefinition::isOrdinaryService).forEach(each -> workers.add(each.id()));
+        family.prerequisites().stream()
+                .filter(UnitDefinition::isOrdinaryService)
+                .forEach(each -> workers.add(each.id()));
         if (workers.isEmpty()) {
-            return Optional.of("it starts nothing; manage the instance that does the work instead").filter(_ -> !unit.isLocal());
+            return Optional.of("it starts nothing; manage the instance that does the work instead")
+                    .filter(_ -> !unit.isLocal());
         }
-        return Optional.of("its work is done by " + String.join(", ", workers) + ", which it does not control; manage that unit instead");
+        return Optional.of("its work is done by " + String.join(", ", workers)
+                + ", which it does not control; manage that unit instead");
     }
 
     /** A node's own system directories may well be on a disk in the network. */
     private static Optional<String> uncontrolledMount(UnitDefinition mount) {
-        if (!mount.isMount() || !mount.isLocal() || mount.mountPoint().matches("/(usr|home|tmp|var|var/(tmp|log|lib))")) {
+        if (!mount.isMount()
+                || !mount.isLocal()
+                || mount.mountPoint().matches("/(usr|home|tmp|var|var/(tmp|log|lib))")) {
             return Optional.empty();
         }
         if (mount.pulledBy().stream().anyMatch(unit -> unit.endsWith(".automount"))) {
             return Optional.of("any node would mount " + mount.mountPoint() + " on demand; remove its automount");
         }
-        return Optional.of("every node mounts the network disk of " + mount.mountPoint() + " at boot; give it the option noauto")
+        return Optional.of("every node mounts the network disk of " + mount.mountPoint()
+                        + " at boot; give it the option noauto")
                 .filter(_ -> mount.properties().get("Options").contains("_netdev"));
     }
 

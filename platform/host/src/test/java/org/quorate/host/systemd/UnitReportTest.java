@@ -35,7 +35,9 @@ class UnitReportTest {
         write("etc/group", "root:x:0:\napp:x:100:\ndocker:x:99:bob,ci\nadmins:x:98:ops\n");
         write("etc/sudoers.d/admins", "# not app\n%admins ALL=(ALL) NOPASSWD: ALL\n");
         write("srv/launch", "#!/bin/sh\nexec docker --log-level warn \\\n  run app\n");
-        write("srv/plain", "#!/bin/sh\n# not docker run\necho try systemctl start db\nping db || die try docker start db\nexec server\n");
+        write(
+                "srv/plain",
+                "#!/bin/sh\n# not docker run\necho try systemctl start db\nping db || die try docker start db\nexec server\n");
         write("nas/launch", "#!/bin/sh\nexec docker run app\n");
     }
 
@@ -79,7 +81,10 @@ class UnitReportTest {
 
     @Test
     void delegatedWorkThatNothingStopsIsAHazard() throws IOException {
-        define(APP, start("/bin/sh -c printf a\n\nb; systemd-run --wait tick"), "ExecStopPost={ path=/bin/rm ; status=0/0 }");
+        define(
+                APP,
+                start("/bin/sh -c printf a\n\nb; systemd-run --wait tick"),
+                "ExecStopPost={ path=/bin/rm ; status=0/0 }");
 
         assertThat(report().hazards()).singleElement().asString().contains("systemd-run", "add an ExecStop=");
     }
@@ -122,7 +127,9 @@ class UnitReportTest {
         assertThat(report().confinement().reason()).startsWith("worker.service runs 'plain'");
 
         define("other.service", start("sleep 1"), "Requires=\"a\\\\x2db.mount\" worker.service");
-        assertThat(report("other.service").sharedParts()).containsOnlyKeys(report().parts()).containsValue("other.service");
+        assertThat(report("other.service").sharedParts())
+                .containsOnlyKeys(report().parts())
+                .containsValue("other.service");
         define("worker.service", LOCAL, "Type=oneshot");
         assertThat(report("other.service").parts()).doesNotContain("worker.service");
     }

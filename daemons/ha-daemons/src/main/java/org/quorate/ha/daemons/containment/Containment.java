@@ -25,11 +25,11 @@ import org.quorate.ha.ResourceType;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.address.FloatingAddresses;
 import org.quorate.ha.daemons.ocf.OcfDefinitions;
-import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.daemons.systemd.UnitStatus;
 import org.quorate.ha.lease.GuardedService;
 import org.quorate.host.HaAutostart;
 import org.quorate.host.Subprocess;
+import org.quorate.host.systemd.Systemctl;
 
 /** One order to contain services. It is attempted again and again, until it is verified or the watchdog resets the node. */
 final class Containment {

@@ -12,10 +12,10 @@ import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.address.FloatingAddresses;
 import org.quorate.ha.daemons.guest.GuestContainment;
 import org.quorate.ha.daemons.guest.GuestStartBarrier;
-import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.lease.ContainedServices;
 import org.quorate.ha.lease.ContainedServices.Violation;
 import org.quorate.ha.lease.GuardedService;
+import org.quorate.host.systemd.Systemctl;
 
 /** Looks for contained services that have come back on this machine, and for new tasks that act on contained guests. */
 public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) implements ContainmentWatch.Check {

@@ -12,9 +12,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.daemons.systemd.FamilyStatus;
-import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.daemons.systemd.UnitStatus;
 import org.quorate.host.systemd.Confinement;
+import org.quorate.host.systemd.Systemctl;
 
 /** Shows for one containment that no work of its units goes on outside of their cgroups, without which empty cgroups prove nothing. */
 final class EscapeCheck {

@@ -1,7 +1,5 @@
 package org.quorate.ha.daemons.containment;
 
-import org.quorate.ha.daemons.systemd.WorkFinder;
-import org.quorate.host.BlockedUnits;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
@@ -14,8 +12,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.quorate.host.systemd.Systemctl;
+import org.quorate.ha.daemons.systemd.WorkFinder;
+import org.quorate.host.BlockedUnits;
 import org.quorate.host.ManageableUnit;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.host.systemd.UnitProperties;
 
 /**
@@ -26,7 +26,7 @@ import org.quorate.host.systemd.UnitProperties;
  * @param guarded the cgroups that the guard contains anyway
  */
 public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) implements WorkFinder {
- public static final ForeignWork LOCAL = new ForeignWork(Systemctl.LOCAL, Path.of("/"), Set.of());
+    public static final ForeignWork LOCAL = new ForeignWork(Systemctl.LOCAL, Path.of("/"), Set.of());
 
     /** The kernel gives the start of a process in these units, on all architectures that have a JDK. */
     private static final long MICROS_PER_TICK = 10_000;
@@ -38,8 +38,8 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
     private static final Pattern SESSION = Pattern.compile("session-(\\w+)\\.scope");
 
     /** The monotonic clock is behind that of processes after a suspend, which only makes more of them suspect. */
- @Override
- public Optional<String> find(long sinceMicros) throws IOException {
+    @Override
+    public Optional<String> find(long sinceMicros) throws IOException {
         Path top = root.resolve("sys/fs/cgroup");
         top = Files.exists(top.resolve("cgroup.controllers")) ? top : top.resolve("unified");
         List<Path> young = new ArrayList<>();
@@ -89,8 +89,10 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
                     .lines()
                     .anyMatch(line -> line.matches("SERVICE=(sshd|login|cron)"));
         }
-        return SYSTEM_UNIT.matcher(name).matches() || ManageableUnit.isInfrastructure(name)
- || Files.exists(BlockedUnits.dropIn(Path.of(root.toString(), BlockedUnits.UNIT_DIRECTORY.toString()), name));
+        return SYSTEM_UNIT.matcher(name).matches()
+                || ManageableUnit.isInfrastructure(name)
+                || Files.exists(
+                        BlockedUnits.dropIn(Path.of(root.toString(), BlockedUnits.UNIT_DIRECTORY.toString()), name));
     }
 
     private boolean isYoung(ControlGroup group, long sinceTicks) throws IOException {

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.address.FloatingAddresses;
-import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.lease.GuardedService;
+import org.quorate.host.systemd.Systemctl;
 
 /** Checks whether services run. It has a thread of its own, so that a check which hangs on a sick node delays no containment. */
 public final class ServiceInspector {

@@ -1,6 +1,5 @@
 package org.quorate.ha.daemons.containment;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,18 +8,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.daemons.guest.GuestContainment;
 import org.quorate.ha.daemons.ocf.OcfDefinitions;
 import org.quorate.ha.daemons.systemd.FamilyStatus;
-import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.daemons.systemd.UnitRecords;
 import org.quorate.ha.daemons.systemd.UnitStatus;
 import org.quorate.ha.lease.GuardedService;
 import org.quorate.host.BlockedUnits;
 import org.quorate.host.ManageableUnit;
 import org.quorate.host.systemd.Confinement;
+import org.quorate.host.systemd.Systemctl;
 
 /**
  * Where the processes of one service are at this moment.
@@ -96,7 +96,10 @@ record ServiceProcesses(
             return List.of();
         }
         // systemd refuses to stop an inactive part whose file is gone.
-        Stream<String> parts = family.members().stream().skip(1).filter(part -> !part.isInactive()).map(UnitStatus::id);
+        Stream<String> parts = family.members().stream()
+                .skip(1)
+                .filter(part -> !part.isInactive())
+                .map(UnitStatus::id);
         return Stream.concat(Stream.of(family.record().unit()), parts).toList();
     }
 

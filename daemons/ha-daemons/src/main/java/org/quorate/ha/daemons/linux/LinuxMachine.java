@@ -1,6 +1,5 @@
 package org.quorate.ha.daemons.linux;
 
-import org.quorate.ha.spi.Machine.PowerOutcome;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -19,11 +18,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.FenceDevice;
-import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.spi.Machine;
+import org.quorate.ha.spi.Machine.PowerOutcome;
 import org.quorate.host.FenceAgent;
 import org.quorate.host.SharedStorageScan;
 import org.quorate.host.Subprocess;
+import org.quorate.host.systemd.Systemctl;
 
 /** The machine that the manager runs on. */
 public final class LinuxMachine implements Machine {

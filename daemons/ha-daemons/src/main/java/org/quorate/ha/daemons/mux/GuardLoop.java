@@ -20,7 +20,6 @@ import org.quorate.ha.daemons.containment.ContainmentWatch;
 import org.quorate.ha.daemons.containment.ContainmentWorker;
 import org.quorate.ha.daemons.containment.ServiceInspector;
 import org.quorate.ha.daemons.guest.GuestStartBarrier;
-import org.quorate.host.systemd.Systemctl;
 import org.quorate.ha.lease.Guard;
 import org.quorate.ha.lease.GuardConfig;
 import org.quorate.ha.lease.GuardHandover;
@@ -30,6 +29,7 @@ import org.quorate.ha.lease.GuardedService;
 import org.quorate.ha.lease.Heartbeat;
 import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.watchdog.WatchdogMultiplexer;
+import org.quorate.host.systemd.Systemctl;
 
 /** Connects a {@link Guard} to its machine. One thread owns the guard and the device; other threads only queue work for it. */
 final class GuardLoop implements Guard.Host {

@@ -1,6 +1,5 @@
 package org.quorate.ha.daemons.systemd;
 
-import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.LongStream;
+import org.quorate.host.systemd.Systemctl;
 
 /**
  * What systemd says about a managed unit and its parts.
@@ -84,4 +84,3 @@ public record FamilyStatus(UnitRecord record, List<UnitStatus> members, boolean 
                 .orElse(0);
     }
 }
-

@@ -1,9 +1,6 @@
 package org.quorate.ha.daemons.systemd;
 
-import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.host.ManageableUnit;
 import org.quorate.host.systemd.Confinement;
+import org.quorate.host.systemd.Systemctl;
 
 /**
  * Starts and stops the units that are HA resources, with their parts. Any thread may call it, but only one at a time starts or stops
@@ -49,7 +47,7 @@ final class ManagedUnits {
         this.systemctl = host.systemctl();
         this.blocker = new UnitBlocker(host);
         this.monitor = new UnitMonitor(host);
- this.proof = new StopProof(host);
+        this.proof = new StopProof(host);
     }
 
     /** See {@link UnitBlocker#blockExactly}. */
@@ -88,7 +86,7 @@ final class ManagedUnits {
     void start(String unit, long token) throws IOException {
         requireWellNamed(unit);
         blocker.prepareStart(unit);
- proof.settle(host.records().of(unit));
+        proof.settle(host.records().of(unit));
         FamilyStatus before = host.status(unit);
         if (!before.unit().id().equals(unit)) {
             throw alias(before);
@@ -178,13 +176,18 @@ final class ManagedUnits {
     /** Orders the stop, and returns whether it has ended within one slice. */
     private boolean awaitStop(String unit, String mode) throws IOException {
         try {
-            return systemctl.attempt(STOP_SLICE, List.of("stop", "--job-mode=" + mode, "--", unit)).isPresent();
+            return systemctl
+                    .attempt(STOP_SLICE, List.of("stop", "--job-mode=" + mode, "--", unit))
+                    .isPresent();
         } catch (IOException e) {
             // An operator's restart cancels the job, but without a permit the unit stops all the same.
             if (String.valueOf(e.getMessage()).contains("canceled")) {
                 return false;
             }
-            throw new IOException("cannot stop " + unit + (unit.endsWith(".mount") ? ", which may be in use" : "") + " - " + e.getMessage(), e);
+            throw new IOException(
+                    "cannot stop " + unit + (unit.endsWith(".mount") ? ", which may be in use" : "") + " - "
+                            + e.getMessage(),
+                    e);
         }
     }
 
@@ -237,4 +240,3 @@ final class ManagedUnits {
                 .toList();
     }
 }
-

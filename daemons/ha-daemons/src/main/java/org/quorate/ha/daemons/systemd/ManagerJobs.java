@@ -1,9 +1,9 @@
 package org.quorate.ha.daemons.systemd;
 
-import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import org.quorate.host.systemd.Systemctl;
 
 /** Finds out why systemd stops the manager. */
 public final class ManagerJobs {
@@ -26,4 +26,3 @@ public final class ManagerJobs {
                                 && (job.type().equals("stop") || RESTARTS.contains(job.type())));
     }
 }
-

@@ -1,11 +1,12 @@
 package org.quorate.ha.daemons.systemd;
 
-import java.nio.file.Path;
-import java.util.List;
-import java.util.ArrayList;
 import java.io.IOException;
-import org.quorate.host.systemd.Confinement;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.host.systemd.Confinement;
+
 /** Decides whether the work that a unit does outside of its cgroups has ended. Until that is shown, the unit counts as running. */
 record StopProof(UnitHost host) {
     /** Returns the members whose stop commands must succeed. The driver of a resource agent keeps track of its stop itself. */
@@ -23,10 +24,13 @@ record StopProof(UnitHost host) {
 
     /** Notes how the stop commands have ended. */
     void noteStop(FamilyStatus before, List<String> witnesses) throws IOException {
-        boolean hasFailed = UnitStatus.query(host.systemctl(), witnesses).values().stream().anyMatch(UnitStatus::hasFailedToStop);
+        boolean hasFailed =
+                UnitStatus.query(host.systemctl(), witnesses).values().stream().anyMatch(UnitStatus::hasFailedToStop);
         if (hasFailed || (before.isUp() && !witnesses.isEmpty())) {
             UnitRecord record = before.record();
-            host.records().setUnstopped(record.unit(), hasFailed || record.confinement().level() == Confinement.Level.UNSTOPPABLE);
+            host.records()
+                    .setUnstopped(
+                            record.unit(), hasFailed || record.confinement().level() == Confinement.Level.UNSTOPPABLE);
         }
     }
 
@@ -37,7 +41,8 @@ record StopProof(UnitHost host) {
         }
         FamilyStatus status = host.status(record.unit());
         if (status.isUnstopped()) {
-            List<UnitStatus> failed = status.members().stream().filter(UnitStatus::hasFailed).toList();
+            List<UnitStatus> failed =
+                    status.members().stream().filter(UnitStatus::hasFailed).toList();
             // Without the marker, the work of all earlier starts has ended.
             long since = Files.exists(host.records().unstoppedMarker(record.unit()))
                     ? status.firstStartMicros()
@@ -54,8 +59,9 @@ record StopProof(UnitHost host) {
         settle(record);
         Path marker = host.records().unstoppedMarker(record.unit());
         if (Files.exists(marker)) {
-            throw new IOException((record.delegates() ? record.confinement().reason() : record.unit() + " has work without a process")
-                    + ", and no ExecStop= has ended that work; end it by hand, and delete " + marker);
+            throw new IOException(
+                    (record.delegates() ? record.confinement().reason() : record.unit() + " has work without a process")
+                            + ", and no ExecStop= has ended that work; end it by hand, and delete " + marker);
         }
     }
 }

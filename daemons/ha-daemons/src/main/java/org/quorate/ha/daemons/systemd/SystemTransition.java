@@ -1,8 +1,8 @@
 package org.quorate.ha.daemons.systemd;
 
-import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.util.List;
+import org.quorate.host.systemd.Systemctl;
 
 /** What systemd is about to do with the machine (spec 75 §10.3). */
 public enum SystemTransition {
@@ -22,4 +22,3 @@ public enum SystemTransition {
         return units.contains("reboot.target") || units.contains("soft-reboot.target") ? REBOOT : SHUTDOWN;
     }
 }
-

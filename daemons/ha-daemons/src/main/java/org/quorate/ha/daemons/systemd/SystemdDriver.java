@@ -1,6 +1,5 @@
 package org.quorate.ha.daemons.systemd;
 
-import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Resources;
 import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.host.BlockedUnits;
+import org.quorate.host.systemd.Systemctl;
 
 /** Runs the resources of the type {@code systemd} on this machine. */
 public final class SystemdDriver implements ResourceDriver {
@@ -36,7 +36,12 @@ public final class SystemdDriver implements ResourceDriver {
      */
     public SystemdDriver(Path permits, WorkFinder work) {
         units = new ManagedUnits(new UnitHost(
-                Systemctl.LOCAL, Path.of("/"), new Permits(permits, TOKENS), UnitRecords.LOCAL, work, System::nanoTime));
+                Systemctl.LOCAL,
+                Path.of("/"),
+                new Permits(permits, TOKENS),
+                UnitRecords.LOCAL,
+                work,
+                System::nanoTime));
     }
 
     @Override
@@ -145,4 +150,3 @@ public final class SystemdDriver implements ResourceDriver {
         return sids.stream().map(ServiceIds::name).collect(Collectors.toCollection(TreeSet::new));
     }
 }
-

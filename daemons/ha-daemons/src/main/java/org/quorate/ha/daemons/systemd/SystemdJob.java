@@ -1,8 +1,8 @@
 package org.quorate.ha.daemons.systemd;
 
-import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.util.List;
+import org.quorate.host.systemd.Systemctl;
 
 /**
  * A job in systemd's queue.
@@ -21,4 +21,3 @@ record SystemdJob(String unit, String type, boolean isWaiting) {
                 .toList();
     }
 }
-

@@ -1,6 +1,5 @@
 package org.quorate.ha.daemons.systemd;
 
-import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.quorate.host.BlockedUnits;
 import org.quorate.host.ManageableUnit;
+import org.quorate.host.systemd.Systemctl;
 
 /**
  * The machine on which units are managed.
@@ -17,7 +17,8 @@ import org.quorate.host.ManageableUnit;
  * @param root its root directory
  * @param nanoTime its monotonic clock, which systemd uses too
  */
-record UnitHost(Systemctl systemctl, Path root, Permits permits, UnitRecords records, WorkFinder work, LongSupplier nanoTime) {
+record UnitHost(
+        Systemctl systemctl, Path root, Permits permits, UnitRecords records, WorkFinder work, LongSupplier nanoTime) {
     Path unitDirectory() {
         return Path.of(root.toString(), BlockedUnits.UNIT_DIRECTORY.toString());
     }
@@ -46,4 +47,3 @@ record UnitHost(Systemctl systemctl, Path root, Permits permits, UnitRecords rec
                         && ManageableUnit.problem(id).isEmpty());
     }
 }
-

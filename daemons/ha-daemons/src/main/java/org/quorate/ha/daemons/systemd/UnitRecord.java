@@ -37,7 +37,8 @@ public record UnitRecord(
     /** Returns this record together with what still holds for an instance that was started under a former definition. */
     UnitRecord including(UnitRecord former, Predicate<String> isFree) {
         // Neither a new daemon that has not been started nor one that was removed is a failure.
-        List<String> remaining = former.daemons.stream().filter(daemons::contains).toList();
+        List<String> remaining =
+                former.daemons.stream().filter(daemons::contains).toList();
         Confinement.Level level = confinement.level();
         return new UnitRecord(
                 unit,

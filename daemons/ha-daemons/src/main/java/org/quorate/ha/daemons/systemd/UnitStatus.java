@@ -1,7 +1,5 @@
 package org.quorate.ha.daemons.systemd;
 
-import org.quorate.host.systemd.Systemctl;
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -10,12 +8,14 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.quorate.host.systemd.Systemctl;
 import org.quorate.host.systemd.UnitProperties;
 
 /** What systemd says about the state of a unit. */
 public record UnitStatus(UnitProperties properties) {
     private static final String PROPERTIES = "ActiveState,ControlGroup,Job,InvocationID,Result,ExecStop,ExecStopPost,"
- + "ExecMainCode,ExecMainStatus,"
+            + "ExecMainCode,ExecMainStatus,"
             + "ConditionResult,ConditionTimestampMonotonic,InactiveExitTimestampMonotonic";
 
     /** The places of systemd's hierarchy below /sys/fs/cgroup, in the unified and in the hybrid layout. */
@@ -82,7 +82,8 @@ public record UnitStatus(UnitProperties properties) {
                 && (wasKilled || properties.get("ExecMainStatus").equals("125") || hasFailedToStop())
                 && Stream.of("ExecStop", "ExecStopPost")
                         .map(properties::all)
-                        .noneMatch(commands -> !commands.isEmpty() && commands.getLast().contains(" ; code=exited ; status=0"));
+                        .noneMatch(commands ->
+                                !commands.isEmpty() && commands.getLast().contains(" ; code=exited ; status=0"));
     }
 
     /** Returns whether a condition has prevented the last start. */
@@ -109,7 +110,9 @@ public record UnitStatus(UnitProperties properties) {
 
     /** Returns whether this is an active service without a process. Its work is in the kernel or elsewhere until its stop succeeds. */
     public boolean isActiveWithoutProcess(Path cgroupRoot) throws IOException {
-        return id().endsWith(".service") && activeState().equals("active") && (controlGroup().isEmpty() || !hasProcesses(cgroupRoot));
+        return id().endsWith(".service")
+                && activeState().equals("active")
+                && (controlGroup().isEmpty() || !hasProcesses(cgroupRoot));
     }
 
     private boolean hasProcesses(Path cgroupRoot) throws IOException {
@@ -128,4 +131,3 @@ public record UnitStatus(UnitProperties properties) {
         return Files.exists(Path.of(cgroupRoot.resolve("systemd") + controlGroup()));
     }
 }
-

@@ -1,11 +1,11 @@
 package org.quorate.ha.daemons.systemd;
 
-import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.quorate.host.systemd.Systemctl;
 
 /**
  * Resolves a deadlock of the manager's stop. systemd starts no unit while one that is ordered after it stops, and the manager cannot
@@ -40,4 +40,3 @@ public final class WaitingStarts {
         return !status.activeState().equals("active");
     }
 }
-

@@ -2,6 +2,7 @@ package org.quorate.ha.daemons.systemd;
 
 import java.io.IOException;
 import java.util.Optional;
+
 /** Looks on this node for work that a unit may have started outside of its cgroups. */
 @FunctionalInterface
 public interface WorkFinder {

@@ -50,7 +50,8 @@ class ManagedUnitsTest {
                 root,
                 new Permits(root.resolve("permits"), root.resolve("tokens")),
                 new UnitRecords(root.resolve("records")),
-                _ -> foreignWork, () -> nanos));
+                _ -> foreignWork,
+                () -> nanos));
     }
 
     private Optional<String> systemctl(@SuppressWarnings("UnusedVariable") Duration limit, List<String> words)
@@ -421,7 +422,9 @@ class ManagedUnitsTest {
         properties.put(WEB, "ExecStop={ path=umount ; ignore_errors=no ; code=exited ; status=32 }\n");
         adopt(WEB);
 
-        assertThatIOException().isThrownBy(() -> units.stop(WEB, Optional.empty())).withMessageContaining("without a process");
+        assertThatIOException()
+                .isThrownBy(() -> units.stop(WEB, Optional.empty()))
+                .withMessageContaining("without a process");
         assertThat(units.running(List.of(WEB))).containsExactly(WEB);
     }
 
