@@ -41,9 +41,7 @@ final class MasterSuccession {
                 return;
             }
             VoteStatus votes = env.view().votes();
-            // A node that rejoins has its majority in the ring before its file system lists the master as a member
-            // again.
-            if (!votes.relaxation().isConfigured() && !authority.areWritesBinding(votes)) {
+            if (!votes.relaxation().isConfigured() && !authority.isHeld(votes)) {
                 return;
             }
             lostSince = Long.MAX_VALUE;

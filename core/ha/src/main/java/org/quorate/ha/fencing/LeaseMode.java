@@ -2,7 +2,6 @@ package org.quorate.ha.fencing;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -337,7 +336,7 @@ public final class LeaseMode {
             return false;
         }
         long after = Math.max(since, extension.end());
-        if (expiryByHeartbeats(guard, id.getAsInt(), votes) > after) {
+        if (guard.votes().equals(votes) && guard.expiredAt().getOrDefault(id.getAsInt(), -1L) > after) {
             // The guard's answer may be newer than the report, and an old status may have hidden the fence request.
             return leaseOf(node).equals(rereadLease(node));
         }
@@ -347,22 +346,6 @@ public final class LeaseMode {
                 .filter(counted ->
                         testimonies.proveExpiry(id.getAsInt(), counted, testimoniesSince(Long.MIN_VALUE), after, now))
                 .isPresent();
-    }
-
-    /** Returns the latest time at which a majority of these votes had granted the node no lease, or -1 if the guard knows none. */
-    static long expiryByHeartbeats(GuardStatus guard, int node, String votes) {
-        if (guard.votes().equals(votes)) {
-            return guard.expiredAt().getOrDefault(node, -1L);
-        }
-        List<Integer> voters = Roster.ofVotes(guard.votes()).stream()
-                .flatMap(own -> own.members().stream())
-                .map(Roster.Member::id)
-                .toList();
-        return Roster.ofVotes(votes)
-                        .filter(counted -> counted.isMajority(voters))
-                        .isPresent()
-                ? guard.peers().removedExpiredAt().getOrDefault(node, -1L)
-                : -1;
     }
 
     /** Returns whether the LRMs of a majority have just written that the node has long been without a lease. Any daemon can tell that. */

@@ -21,7 +21,6 @@ final class ExpiryTally {
     private final NavigableMap<Long, Map<Integer, Set<Integer>>> voters = new TreeMap<>();
 
     private final SortedMap<Integer, Long> expiredAt = new TreeMap<>();
-    private final SortedMap<Integer, Long> removedExpiredAt = new TreeMap<>();
 
     /** Opens the tally for a request, with the nodes that have no lease from this guard itself. */
     void open(long sentAt, int self, Set<Integer> expired, Roster roster) {
@@ -50,9 +49,6 @@ final class ExpiryTally {
             if (ofNode.add(voter) && roster.isMajority(ofNode)) {
                 expiredAt.merge(node, sentAt, Math::max);
             }
-            if (!roster.has(node) && roster.members().stream().allMatch(member -> ofNode.contains(member.id()))) {
-                removedExpiredAt.merge(node, sentAt, Math::max);
-            }
         }
     }
 
@@ -60,12 +56,6 @@ final class ExpiryTally {
     void forgetRoster() {
         voters.clear();
         expiredAt.clear();
-        removedExpiredAt.clear();
-    }
-
-    /** A removed node counts by other votes, so this returns the latest moment at which no member at all had granted it a lease. */
-    SortedMap<Integer, Long> removedExpiredAt() {
-        return new TreeMap<>(removedExpiredAt);
     }
 
     /** Returns the latest such moment for each node that has one. */

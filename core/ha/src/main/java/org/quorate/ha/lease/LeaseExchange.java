@@ -179,7 +179,6 @@ final class LeaseExchange {
                 news.keySet(),
                 remembering,
                 grantor.holders(now),
-                grantor.ends(config.roster(), config.self()),
-                tally.removedExpiredAt());
+                grantor.ends(config.roster(), config.self()));
     }
 }

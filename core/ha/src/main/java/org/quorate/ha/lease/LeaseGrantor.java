@@ -83,18 +83,14 @@ final class LeaseGrantor {
         quietUntil = Math.max(quietUntil, until);
     }
 
-    /** Returns for how long each of the other nodes, also a former member, has been without a lease from this guard. */
+    /** Returns for how long each of the other nodes has been without a lease from this guard. */
     SortedMap<Integer, Long> expired(Roster roster, int self, long now) {
         SortedMap<Integer, Long> expired = new TreeMap<>();
         ends(roster, self).forEach((node, end) -> {
-            if (now > end) {
+            if (now > end && roster.has(node)) {
                 expired.put(node, now - end);
             }
         });
-        if (expired.size() >= Roster.MAX_MEMBERS) {
-            // The reply must fit into one datagram.
-            expired.keySet().removeIf(node -> !roster.has(node));
-        }
         return expired;
     }
 
@@ -106,8 +102,7 @@ final class LeaseGrantor {
                 .filter(id -> id != self)
                 .forEach(nodes::add);
         SortedMap<Integer, Long> ends = new TreeMap<>();
-        // A former member cannot rejoin, so it gets no time for that.
-        nodes.forEach(node -> ends.put(node, roster.has(node) ? Math.max(quietUntil, of(node).until) : of(node).until));
+        nodes.forEach(node -> ends.put(node, Math.max(quietUntil, of(node).until)));
         return ends;
     }
 

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.quorate.ha.StatusVersion;
 import org.quorate.ha.fake.FakeCluster;
 import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.lease.Roster;
@@ -45,13 +43,7 @@ final class LeaseModeTest {
                 new TreeSet<>(),
                 new TreeSet<>(),
                 new TreeMap<>(Map.of(2, now)),
-                new GuardStatus.Peers(
-                        StatusVersion.NONE,
-                        Set.of(),
-                        Set.of(),
-                        Set.of(),
-                        new TreeMap<>(),
-                        new TreeMap<>(Map.of(4, now))));
+                GuardStatus.Peers.UNKNOWN);
     }
 
     private void extend() {
@@ -88,16 +80,6 @@ final class LeaseModeTest {
         leases.update();
         assertThat(hasExpiredAfter(EXTENSION)).isFalse();
         assertThat(hasExpiredAfter(1000)).isTrue();
-    }
-
-    @Test
-    void theRemainingGuardsMustBeAMajorityOfTheVotesOfARemovedNode() {
-        assertThat(LeaseMode.expiryByHeartbeats(guardStatus(), 4, "1=1,2=1,3=1,4=1"))
-                .isEqualTo(now);
-        assertThat(LeaseMode.expiryByHeartbeats(guardStatus(), 4, "1=1,2=1,4=1,5=1"))
-                .isNegative();
-        assertThat(LeaseMode.expiryByHeartbeats(guardStatus(), 2, "1=1,2=1,3=1,4=1"))
-                .isNegative();
     }
 
     @Test

@@ -108,12 +108,7 @@ class LeaseCodecTest {
                         "01 0a 03 01 00000001 0004 766d3a31 00000001 00000002"),
                 new Golden(
                         status(new GuardStatus.Peers(
-                                VERSION,
-                                Set.of(6),
-                                Set.of(7),
-                                Set.of(8),
-                                new TreeMap<>(Map.of(9, 10L)),
-                                new TreeMap<>())),
+                                VERSION, Set.of(6), Set.of(7), Set.of(8), new TreeMap<>(Map.of(9, 10L)))),
                         STATUS_BYTES + "02" + VERSION_BYTES + "00000001 00000006 00000001 00000007 00000001 00000008"
                                 + "00000001 00000009 000000000000000a"),
                 new Golden(

@@ -89,7 +89,6 @@ final class RandomMessages {
                         new TreeSet<>(some(random::nextInt)),
                         new TreeSet<>(some(random::nextInt)),
                         new TreeSet<>(some(random::nextInt)),
-                        times(),
                         times()));
     }
 
