@@ -10,7 +10,9 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.posix.PosixException;
@@ -37,7 +39,6 @@ public final class NetworkInterfaces {
     private static final long NETMASK = 32;
     private static final long IFADDRS_BYTES = 56;
 
-    private static final int IFF_UP = 0x1;
     private static final int IFF_LOOPBACK = 0x8;
 
     // struct ifreq: a name of 16 bytes and a union
@@ -50,8 +51,38 @@ public final class NetworkInterfaces {
 
     /** Returns all IPv4 and IPv6 addresses, including those of interfaces that are down. */
     public static List<InterfaceAddress> addresses() throws PosixException {
-        ErrnoCapture state = ErrnoCapture.ofThread();
         int probe = DescriptorSyscalls.socket(NativeSocketLayouts.AF_INET, NativeSocketLayouts.SOCK_DGRAM, 0);
+        try {
+            return list((arena, first) -> read(arena, probe, first));
+        } finally {
+            DescriptorSyscalls.close(probe);
+        }
+    }
+
+    /**
+     * Returns the state of each interface by its name, also of those without an address. Unlike sysfs, which shows the network namespace of
+     * whoever has mounted it, this is always about the caller's.
+     */
+    public static Map<String, LinkState> linkStates() throws PosixException {
+        return list((_, first) -> {
+            Map<String, LinkState> states = new HashMap<>();
+            for (MemorySegment at = first; at.address() != 0; ) {
+                MemorySegment entry = at.reinterpret(IFADDRS_BYTES);
+                states.putIfAbsent(
+                        entry.get(ADDRESS, NAME).reinterpret(IF_NAME_BYTES).getString(0),
+                        LinkState.ofFlags(entry.get(JAVA_INT, FLAGS)));
+                at = entry.get(ADDRESS, NEXT);
+            }
+            return Map.copyOf(states);
+        });
+    }
+
+    private interface ListReader<T> {
+        T read(Arena arena, MemorySegment first) throws Throwable;
+    }
+
+    private static <T> T list(ListReader<T> reader) throws PosixException {
+        ErrnoCapture state = ErrnoCapture.ofThread();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment list = arena.allocate(ADDRESS);
             if ((int) GETIFADDRS.invokeExact(state.segment(), list) != 0) {
@@ -59,7 +90,7 @@ public final class NetworkInterfaces {
             }
             MemorySegment first = list.get(ADDRESS, 0);
             try {
-                return read(arena, probe, first);
+                return reader.read(arena, first);
             } finally {
                 FREEIFADDRS.invokeExact(first);
             }
@@ -67,8 +98,6 @@ public final class NetworkInterfaces {
             throw e;
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
-        } finally {
-            DescriptorSyscalls.close(probe);
         }
     }
 
@@ -88,7 +117,7 @@ public final class NetworkInterfaces {
                         addresses.read(address, 0),
                         mask == null ? 0 : bits(addresses.read(mask, 0)),
                         mtu(arena, probe, name),
-                        (flags & IFF_UP) != 0,
+                        LinkState.ofFlags(flags) != LinkState.DOWN,
                         (flags & IFF_LOOPBACK) != 0));
             }
             at = entry.get(ADDRESS, NEXT);

@@ -2,7 +2,6 @@ package org.quorate.ha.daemons.address;
 
 import java.io.IOException;
 import java.net.NetworkInterface;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -36,11 +35,10 @@ public final class AddressDriver implements ResourceDriver {
     private static final Duration ANNOUNCEMENT_INTERVAL = Duration.ofSeconds(10);
 
     /** The LRM asks for the obstacles of all addresses in a row, and one list of the interfaces serves them all. */
-    private static final Duration LISTING_LIFETIME = Duration.ofSeconds(1);
+    private static final Duration LISTING_LIFETIME = Duration.ofMillis(250);
 
-    private record Listing(List<InterfaceAddress> addresses, long atNanos) {}
+    private record Listing(List<InterfaceAddress> addresses, LinkStates links, long atNanos) {}
 
-    private final LinkStates links = new LinkStates(Path.of("/sys/class/net"));
     private final Map<String, Long> announcedAtNanos = new ConcurrentHashMap<>();
     private volatile @Nullable Listing listing;
     private final Consumer<String> warnings;
@@ -92,7 +90,7 @@ public final class AddressDriver implements ResourceDriver {
         try {
             IpAddress address = addressOf(sid);
             String device = named.isEmpty() ? Subnets.interfaceFor(address, NetworkInterfaces.addresses()) : named;
-            Optional<String> problem = links.problem(device);
+            Optional<String> problem = LinkStates.read().problem(device);
             if (problem.isPresent()) {
                 throw new IOException(problem.get());
             }
@@ -130,21 +128,23 @@ public final class AddressDriver implements ResourceDriver {
         // A prerequisite, such as a tunnel, may create the interface only when it starts here.
         boolean needsInterface = resource.options().after().isEmpty();
         try {
+            Listing recent = recentListing();
+            LinkStates links = recent.links();
             String device =
-                    named.isEmpty() ? Subnets.interfaceFor(addressOf(resource.sid()), recentAddresses()) : named;
+                    named.isEmpty() ? Subnets.interfaceFor(addressOf(resource.sid()), recent.addresses()) : named;
             return needsInterface || links.isUp(device) ? links.problem(device) : Optional.empty();
         } catch (IOException e) {
             return needsInterface ? Optional.of(String.valueOf(e.getMessage())) : Optional.empty();
         }
     }
 
-    private List<InterfaceAddress> recentAddresses() throws IOException {
+    private Listing recentListing() throws IOException {
         Listing last = listing;
         if (last == null || System.nanoTime() - last.atNanos() > LISTING_LIFETIME.toNanos()) {
-            last = new Listing(NetworkInterfaces.addresses(), System.nanoTime());
+            last = new Listing(NetworkInterfaces.addresses(), LinkStates.read(), System.nanoTime());
             listing = last;
         }
-        return last.addresses();
+        return last;
     }
 
     @Override
@@ -170,7 +170,7 @@ public final class AddressDriver implements ResourceDriver {
         if (places.isEmpty()) {
             return Optional.of("no interface has the address " + address);
         }
-        return links.problem(FloatingAddresses.device(places.getFirst()));
+        return LinkStates.read().problem(FloatingAddresses.device(places.getFirst()));
     }
 
     /** Looks the address up each time, so that a node never announces one that it has given up. */

@@ -2,27 +2,21 @@ package org.quorate.ha.daemons.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.quorate.posix.net.LinkState;
 
 final class LinkStatesTest {
     @Test
-    void aLinkWorksOnlyIfItIsUpAndOperationalAndHasACarrier(@TempDir Path net) throws IOException {
-        LinkStates links = new LinkStates(net);
-        assertThat(links.problem("eth1")).contains("the interface eth1 does not exist");
-        Path link = Files.createDirectory(net.resolve("eth1"));
-        Files.writeString(link.resolve("flags"), "0x1002\n");
-        assertThat(links.problem("eth1")).contains("the interface eth1 is down");
-        Files.writeString(link.resolve("flags"), "0x1003\n");
-        Files.writeString(link.resolve("operstate"), "up\n");
-        Files.writeString(link.resolve("carrier"), "0\n");
+    void onlyARunningLinkHasNoProblem() {
+        LinkStates links =
+                new LinkStates(Map.of("eth0", LinkState.RUNNING, "eth1", LinkState.NO_CARRIER, "eth2", LinkState.DOWN));
+        assertThat(links.problem("eth0")).isEmpty();
         assertThat(links.problem("eth1")).contains("the interface eth1 has no carrier");
-        Files.writeString(link.resolve("carrier"), "1\n");
-        assertThat(links.problem("eth1")).isEmpty();
-        Files.writeString(link.resolve("operstate"), "dormant\n");
-        assertThat(links.problem("eth1")).isPresent();
+        assertThat(links.problem("eth2")).contains("the interface eth2 is down");
+        assertThat(links.problem("eth3")).contains("the interface eth3 does not exist");
+        assertThat(Stream.of("eth0", "eth1", "eth2", "eth3").filter(links::isUp))
+                .containsExactly("eth0", "eth1");
     }
 }
