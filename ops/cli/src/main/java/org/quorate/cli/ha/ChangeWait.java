@@ -3,10 +3,14 @@ package org.quorate.cli.ha;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.config.Resource;
+import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceEntry;
@@ -61,27 +65,30 @@ final class ChangeWait {
             if (isTaken) {
                 writesSinceTaken.add(Objects.requireNonNullElse(now.status().timestamp, 0L));
             }
+            boolean isAnswered = writesSinceTaken.size() > 1;
             if (now.members().isQuorate()
-                    && (sid.isEmpty() ? isNodeDone(now) : isServiceDone(now, writesSinceTaken.size() > 1))) {
+                    && (sid.isEmpty() ? isNodeDone(now, isAnswered) : isServiceDone(now, isAnswered))) {
                 return;
             }
             if (host.time().nanoTime() - end >= 0) {
-                throw failure("the request stays in force, but has not taken effect within " + seconds + " s", now);
+                throw failure(
+                        "the request stays in force, but has not taken effect within " + seconds + " s", sid, now);
             }
             host.time().pause(POLL);
         }
     }
 
-    private boolean isNodeDone(HaSnapshot now) {
+    private boolean isNodeDone(HaSnapshot now, boolean isAnswered) throws OperationException {
         ManagerStatus status = now.status();
         boolean hasState = call.request() == HaRequest.ENABLE_MAINTENANCE
                 ? status.stateOf(node) == NodeState.MAINTENANCE && status.activeServicesOf(node) == 0
                 : status.isOnline(node) && !status.isMaintenanceRequested(node);
-        return hasState
-                && before.status().services.entrySet().stream()
-                        .filter(each -> each.getValue().running
-                                && (node.equals(each.getValue().node) || node.equals(each.getValue().maintenanceNode)))
-                        .allMatch(each -> isSettled(now, each.getKey()));
+        List<String> moved = before.status().services.entrySet().stream()
+                .filter(each -> each.getValue().running
+                        && (node.equals(each.getValue().node) || node.equals(each.getValue().maintenanceNode)))
+                .map(Map.Entry::getKey)
+                .toList();
+        return hasState && areSettled(now, moved, isAnswered);
     }
 
     private boolean isServiceDone(HaSnapshot now, boolean isAnswered) throws OperationException {
@@ -97,26 +104,67 @@ final class ChangeWait {
             case CLEANUP -> entry.cleanups != former.cleanups;
             default -> true;
         };
-        if (isAnswered
-                && entry.shownState() == ServiceState.ERROR
-                && (isWanted(now, sid) || former.shownState() != ServiceState.ERROR)) {
-            throw failure("the service has failed", now);
+        if (!areSettled(now, List.of(sid), isAnswered)) {
+            return false;
         }
-        if (isAnswered && !isObeyed && isSettled(now, sid)) {
-            throw failure("the master has refused or undone the request", now);
+        if (isAnswered && !isObeyed) {
+            throw failure("the master has refused or undone the request", sid, now);
         }
         boolean isClean = call.request() != HaRequest.CLEANUP
                 || isAnswered
                 || new HaStatusEntries(now).failures(sid).isEmpty();
-        return isObeyed && isClean && isSettled(now, sid) && (!entry.running || isGroupBack(now));
+        return isObeyed && isClean && (!entry.running || areSettled(now, formerlyRunningGroup(now), isAnswered));
     }
 
     /** The rest of the group moves with the service. */
-    private boolean isGroupBack(HaSnapshot now) {
+    private List<String> formerlyRunningGroup(HaSnapshot now) {
         return now.resources().order().group(sid).stream()
                 .filter(member ->
                         before.entry(member).filter(entry -> entry.running).isPresent())
-                .allMatch(member -> isSettled(now, member));
+                .toList();
+    }
+
+    /** Returns whether all services are in their requested states, and throws if one has failed on its way there. */
+    private static boolean areSettled(HaSnapshot now, List<String> services, boolean isAnswered)
+            throws OperationException {
+        for (String service : services) {
+            ServiceEntry entry = now.entry(service).orElse(null);
+            if (isAnswered && entry != null) {
+                if (entry.state == ServiceState.ERROR
+                        ? !endsError(now, service)
+                        : entry.isFailing && isWanted(now, service)) {
+                    throw failure("the service has failed", service, now);
+                }
+                if (entry.state == ServiceState.STOPPED
+                        && !isWanted(now, service)
+                        && hasResult(now, entry, JobResult.FAILURE)) {
+                    throw failure("the stop has failed, so the service may still run", service, now);
+                }
+            }
+        }
+        return services.stream().allMatch(service -> isSettled(now, service));
+    }
+
+    private static boolean endsError(HaSnapshot now, String service) {
+        return now.resource(service)
+                .filter(resource -> resource.isManaged() && resource.state() != RequestedState.DISABLED)
+                .isEmpty();
+    }
+
+    private static boolean hasResult(HaSnapshot now, ServiceEntry entry, int exitCode) {
+        JobResult result = now.lrm(entry.node).results().get(entry.uid);
+        return result != null && result.exitCode() == exitCode;
+    }
+
+    /** A service that is disabled in the error state has the state {@code stopped} before its node has stopped it. */
+    private static boolean isStopped(HaSnapshot now, ServiceEntry entry) {
+        return entry.state == ServiceState.STOPPED
+                && (entry.custody != Custody.LRM || hasResult(now, entry, JobResult.SUCCESS));
+    }
+
+    /** The entry of a service whose node has died says that it runs, until the fencing begins. */
+    private static boolean isRunning(HaSnapshot now, ServiceEntry entry) {
+        return entry.running && now.members().presence().getOrDefault(entry.node, true);
     }
 
     private static boolean isWanted(HaSnapshot now, String service) {
@@ -132,11 +180,11 @@ final class ChangeWait {
         }
         return now.entry(service)
                 .filter(entry -> entry.command.isEmpty()
-                        && (isWanted(now, service) ? entry.running : entry.state == ServiceState.STOPPED))
+                        && (isWanted(now, service) ? isRunning(now, entry) : isStopped(now, entry)))
                 .isPresent();
     }
 
-    private OperationException failure(String what, HaSnapshot now) {
+    private static OperationException failure(String what, String sid, HaSnapshot now) {
         if (sid.isEmpty()) {
             return new OperationException(what + "; see 'ha-manager status'");
         }

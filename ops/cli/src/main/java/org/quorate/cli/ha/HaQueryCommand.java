@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.management.OperationException;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.ha.FencingAdvice;
@@ -72,13 +73,14 @@ record HaQueryCommand(HaOperations operations) {
             return HaJson.status(snapshot);
         }
         StringBuilder text = new StringBuilder();
-        for (JsonNode entry : new HaStatusEntries(snapshot).all()) {
+        HaStatusEntries entries = new HaStatusEntries(snapshot);
+        for (JsonNode entry : entries.all()) {
             text.append(entry.path("type").asText())
                     .append(' ')
                     .append(entry.path("status").asText())
                     .append('\n');
         }
-        FencingAdvice.warnings(snapshot)
+        Stream.concat(FencingAdvice.warnings(snapshot).stream(), entries.failureWarnings().stream())
                 .forEach(warning -> text.append("warning ").append(warning).append('\n'));
         if (presentation.isOn("verbose")) {
             text.append("full cluster state:\n")

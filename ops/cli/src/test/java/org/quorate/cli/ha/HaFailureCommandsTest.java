@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.ha.store.PveStore;
@@ -51,7 +52,8 @@ final class HaFailureCommandsTest {
 
     @Test
     void statusAndExplainShowTheFailures() throws IOException {
-        assertThat(ha.output("status")).contains(WEB + " (node1, started) - 2 failures on node1\n");
+        assertThat(ha.output("status"))
+                .contains(WEB + " (node1, started)\n", "warning " + WEB + " has had 2 failures on node1.\n");
         assertThat(ha.output("status --json"))
                 .contains("[{\"node\":\"node1\",\"count\":2,\"reason\":\"it has exited\"}]");
         ha.changeEntry(WEB, entry -> entry.isFailing = true);
@@ -101,6 +103,56 @@ final class HaFailureCommandsTest {
     void aWaitFailsIfTheMasterDropsTheCommand() {
         rounds.addAll(List.of(_ -> {}, _ -> {}));
         assertThat(ha.refusal("relocate " + WEB + " node2 --wait")).contains("refused or undone");
+    }
+
+    @Test
+    void aWaitFailsIfAFailingServiceCannotBeStopped() throws IOException {
+        ha.changeEntry(WEB, entry -> entry.isFailing = true);
+        rounds.addAll(List.of(ServiceEntry::clearParameters, entry -> entry.state = ServiceState.ERROR));
+        assertThat(ha.refusal("set " + WEB + " --state stopped --wait-timeout 5"))
+                .contains("the service has failed");
+    }
+
+    @Test
+    void aServiceThatWasDisabledAfterAnErrorIsStoppedOnlyWhenItsNodeSaysSo() throws IOException {
+        String disable = "set " + WEB + " --state disabled --wait-timeout 2";
+        ha.changeEntry(WEB, entry -> entry.state = ServiceState.STOPPED);
+        assertThat(ha.refusal(disable)).contains("within 2 s");
+        reportStop(JobResult.FAILURE);
+        rounds.addAll(List.of(_ -> {}, _ -> {}));
+        assertThat(ha.refusal(disable)).contains("may still run");
+        reportStop(JobResult.SUCCESS);
+        ha.output(disable);
+    }
+
+    private void reportStop(int exitCode) throws IOException {
+        ha.write(PveStore.lrmStatusPath("node1"), """
+                {"timestamp": %d, "results": {"uid-node1": {"exit_code": %d}},
+                 "quorate": {"guard": "armed", "watchdog": 1, "features": 1}}""".formatted(NOW, exitCode));
+    }
+
+    @Test
+    void aWaitFailsWithAnotherMemberOfTheGroup() throws IOException {
+        ha.write(
+                "ha/quorate-resources.cfg",
+                "systemd: db.service\n\nsystemd: web.service\n\tafter " + HaFixture.DB + "\n");
+        rounds.addAll(List.of(entry -> entry.running = false, entry -> entry.isFailing = true));
+        ha.duringPause = () -> {
+            playMaster();
+            try {
+                ha.changeEntry(HaFixture.DB, entry -> entry.restarts = 1);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+        assertThat(ha.refusal("restart --wait-timeout 5 " + HaFixture.DB)).contains("has failed: " + WEB);
+    }
+
+    @Test
+    void aServiceOfADeadNodeDoesNotCountAsStarted() throws IOException {
+        ha.setMembers(/* isQuorate= */ true, /* isNode3Online= */ false);
+        assertThat(ha.refusal("set " + HaFixture.DB + " --state started --wait-timeout 1"))
+                .contains("within 1 s");
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.ServiceIds;
@@ -253,11 +254,14 @@ public record HaStatusEntries(HaSnapshot snapshot) {
         return report.count() + (report.count() == 1 ? " failure on " : " failures on ") + node;
     }
 
-    private String failureSummary(String sid) {
-        List<String> counts = failures(sid).entrySet().stream()
-                .map(each -> failureCount(each.getKey(), each.getValue()))
+    /** Returns a sentence for each service with failures. They are not in the service's own line, which programs parse. */
+    public List<String> failureWarnings() {
+        return snapshot.status().services.keySet().stream()
+                .filter(sid -> !failures(sid).isEmpty())
+                .map(sid -> failures(sid).entrySet().stream()
+                        .map(each -> failureCount(each.getKey(), each.getValue()))
+                        .collect(Collectors.joining(", ", sid + " has had ", ".")))
                 .toList();
-        return counts.isEmpty() ? "" : " - " + String.join(", ", counts);
     }
 
     private ObjectNode serviceEntry(String sid) {
@@ -266,7 +270,7 @@ public record HaStatusEntries(HaSnapshot snapshot) {
                         "service:" + sid,
                         "service",
                         serviceNode(sid).orElse(null),
-                        sid + " (" + serviceNode(sid).orElse("---") + ", " + state + ')' + failureSummary(sid))
+                        sid + " (" + serviceNode(sid).orElse("---") + ", " + state + ')')
                 .put("sid", sid)
                 .put("state", state);
         if (!failures(sid).isEmpty()) {
