@@ -90,6 +90,7 @@ final class CrmCommands {
         }
         log.info("got crm command: " + line);
         entry.cleanups++;
+        entry.disruptiveMoves = 0;
         entry.failedNodes = List.of();
         if (entry.state == ServiceState.ERROR) {
             round.change(sid, entry, ServiceState.REQUEST_STOP);

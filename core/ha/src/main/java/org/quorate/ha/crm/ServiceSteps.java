@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.quorate.ha.ResourceType.Trait;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.placement.NodeSelector;
@@ -254,6 +255,9 @@ final class ServiceSteps {
     }
 
     private void started() {
+        if (entry.disruptiveMoves > 0 && hasRecovered()) {
+            entry.disruptiveMoves = 0;
+        }
         NodeState nodeState = round.status.stateOf(entry.node);
         if (nodeState != NodeState.ONLINE) {
             fenceIfLost();
@@ -284,6 +288,13 @@ final class ServiceSteps {
         }
     }
 
+    private boolean hasRecovered() {
+        long intervalMillis = round.resource(sid).options().checkIntervalSeconds() * 1000L;
+        return entry.running
+                && round.env.clock().monotonicMillis() - entry.runningSinceMillis
+                        >= FailureReport.STABLE_INTERVALS * intervalMillis;
+    }
+
     private void noteRunning() {
         if (!entry.failedNodes.isEmpty()) {
             log.info("relocation policy successful for '" + sid + "' on node '" + entry.node + "', failed nodes: "
@@ -291,6 +302,7 @@ final class ServiceSteps {
             entry.failedNodes = List.of();
         }
         if (!entry.running) {
+            entry.runningSinceMillis = round.env.clock().monotonicMillis();
             round.env.event(HaEvent.Kind.SERVICE_STARTED, sid, entry.node, sid + " runs on " + entry.node + ".");
         }
         entry.running = true;
@@ -337,10 +349,15 @@ final class ServiceSteps {
         // A node that cannot tell whether the service runs could not report its stop either.
         boolean mayMove = result.orElse(JobResult.FAILURE) == JobResult.FAILURE
                 && maxRelocate > 0
-                && entry.failedNodes.size() <= maxRelocate;
+                && entry.failedNodes.size() <= maxRelocate
+                && !sparesPartners(now);
         Optional<String> other = mayMove ? round.avoidance.selectOther(sid, entry) : Optional.empty();
         if (other.isPresent()) {
             log.warn("service " + sid + " has failed on node '" + entry.node + "', relocating service.");
+            if (hasWorkingPartner()) {
+                entry.disruptiveMoves++;
+                entry.disruptedAtMillis = now;
+            }
             moveTo(other.get(), NodeSelector.Preference.NEXT);
             return;
         }
@@ -351,6 +368,33 @@ final class ServiceSteps {
             round.env.event(HaEvent.Kind.SERVICE_FAILED, sid, entry.node, text);
         }
         place(NodeSelector.Preference.STAY);
+    }
+
+    /** A service that works nowhere must not keep dragging its database from node to node. */
+    private boolean sparesPartners(long now) {
+        return entry.disruptiveMoves >= round.status.nodes.size()
+                && now - entry.disruptedAtMillis < round.resource(sid).options().failureSeconds() * 1000L
+                && hasWorkingPartner();
+    }
+
+    /** Returns whether a move would interrupt something that works without this service, other than an address. */
+    private boolean hasWorkingPartner() {
+        Set<String> others = partners();
+        others.remove(sid);
+        round.configured.order().dependents(sid).forEach(others::remove);
+        return others.stream()
+                .filter(partner -> !Trait.STATELESS.appliesTo(partner))
+                .flatMap(partner -> Stream.ofNullable(round.status.services.get(partner)))
+                .anyMatch(other -> other.shownState() == ServiceState.STARTED || other.state.isMove());
+    }
+
+    /** Returns the services that move along when this one has failed. */
+    private Set<String> partners() {
+        Set<String> partners = new TreeSet<>(round.configured.order().group(sid));
+        if (ServiceIds.isHostService(sid)) {
+            partners.addAll(round.selector.rules().positivePartners(sid));
+        }
+        return partners;
     }
 
     private void startFailed(int exitCode) {
@@ -414,11 +458,7 @@ final class ServiceSteps {
                         : "relocate service '" + sid + "' to node '" + node + "'");
         round.move(sid, entry, live ? ServiceState.MIGRATE : ServiceState.RELOCATE, node, reason);
         // The rule of a group would otherwise bring the service back to where most of the group is.
-        Set<String> partners = new TreeSet<>(round.configured.order().group(sid));
-        if (ServiceIds.isHostService(sid)) {
-            partners.addAll(round.selector.rules().positivePartners(sid));
-        }
-        for (String partner : partners) {
+        for (String partner : partners()) {
             ServiceEntry other = round.status.services.get(partner);
             boolean isSettled =
                     other != null && (other.state == ServiceState.STARTED || other.state == ServiceState.STOPPED);

@@ -12,6 +12,9 @@ final class FailureCount {
     /** A check that fails on all nodes must not restart a database every minute. */
     private static final long MAX_DISRUPTIVE_BACKOFF_MILLIS = 600_000;
 
+    /** A failure that comes this long after the last one is taken to have another cause. */
+    private static final long BACKOFF_MEMORY_MILLIS = 3_600_000;
+
     /** The reasons of all services must fit into lrm_status. The journal has the full text. */
     private static final int MAX_REASON_LENGTH = 200;
 
@@ -29,6 +32,9 @@ final class FailureCount {
         String why = findings.problem;
         count++;
         reason = why.length() > MAX_REASON_LENGTH ? why.substring(0, MAX_REASON_LENGTH) + "..." : why;
+        if (now - failedAt >= BACKOFF_MEMORY_MILLIS) {
+            resetBackoff();
+        }
         failedAt = now;
         isBackingOff = restarts >= maxRestart;
         if (isBackingOff) {
@@ -61,6 +67,13 @@ final class FailureCount {
 
     boolean hasExpired(long timeoutMillis, long now) {
         return count > 0 && mayRetry(now) && now - failedAt >= timeoutMillis;
+    }
+
+    /** Forgets the failures, but not the length of the back-off, because nothing has shown that their cause is gone. */
+    void expire() {
+        count = 0;
+        restarts = 0;
+        hasGivenUp = false;
     }
 
     /** Returns what the node has against the service, given its present obstacle. */

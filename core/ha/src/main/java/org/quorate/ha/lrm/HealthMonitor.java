@@ -11,7 +11,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.quorate.ha.HaException;
-import org.quorate.ha.ResourceType;
 import org.quorate.ha.ResourceType.Trait;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
@@ -90,7 +89,7 @@ final class HealthMonitor {
     /** Returns whether an OCF agent of the group is being run. Agents expect one action at a time. */
     boolean isMonitoring(String group) {
         return checks.entrySet().stream()
-                .anyMatch(each -> ResourceType.Trait.EXCLUSIVE_CHECK.appliesTo(each.getKey())
+                .anyMatch(each -> Trait.EXCLUSIVE_CHECK.appliesTo(each.getKey())
                         && order.ruleOf(each.getKey()).equals(group)
                         && each.getValue().outcome().get().isEmpty());
     }
@@ -115,7 +114,7 @@ final class HealthMonitor {
             String sid = service.resource().sid();
             if (!checks.containsKey(sid) && (busyGroups.isEmpty() || !busyGroups.contains(order.ruleOf(sid)))) {
                 hasNews |= service.advance();
-                if (service.isCheckDue()) {
+                if (service.isCheckDue() || service.isExitPollDue()) {
                     due.add(service);
                 }
             }
@@ -173,6 +172,8 @@ final class HealthMonitor {
             if (!running.contains(resource.sid()) || agent.driver().isDegraded(resource.sid())) {
                 service.checkBegins();
                 hasNews |= !service.hasGivenUp() && service.requestJob();
+            } else if (!service.isCheckDue()) {
+                service.noteRunning();
             } else if (!isChecked(resource)) {
                 service.checkBegins();
                 hasNews |= service.noteCheck(true);

@@ -178,6 +178,9 @@ final class LocalServices {
                 if (!busy) {
                     probes.put(entry.uid, running.contains(sid));
                 }
+                if (running.contains(sid) && driver.isDegraded(sid)) {
+                    queue.health().of(sid).ifPresent(ServiceHealth::noteRemains);
+                }
             } else if (busy || running.contains(sid)) {
                 found.add(sid);
                 // A guest may have begun to migrate here since the status was read, so it is stopped only at the second

@@ -19,8 +19,8 @@ import org.quorate.ha.status.ServiceState;
 
 /** Carries out jobs with the driver (spec 75 §7.5). It has no state, because it runs on the workers. */
 record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog log, HaClock clock) {
-
     private static final long READY_POLL_MILLIS = 250;
+
     /** Does the job, and returns its exit code. */
     int execute(Job job, @Nullable Resource resource, JobContext context) {
         try {

@@ -13,8 +13,8 @@ import org.quorate.ha.status.ServiceState;
 
 /** The health of one host service on this node. It decides when the service is checked, and what its next job does. */
 final class ServiceHealth {
-    /** A service that has worked for this many check intervals gets the shortest back-off again. */
-    private static final int STABLE_INTERVALS = 10;
+    /** An exit leaves no doubt and is cheap to see, so it does not wait for the next check. */
+    private static final long EXIT_POLL_MILLIS = 2_000;
 
     /** An address is cheap to move, so it repeats a failed check this many times sooner. */
     private static final int ADDRESS_RETRY_DIVISOR = 4;
@@ -56,6 +56,8 @@ final class ServiceHealth {
     private boolean isJobDue;
     private int failedChecks;
     private long checkedAt;
+    private long seenRunningAt;
+    private boolean hasOnlyRemains;
     private long token;
     private int cleanups;
     private Optional<String> obstacle = Optional.empty();
@@ -94,6 +96,7 @@ final class ServiceHealth {
     /** Takes note of the configuration and of the master's entry. */
     void follow(Resource configured, ServiceEntry entry) {
         resource = configured;
+        hasOnlyRemains = false;
         if (entry.cleanups != cleanups) {
             cleanups = entry.cleanups;
             failures = new FailureCount();
@@ -102,6 +105,11 @@ final class ServiceHealth {
             token = entry.token;
             unwatch();
         }
+    }
+
+    /** Notes that this round's probe has found only a part of the service, so that the master prefers a node on which it is up. */
+    void noteRemains() {
+        hasOnlyRemains = true;
     }
 
     /** Notes that the service may stop through no fault of its own. */
@@ -137,12 +145,12 @@ final class ServiceHealth {
 
     /** Lets time pass, and returns whether a job has become due. */
     boolean advance() {
-        if (phase == Phase.RUNNING && now() - phaseSince >= STABLE_INTERVALS * intervalMillis()) {
+        if (phase == Phase.RUNNING && now() - phaseSince >= FailureReport.STABLE_INTERVALS * intervalMillis()) {
             failures.resetBackoff();
         }
         boolean isOver = phase == Phase.RUNNING || phase == Phase.UNWATCHED;
         if (isOver && failures.hasExpired(resource.options().failureSeconds() * 1000L, now())) {
-            failures = new FailureCount();
+            failures.expire();
         }
         // The job makes the last check of the series itself, so that it never acts on an old result.
         boolean isSuspect = failedChecks > 0
@@ -155,6 +163,18 @@ final class ServiceHealth {
         return !isJobDue
                 && (phase == Phase.RUNNING || phase == Phase.GIVEN_UP)
                 && now() - checkedAt >= intervalMillis() / (isHurried ? ADDRESS_RETRY_DIVISOR : 1);
+    }
+
+    /** Returns whether it is time to ask if a unit has exited. The other types show that in their check. */
+    boolean isExitPollDue() {
+        return !isJobDue
+                && phase == Phase.RUNNING
+                && !ResourceType.Trait.BUILT_IN_CHECK.appliesTo(resource.sid())
+                && now() - Math.max(checkedAt, seenRunningAt) >= EXIT_POLL_MILLIS;
+    }
+
+    void noteRunning() {
+        seenRunningAt = now();
     }
 
     long checkedAtMillis() {
@@ -242,6 +262,8 @@ final class ServiceHealth {
     }
 
     Optional<FailureReport> report() {
-        return failures.report(obstacle, now());
+        return hasOnlyRemains
+                ? Optional.of(new FailureReport(0, "only a part of it is active", false, false))
+                : failures.report(obstacle, now());
     }
 }

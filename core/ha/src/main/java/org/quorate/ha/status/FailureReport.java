@@ -8,4 +8,7 @@ package org.quorate.ha.status;
  * @param hasGivenUp whether the node has used up its restarts, so that other nodes are preferred until the failures expire
  * @param isBlocked whether the node has an obstacle or is backing off, so that a move to it would not help
  */
-public record FailureReport(int count, String reason, boolean hasGivenUp, boolean isBlocked) {}
+public record FailureReport(int count, String reason, boolean hasGivenUp, boolean isBlocked) {
+    /** A service that has worked for this many check intervals has recovered, so its next failure is dealt with at full speed. */
+    public static final int STABLE_INTERVALS = 10;
+}

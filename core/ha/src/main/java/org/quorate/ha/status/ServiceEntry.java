@@ -40,6 +40,15 @@ public final class ServiceEntry {
     /** When a host service that is failing begins a new series of starts, on the master's monotonic clock. This is not stored. */
     public long nextSeriesAtMillis;
 
+    /** Counts the moves after failures that have interrupted other services, until the service recovers. This is not stored. */
+    public int disruptiveMoves;
+
+    /** When the last of those moves began, on the master's monotonic clock. This is not stored. */
+    public long disruptedAtMillis;
+
+    /** When {@link #running} was last set, on the master's monotonic clock. This is not stored. */
+    public long runningSinceMillis;
+
     /** Counts the operator's cleanups. Each LRM forgets the service's failures when this changes. */
     public int cleanups;
 

@@ -59,6 +59,9 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
     /** The services whose start fails on this node. */
     public final Set<String> unstartable = new HashSet<>();
 
+    /** The running services of which only a part is left, until their next start. */
+    public final Set<String> degraded = new HashSet<>();
+
     public final Set<String> unstoppable = new HashSet<>();
     public final Set<String> restarting = new HashSet<>();
     public boolean hasCarrier = true;
@@ -412,6 +415,7 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
             throw new HaException("the start was refused");
         }
         awaitsReadiness = true;
+        degraded.remove(sid);
         running.add(sid);
         if (cluster.runningOn(sid).size() > 1) {
             cluster.doubleRuns.add(sid);
@@ -436,6 +440,11 @@ public final class FakeNode implements ClusterFileSystem, ClusterView, HaClock, 
 
     private boolean lacksCarrier(String sid) {
         return !hasCarrier && ServiceIds.isAddress(sid);
+    }
+
+    @Override
+    public boolean isDegraded(String sid) {
+        return degraded.contains(sid);
     }
 
     @Override

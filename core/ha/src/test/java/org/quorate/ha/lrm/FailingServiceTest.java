@@ -16,6 +16,7 @@ import org.quorate.ha.status.ServiceState;
 /** Host services that fail on healthy nodes. They run on n1 at the start. */
 final class FailingServiceTest {
     private static final String UNIT = "systemd:web.service";
+    private static final String DATABASE = "systemd:db.service";
     private static final String ADDRESS = "ip:192.0.2.10";
     private static final String LONE_UNIT = "systemd: web.service\n";
     private static final String LONE_ADDRESS = "ip: 192.0.2.10\n\tcheck exec:true\n";
@@ -53,6 +54,12 @@ final class FailingServiceTest {
 
     private int starts() {
         return nodes.stream().mapToInt(node -> node.starts).sum();
+    }
+
+    private long stops(String sid) {
+        return cluster.log.stream()
+                .filter(line -> line.endsWith("stopping service " + sid))
+                .count();
     }
 
     private void assertRunsAfter(int seconds, String sid, String node) {
@@ -170,6 +177,58 @@ final class FailingServiceTest {
         assertThat(failuresOnFirst(UNIT)).isEqualTo(2);
         assertRunsAfter(35, UNIT, "n1");
         assertThat(failuresOnFirst(UNIT)).isZero();
+    }
+
+    @Test
+    void aUnitThatStartsNowhereLeavesItsDatabaseAloneAndIsRetriedInPlace() {
+        start("systemd: db.service\n\n" + LONE_UNIT + "\tafter " + DATABASE + "\n");
+        nodes.forEach(node -> node.unstartable.add(UNIT));
+        first.running.remove(UNIT);
+        cluster.run(500);
+        assertThat(stops(DATABASE)).isEqualTo(3);
+        cluster.run(300);
+        assertThat(stops(DATABASE)).isEqualTo(4);
+        nodes.forEach(node -> node.unstartable.clear());
+        assertRunsAfter(65, UNIT, cluster.runningOn(DATABASE).getFirst());
+    }
+
+    @Test
+    void aGroupThatHasRecoveredMovesAtOnceAgain() {
+        start(GROUP);
+        for (int move = 0; move < 6; move++) {
+            nodes.get(move % 3).unhealthy.add(ADDRESS);
+            assertRunsAfter(3, ADDRESS, nodes.get((move + 1) % 3).localNode());
+            nodes.get(move % 3).unhealthy.clear();
+            cluster.run(10);
+        }
+    }
+
+    @Test
+    void theExpiryOfFailuresDoesNotShortenTheBackOff() {
+        start(LONE_UNIT + "\tcheck exec:true\n\tready-timeout 1\n");
+        cluster.tickMillis = 1000;
+        nodes.forEach(node -> node.unhealthy.add(UNIT));
+        cluster.run(600);
+        long before = stops(UNIT);
+        cluster.run(1200);
+        assertThat(stops(UNIT) - before).isBetween(1L, 14L);
+    }
+
+    @Test
+    void anExitIsNoticedBeforeTheNextCheck() {
+        start(LONE_UNIT + "\tcheck exec:true\n\tcheck-interval 60\n");
+        crashTwice();
+        assertRunsAfter(6, UNIT, "n2");
+    }
+
+    @Test
+    void remainsThatCannotBeStoppedKeepAUnitOffOtherNodes() {
+        start(LONE_UNIT);
+        first.degraded.add(UNIT);
+        first.unstartable.add(UNIT);
+        first.unstoppable.add(UNIT);
+        assertRunsAfter(60, UNIT, "n1");
+        assertThat(cluster.stateOf(UNIT)).isEqualTo(ServiceState.ERROR);
     }
 
     @Test
