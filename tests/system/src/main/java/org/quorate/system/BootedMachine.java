@@ -70,6 +70,8 @@ final class BootedMachine implements AutoCloseable {
      */
     synchronized void powerOn() throws IOException {
         Files.createDirectories(directory);
+        // The kernel outlives the machine, so a cgroup that was frozen at a reset would freeze its unit after the boot.
+        controlGroups().forEach(BootedMachine::removeControlGroup);
         connectCables();
         // The mounts are private to the container and disappear with it. Each machine needs its own control groups, or
         // its systemd would mistake another machine's processes for its own services. No machine may load softdog,
@@ -138,6 +140,11 @@ final class BootedMachine implements AutoCloseable {
                         parts[2],
                         namespace.toString()))
                 .toList();
+    }
+
+    private static void removeControlGroup(Path group) {
+        ExternalCommand.of("find", group.toString(), "-depth", "-type", "d", "-delete")
+                .run();
     }
 
     void awaitBoot() {
@@ -347,10 +354,7 @@ final class BootedMachine implements AutoCloseable {
         if (memory != null) {
             groups.add(memory.directory());
         }
-        for (Path group : groups) {
-            ExternalCommand.of("find", group.toString(), "-depth", "-type", "d", "-delete")
-                    .run();
-        }
+        groups.forEach(BootedMachine::removeControlGroup);
         ExternalCommand.of("rm", "-rf", "--one-file-system", directory.toString())
                 .output();
     }
