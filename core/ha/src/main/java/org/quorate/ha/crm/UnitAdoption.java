@@ -1,5 +1,6 @@
 package org.quorate.ha.crm;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -61,15 +62,18 @@ final class UnitAdoption {
     }
 
     private static void place(Round round, String sid, ServiceEntry entry, List<String> runningOn) {
-        Optional<String> node =
-                runningOn.stream().findFirst().or(() -> round.select(sid, entry, NodeSelector.Preference.BEST));
+        // A node that has only remains of the unit, such as its mount, reports that.
+        Optional<String> node = runningOn.stream()
+                .min(Comparator.comparing(
+                        each -> round.reports.of(each).failures().containsKey(sid)))
+                .or(() -> round.select(sid, entry, NodeSelector.Preference.BEST));
         if (node.isEmpty()) {
             round.log.error("placing service '" + sid + "' failed, no node found");
             return;
         }
         if (runningOn.size() > 1) {
             round.log.warn("service '" + sid + "' runs on " + String.join(", ", runningOn)
-                    + "; it is stopped on all but the first");
+                    + "; it is stopped on all but " + node.get());
         }
         entry.custody = runningOn.isEmpty() ? Custody.STOPPED : Custody.UNKNOWN;
         round.changeOn(sid, entry, round.onward(sid), node.get());

@@ -222,6 +222,17 @@ final class FailingServiceTest {
     }
 
     @Test
+    void aNewUnitIsAdoptedWhereItIsUpAndNotWhereItsRemainsAre() {
+        first.running.add(UNIT);
+        first.degraded.add(UNIT);
+        cluster.node("n2").running.add(UNIT);
+        cluster.write(SectionFormat.UNITS.path(), LONE_UNIT);
+        assertRunsAfter(60, UNIT, "n2");
+        assertThat(starts()).isZero();
+        assertThat(cluster.store().readLrmStatus("n1").failures()).isEmpty();
+    }
+
+    @Test
     void remainsThatCannotBeStoppedKeepAUnitOffOtherNodes() {
         start(LONE_UNIT);
         first.degraded.add(UNIT);
