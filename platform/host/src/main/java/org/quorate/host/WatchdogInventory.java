@@ -95,7 +95,7 @@ record WatchdogInventory(Path root, KernelModules modules) {
                 isVirtual()
                         ? Optional.of(
                                 "QEMU's emulation of it never fires on q35 machines before version 8.0, and only after twice"
-                                        + " the timeout on later ones; give the virtual machine an i6300esb watchdog")
+                                        + " the timeout on later ones; give the VM an i6300esb watchdog")
                         : Optional.empty();
             default -> optionDefect(module);
         };

@@ -144,13 +144,13 @@ final class ManagedUnits {
         if (!host.isOwnName(unit, before.unit().id())) {
             throw alias(before);
         }
-        List<String> witnesses = proof.witnesses(before);
+        List<String> criticalMembers = proof.criticalMembers(before);
         try {
             for (String member : before.record().members()) {
                 stopMember(member, grace);
             }
         } finally {
-            proof.noteStop(before, witnesses);
+            proof.noteStop(before, criticalMembers);
         }
         proof.require(before.record());
     }

@@ -10,23 +10,23 @@ import org.quorate.host.systemd.Confinement;
 /** Decides whether the work that a unit does outside of its cgroups has ended. Until that is shown, the unit counts as running. */
 record StopProof(UnitHost host) {
     /** Returns the members whose stop commands must succeed. The driver of a resource agent keeps track of its stop itself. */
-    List<String> witnesses(FamilyStatus status) throws IOException {
-        List<String> witnesses = new ArrayList<>();
+    List<String> criticalMembers(FamilyStatus status) throws IOException {
+        List<String> criticalMembers = new ArrayList<>();
         if (host.records().find(status.record().unit()).isPresent()) {
             for (UnitStatus member : status.members()) {
                 if (status.record().delegates() ? status.isUp() : member.isActiveWithoutProcess(host.cgroupRoot())) {
-                    witnesses.add(member.id());
+                    criticalMembers.add(member.id());
                 }
             }
         }
-        return witnesses;
+        return criticalMembers;
     }
 
     /** Notes how the stop commands have ended. */
-    void noteStop(FamilyStatus before, List<String> witnesses) throws IOException {
-        boolean hasFailed =
-                UnitStatus.query(host.systemctl(), witnesses).values().stream().anyMatch(UnitStatus::hasFailedToStop);
-        if (hasFailed || (before.isUp() && !witnesses.isEmpty())) {
+    void noteStop(FamilyStatus before, List<String> criticalMembers) throws IOException {
+        boolean hasFailed = UnitStatus.query(host.systemctl(), criticalMembers).values().stream()
+                .anyMatch(UnitStatus::hasFailedToStop);
+        if (hasFailed || (before.isUp() && !criticalMembers.isEmpty())) {
             UnitRecord record = before.record();
             host.records()
                     .setUnstopped(

@@ -126,7 +126,7 @@ final class UnitBlocker {
         }
     }
 
-    /** systemd creates this directory anew at each reload. */
+    /** systemd creates this directory again at each reload. */
     private String generation() throws IOException {
         try {
             return Files.getLastModifiedTime(host.root().resolve("run/systemd/generator"))
