@@ -52,7 +52,8 @@ public enum ResourceOption {
             "",
             "A test that the running service must pass: `tcp:PORT`, `tcp:HOST:PORT`, an `http://` or `https://` URL,"
                     + " or `exec:COMMAND`, which a shell runs as root."),
-    CHECK_INTERVAL("check-interval", new Range(1, 3600), "2", "The seconds between two checks.", /* featureLevel= */ 1),
+    CHECK_INTERVAL(
+            "check-interval", new Range(1, 3600), "10", "The seconds between two checks.", /* featureLevel= */ 1),
     CHECK_TIMEOUT(
             "check-timeout",
             new Range(1, 600),

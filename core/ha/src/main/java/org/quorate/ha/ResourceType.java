@@ -49,7 +49,6 @@ public enum ResourceType {
     OCF(hostService(ServiceIds.OCF_TYPE, ResourceNames::refuseOcfName)
             .requires(AGENT)
             .allows(PARAMS, START_TIMEOUT, STOP_TIMEOUT)
-            .byDefault(CHECK_INTERVAL, "10")
             .byDefault(CHECK_TIMEOUT, "20")
             .byDefault(CHECK_FAILURES, "1")
             .with(Trait.BUILT_IN_CHECK, Trait.EXCLUSIVE_CHECK));

@@ -222,6 +222,16 @@ final class FailingServiceTest {
     }
 
     @Test
+    void aUnitOutlastsAHiccupOfItsCheck() {
+        start(LONE_UNIT + "\tcheck exec:true\n");
+        first.unhealthy.add(UNIT);
+        cluster.run(19);
+        first.unhealthy.clear();
+        assertRunsAfter(30, UNIT, "n1");
+        assertThat(starts()).isZero();
+    }
+
+    @Test
     void aNewUnitIsAdoptedWhereItIsUpAndNotWhereItsRemainsAre() {
         first.running.add(UNIT);
         first.degraded.add(UNIT);

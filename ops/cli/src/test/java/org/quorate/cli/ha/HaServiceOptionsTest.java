@@ -41,7 +41,7 @@ class HaServiceOptionsTest {
         assertThat(cluster.output("config --type systemd --json"))
                 .contains(
                         "\"on_isolation\":\"auto\"",
-                        "\"check\":\"tcp:80\",\"check_interval\":2,\"check_timeout\":2,\"check_failures\":3")
+                        "\"check\":\"tcp:80\",\"check_interval\":10,\"check_timeout\":2,\"check_failures\":3")
                 .contains("\"after\":[\"ip:fd00::5\",\"ocf:data\"]");
         assertThat(cluster.output("status")).contains("service ip:fd00::5 (---, queued)");
     }
