@@ -230,7 +230,8 @@ final class BootedMachine implements AutoCloseable {
     /** Returns the directories of the machine's processes in its {@code /proc}, or none if it is off. */
     List<Path> processes() {
         ProcessHandle init = leader;
-        File[] entries = init == null
+        // After a reset, another process may get the pid, and would show another machine's processes.
+        File[] entries = init == null || !init.isAlive()
                 ? null
                 : new File("/proc/" + init.pid() + "/root/proc")
                         .listFiles((_, name) -> Character.isDigit(name.charAt(0)));
