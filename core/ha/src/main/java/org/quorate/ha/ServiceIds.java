@@ -36,10 +36,6 @@ public final class ServiceIds {
         return sid.startsWith(ADDRESS_TYPE + ":");
     }
 
-    public static boolean isOcf(String sid) {
-        return sid.startsWith(OCF_TYPE + ":");
-    }
-
     /** Returns whether the service can move while it runs. */
     public static boolean migratesLive(String sid) {
         return Trait.MIGRATES_LIVE.appliesTo(sid);

@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.containment;
 
+import org.quorate.ha.daemons.spi.ResourceContainment;
 import static org.quorate.ha.daemons.containment.ControlGroup.awaitFrozen;
 import static org.quorate.ha.daemons.containment.ServiceProcesses.groupsOf;
 
@@ -90,9 +91,9 @@ final class Containment {
                 .filter(service -> isIsolation && service.mayContinue())
                 .forEach(this::noteKilled);
         for (GuardedService service : services) {
-            if (ServiceIds.isAddress(service.sid()) && FloatingAddresses.isPresent(ServiceIds.name(service.sid()))) {
+            if (ResourceContainments.of(service.sid()) instanceof ResourceContainment.ByRemoval type && type.isPresent(service.sid())) {
                 noteKilled(service);
-                FloatingAddresses.remove(ServiceIds.name(service.sid()));
+                type.remove(service.sid());
             }
         }
         List<ControlGroup> tasks = isIsolation ? GuestTaskGroup.capture(services, log) : List.of();
@@ -224,8 +225,8 @@ final class Containment {
     /** Kills the services in the reverse of the start order, because systemd then runs their stop commands, which unmount file systems. */
     private void stop(List<ServiceProcesses> doomed) throws IOException {
         for (ServiceProcesses each : doomed) {
-            if (ServiceIds.isOcf(each.service().sid())) {
-                OcfDefinitions.LOCAL.hurryStop(ServiceIds.name(each.service().sid()));
+            if (ResourceContainments.of(each.service().sid()) instanceof ResourceContainment.ByUnit type) {
+                type.beforeKill(each.service().sid());
             }
         }
         List<Integer> depths = doomed.stream()
@@ -251,7 +252,7 @@ final class Containment {
                 stopUnitsAt(position, level);
             }
             for (ServiceProcesses each : level) {
-                stopAgent(each.service().sid());
+                if (ResourceContainments.of(each.service().sid()) instanceof ResourceContainment.ByUnit type) { type.finishStop(each.service().sid(), STOP_TIME); }
             }
         }
     }
@@ -265,25 +266,6 @@ final class Containment {
         List<String> words = new ArrayList<>(List.of("stop", "--job-mode=ignore-dependencies", "--"));
         words.addAll(units);
         systemctl.run(STOP_TIME, words);
-    }
-
-    /** The agent runs outside of the guard's sandbox. */
-    private static void stopAgent(String sid) throws IOException {
-        if (ServiceProcesses.needsAgent(sid)) {
-            List<String> words = List.of(
-                    "systemd-run",
-                    "--quiet",
-                    "--wait",
-                    "--collect",
-                    "/usr/lib/quorate/bin/ocf-agent",
-                    ServiceIds.name(sid),
-                    "stop");
-            if (Subprocess.run(Subprocess.builder(words), new byte[0], STOP_TIME)
-                            .status()
-                    != 0) {
-                throw new IOException("the agent of " + sid + " has failed to stop it");
-            }
-        }
     }
 
     private void verify(List<ServiceProcesses> doomed) throws IOException {

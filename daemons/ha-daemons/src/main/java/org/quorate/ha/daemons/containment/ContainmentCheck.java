@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.containment;
 
+import org.quorate.ha.daemons.spi.ResourceContainment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -25,7 +26,7 @@ public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) i
                 contained.services().stream().map(GuardedService::sid).toList();
         Set<String> returned = new TreeSet<>();
         for (String sid : sids) {
-            if (ServiceIds.isAddress(sid) && FloatingAddresses.isPresent(ServiceIds.name(sid))) {
+            if (ResourceContainments.of(sid) instanceof ResourceContainment.ByRemoval type && type.isPresent(sid)) {
                 returned.add(sid);
             }
         }

@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.containment;
 
+import org.quorate.ha.daemons.spi.ResourceContainment;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -53,7 +54,7 @@ public final class ServiceInspector {
 
     private void requireRunning(List<GuardedService> services) throws IOException {
         for (GuardedService service : services) {
-            if (ServiceIds.isAddress(service.sid()) && !FloatingAddresses.isPresent(ServiceIds.name(service.sid()))) {
+            if (ResourceContainments.of(service.sid()) instanceof ResourceContainment.ByRemoval type && !type.isPresent(service.sid())) {
                 throw new IOException(service.sid() + " is on no interface");
             }
         }

@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.containment;
 
+import org.quorate.ha.daemons.spi.ResourceContainment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,8 +48,8 @@ record ServiceProcesses(
             Optional<String> unit = unitOf(service.sid());
             if (unit.isPresent()) {
                 all.add(ofUnit(service, unit.get(), Objects.requireNonNull(states.get(unit.get()))));
-            } else if (!ServiceIds.isHostService(service.sid())) {
-                all.add(ofGuest(service));
+            } else if (ResourceContainments.of(service.sid()) instanceof ResourceContainment.ByControlGroup type) {
+                all.add(ofGroups(service, type));
             }
         }
         return all;
@@ -59,13 +60,7 @@ record ServiceProcesses(
     }
 
     private static Optional<String> unitOf(String sid) {
-        String name = ServiceIds.name(sid);
-        if (ServiceIds.isOcf(sid)) {
-            return Optional.of("quorate-ocf@" + name + ".service");
-        }
-        return Optional.of(name)
-                .filter(_ ->
-                        ServiceIds.isUnit(sid) && ManageableUnit.problem(name).isEmpty());
+return ResourceContainments.of(sid) instanceof ResourceContainment.ByUnit type ? type.unit(sid) : Optional.empty();
     }
 
     private static ServiceProcesses ofUnit(GuardedService service, String unit, FamilyStatus status)
@@ -84,7 +79,7 @@ record ServiceProcesses(
                 status.members().stream()
                         .allMatch(
                                 each -> each.isInactive() || each.activeState().equals("active")),
-                status.mayRun(Path.of("/sys/fs/cgroup")) || needsAgent(service.sid()),
+                status.mayRun(Path.of("/sys/fs/cgroup")) || outlivesUnit(service.sid()),
                 status.isUp()
                         && status.essential().stream()
                                 .allMatch(each -> each.activeState().matches("active|reloading")));
@@ -124,9 +119,9 @@ record ServiceProcesses(
         return groups;
     }
 
-    private static ServiceProcesses ofGuest(GuardedService service) throws IOException {
-        List<ControlGroup> groups = groups(GuestContainment.controlGroups(service.sid()));
-        boolean runs = GuestContainment.LOCAL.hasProcess(service.sid());
+    private static ServiceProcesses ofGroups(GuardedService service, ResourceContainment.ByControlGroup type) throws IOException {
+        List<ControlGroup> groups = groups(type.controlGroups(service.sid()));
+        boolean runs = type.hasProcess(service.sid());
         // A guest that runs outside of its cgroup cannot be frozen, and its kill is never verified.
         return new ServiceProcesses(
                 service, null, groups, !runs || isPopulated(groups), runs || isPopulated(groups), runs);
@@ -141,8 +136,7 @@ record ServiceProcesses(
         return false;
     }
 
-    /** Returns whether the service has a resource agent whose stop has not succeeded yet. */
-    static boolean needsAgent(String sid) {
-        return ServiceIds.isOcf(sid) && OcfDefinitions.LOCAL.mayRun(ServiceIds.name(sid));
+private static boolean outlivesUnit(String sid) {
+return ResourceContainments.of(sid) instanceof ResourceContainment.ByUnit type && type.outlivesUnit(sid);
     }
 }

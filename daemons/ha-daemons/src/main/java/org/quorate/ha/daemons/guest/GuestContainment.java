@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.guest;
 
+import org.quorate.ha.daemons.spi.ResourceContainment;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -11,7 +12,7 @@ import java.util.stream.Collectors;
 import org.quorate.ha.ServiceIds;
 
 /** Tells the guard what belongs to a guest. It needs neither Perl nor {@code /etc/pve}, which may hang on an isolated node. */
-public final class GuestContainment {
+public final class GuestContainment implements ResourceContainment.ByControlGroup {
     /** The guests of this machine. */
     public static final GuestContainment LOCAL = new GuestContainment(GuestProcesses.LOCAL);
 
@@ -21,15 +22,15 @@ public final class GuestContainment {
         this.processes = processes;
     }
 
-    /** Returns the paths of the cgroups in which Proxmox VE runs the guest. */
-    public static List<String> controlGroups(String sid) {
+    @Override
+ public List<String> controlGroups(String sid) {
         String id = ServiceIds.name(sid);
         return GuestDriver.isVm(sid)
                 ? List.of("/qemu.slice/" + id + ".scope")
                 : List.of("/lxc/" + id, "/lxc.monitor/" + id);
     }
 
-    /** Returns whether the guest has a process, in whichever cgroup and state. */
+    @Override
     public boolean hasProcess(String sid) throws IOException {
         String id = ServiceIds.name(sid);
         return GuestDriver.isVm(sid)

@@ -234,7 +234,7 @@ public final class OcfDriver implements ResourceDriver {
         return outcome.status().stream().anyMatch(UNUSABLE::contains);
     }
 
-    private static String unitOf(String sid) {
+    static String unitOf(String sid) {
         return ServiceIds.UNIT_TYPE + ":quorate-ocf@" + ServiceIds.name(sid) + ".service";
     }
 }

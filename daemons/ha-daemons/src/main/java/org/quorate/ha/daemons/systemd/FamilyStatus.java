@@ -59,6 +59,10 @@ public record FamilyStatus(UnitRecord record, List<UnitStatus> members, boolean 
         return !essential().isEmpty() && essential().stream().noneMatch(UnitStatus::isInactive);
     }
 
+    boolean hasFailed() {
+        return essential().stream().anyMatch(UnitStatus::hasFailed);
+    }
+
     /** Returns whether systemd is starting or stopping the service, or is about to. */
     boolean isChanging() {
         return unit().isChanging() || essential().stream().anyMatch(UnitStatus::isChanging);

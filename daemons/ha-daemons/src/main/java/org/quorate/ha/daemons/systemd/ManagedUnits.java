@@ -118,9 +118,7 @@ final class ManagedUnits {
             boolean isResource = noteStart(unit, host.nanoTime().getAsLong() / 1000);
             host.permits().setToken(unit, token);
             host.permits().grant(unit);
-            List<String> words = new ArrayList<>(List.of("start", "--", unit));
-            words.addAll(record.daemons());
-            systemctl.run(isResource ? START_TIME : AGENT_START_TIME, words);
+            systemctl.run(isResource ? START_TIME : AGENT_START_TIME, record.startCommand());
             keepsPermit = isResource;
         } finally {
             monitor.setStarting(unit, false);

@@ -1,5 +1,6 @@
 package org.quorate.ha.daemons.systemd;
 
+import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -116,6 +117,11 @@ final class UnitMonitor {
     private boolean observe(FamilyStatus status) throws IOException {
         String unit = status.record().unit();
         Observation last = observations.get(unit);
+        if (last != null && isLeftByUpgrade(last, status)) {
+            observations.remove(unit);
+            host.systemctl().run(Systemctl.ANSWER_TIME, status.record().startCommand("--no-block"));
+            return observe(host.status(unit));
+        }
         long now = host.nanoTime().getAsLong();
         boolean isSettled = status.isUp() && !status.isChanging();
         long settled = isSettled || last == null ? now : last.settledNanos;
@@ -135,8 +141,19 @@ final class UnitMonitor {
         return true;
     }
 
+    /** A package does not start a disabled unit again. Doing that under the permit keeps the upgrade from counting as a failure. */
+    private boolean isLeftByUpgrade(Observation last, FamilyStatus status) throws IOException {
+        return last.isRestarting
+                && !last.status.isChanging()
+                && !status.isUp()
+                && !status.isChanging()
+                && !status.hasFailed()
+                && host.permits().isGranted(status.record().unit())
+                && !PackageUpgrade.isUnderWay(host.root());
+    }
+
     private boolean isStoppedForUpgrade(FamilyStatus status) throws IOException {
-        return status.essential().stream().noneMatch(UnitStatus::hasFailed) && PackageUpgrade.isUnderWay(host.root());
+        return !status.hasFailed() && PackageUpgrade.isUnderWay(host.root());
     }
 
     private static List<String> invocations(FamilyStatus status) {

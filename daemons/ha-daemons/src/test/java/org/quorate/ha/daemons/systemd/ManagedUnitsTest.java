@@ -307,8 +307,13 @@ class ManagedUnitsTest {
         nanos += UnitMonitor.RESTART_TIME.toNanos();
         assertThat(units.running(List.of(DB))).isEmpty();
 
+        adopt(DB);
+        states.remove(DB);
+        assertThat(units.running(List.of(DB))).containsExactly(DB);
         write(root.resolve("proc/locks"), "");
-        assertThat(PackageUpgrade.isUnderWay(root)).isFalse();
+        afterShow = () -> properties.put(DB, "Job=4\n");
+        assertThat(units.running(List.of(DB))).containsExactly(DB);
+        assertThat(actions()).as("dpkg has ended and left it stopped").containsExactly("start --no-block -- db.service");
     }
 
     @Test
