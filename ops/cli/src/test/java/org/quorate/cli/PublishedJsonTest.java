@@ -150,6 +150,9 @@ final class PublishedJsonTest {
                 "explain systemd:web.service")) {
             add(cluster.run(command + " --json").out());
         }
+        cluster.write("nodes/node2/lrm_status", """
+                {"state": "active", "quorate": {"failures": {"systemd:web.service": {"count": 1, "reason": "it has exited"}}}}""");
+        add(cluster.run("status --json").out());
         cluster.write("ha/groups.cfg", "group: old\n\tnodes node1\n");
         add(cluster.run("groupconfig --json").out());
     }

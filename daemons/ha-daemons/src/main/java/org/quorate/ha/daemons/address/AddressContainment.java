@@ -1,8 +1,9 @@
 package org.quorate.ha.daemons.address;
 
-import org.quorate.ha.daemons.spi.ResourceContainment;
 import java.io.IOException;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.daemons.spi.ResourceContainment;
+
 /** Contains a floating address by removing it from every interface. */
 public final class AddressContainment implements ResourceContainment.ByRemoval {
     @Override

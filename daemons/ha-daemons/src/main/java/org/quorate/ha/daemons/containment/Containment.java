@@ -1,6 +1,5 @@
 package org.quorate.ha.daemons.containment;
 
-import org.quorate.ha.daemons.spi.ResourceContainment;
 import static org.quorate.ha.daemons.containment.ControlGroup.awaitFrozen;
 import static org.quorate.ha.daemons.containment.ServiceProcesses.groupsOf;
 
@@ -23,13 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.ha.OnIsolation;
 import org.quorate.ha.ResourceType;
-import org.quorate.ha.ServiceIds;
-import org.quorate.ha.daemons.address.FloatingAddresses;
-import org.quorate.ha.daemons.ocf.OcfDefinitions;
+import org.quorate.ha.daemons.spi.ResourceContainment;
 import org.quorate.ha.daemons.systemd.UnitStatus;
 import org.quorate.ha.lease.GuardedService;
 import org.quorate.host.HaAutostart;
-import org.quorate.host.Subprocess;
 import org.quorate.host.systemd.Systemctl;
 
 /** One order to contain services. It is attempted again and again, until it is verified or the watchdog resets the node. */
@@ -91,7 +87,8 @@ final class Containment {
                 .filter(service -> isIsolation && service.mayContinue())
                 .forEach(this::noteKilled);
         for (GuardedService service : services) {
-            if (ResourceContainments.of(service.sid()) instanceof ResourceContainment.ByRemoval type && type.isPresent(service.sid())) {
+            if (ResourceContainments.of(service.sid()) instanceof ResourceContainment.ByRemoval type
+                    && type.isPresent(service.sid())) {
                 noteKilled(service);
                 type.remove(service.sid());
             }
@@ -252,7 +249,9 @@ final class Containment {
                 stopUnitsAt(position, level);
             }
             for (ServiceProcesses each : level) {
-                if (ResourceContainments.of(each.service().sid()) instanceof ResourceContainment.ByUnit type) { type.finishStop(each.service().sid(), STOP_TIME); }
+                if (ResourceContainments.of(each.service().sid()) instanceof ResourceContainment.ByUnit type) {
+                    type.finishStop(each.service().sid(), STOP_TIME);
+                }
             }
         }
     }

@@ -1,6 +1,5 @@
 package org.quorate.ha.daemons.containment;
 
-import org.quorate.ha.daemons.spi.ResourceContainment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -9,10 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.quorate.ha.ServiceIds;
-import org.quorate.ha.daemons.address.FloatingAddresses;
 import org.quorate.ha.daemons.guest.GuestContainment;
 import org.quorate.ha.daemons.guest.GuestStartBarrier;
+import org.quorate.ha.daemons.spi.ResourceContainment;
 import org.quorate.ha.lease.ContainedServices;
 import org.quorate.ha.lease.ContainedServices.Violation;
 import org.quorate.ha.lease.GuardedService;

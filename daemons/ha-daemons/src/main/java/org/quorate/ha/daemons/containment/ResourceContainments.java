@@ -1,12 +1,13 @@
 package org.quorate.ha.daemons.containment;
 
-import org.quorate.ha.daemons.spi.ResourceContainment;
-import org.quorate.ha.daemons.guest.GuestContainment;
 import org.quorate.ha.ResourceType;
-import org.quorate.ha.daemons.address.AddressContainment;
-import org.quorate.ha.daemons.ocf.OcfContainment;
-import org.quorate.ha.daemons.systemd.UnitContainment;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.daemons.address.AddressContainment;
+import org.quorate.ha.daemons.guest.GuestContainment;
+import org.quorate.ha.daemons.ocf.OcfContainment;
+import org.quorate.ha.daemons.spi.ResourceContainment;
+import org.quorate.ha.daemons.systemd.UnitContainment;
+
 /** Finds the containment of a service's type. The compiler demands one for each new type. */
 final class ResourceContainments {
     private ResourceContainments() {}

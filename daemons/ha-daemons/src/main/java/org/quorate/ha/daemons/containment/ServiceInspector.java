@@ -1,12 +1,10 @@
 package org.quorate.ha.daemons.containment;
 
-import org.quorate.ha.daemons.spi.ResourceContainment;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.quorate.ha.ServiceIds;
-import org.quorate.ha.daemons.address.FloatingAddresses;
+import org.quorate.ha.daemons.spi.ResourceContainment;
 import org.quorate.ha.lease.GuardedService;
 import org.quorate.host.systemd.Systemctl;
 
@@ -54,7 +52,8 @@ public final class ServiceInspector {
 
     private void requireRunning(List<GuardedService> services) throws IOException {
         for (GuardedService service : services) {
-            if (ResourceContainments.of(service.sid()) instanceof ResourceContainment.ByRemoval type && !type.isPresent(service.sid())) {
+            if (ResourceContainments.of(service.sid()) instanceof ResourceContainment.ByRemoval type
+                    && !type.isPresent(service.sid())) {
                 throw new IOException(service.sid() + " is on no interface");
             }
         }

@@ -1,6 +1,5 @@
 package org.quorate.ha.daemons.containment;
 
-import org.quorate.ha.daemons.spi.ResourceContainment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,14 +11,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.ServiceIds;
-import org.quorate.ha.daemons.guest.GuestContainment;
-import org.quorate.ha.daemons.ocf.OcfDefinitions;
+import org.quorate.ha.daemons.spi.ResourceContainment;
 import org.quorate.ha.daemons.systemd.FamilyStatus;
 import org.quorate.ha.daemons.systemd.UnitRecords;
 import org.quorate.ha.daemons.systemd.UnitStatus;
 import org.quorate.ha.lease.GuardedService;
 import org.quorate.host.BlockedUnits;
-import org.quorate.host.ManageableUnit;
 import org.quorate.host.systemd.Confinement;
 import org.quorate.host.systemd.Systemctl;
 
@@ -60,7 +57,9 @@ record ServiceProcesses(
     }
 
     private static Optional<String> unitOf(String sid) {
-return ResourceContainments.of(sid) instanceof ResourceContainment.ByUnit type ? type.unit(sid) : Optional.empty();
+        return ResourceContainments.of(sid) instanceof ResourceContainment.ByUnit type
+                ? type.unit(sid)
+                : Optional.empty();
     }
 
     private static ServiceProcesses ofUnit(GuardedService service, String unit, FamilyStatus status)
@@ -119,7 +118,8 @@ return ResourceContainments.of(sid) instanceof ResourceContainment.ByUnit type ?
         return groups;
     }
 
-    private static ServiceProcesses ofGroups(GuardedService service, ResourceContainment.ByControlGroup type) throws IOException {
+    private static ServiceProcesses ofGroups(GuardedService service, ResourceContainment.ByControlGroup type)
+            throws IOException {
         List<ControlGroup> groups = groups(type.controlGroups(service.sid()));
         boolean runs = type.hasProcess(service.sid());
         // A guest that runs outside of its cgroup cannot be frozen, and its kill is never verified.
@@ -136,7 +136,7 @@ return ResourceContainments.of(sid) instanceof ResourceContainment.ByUnit type ?
         return false;
     }
 
-private static boolean outlivesUnit(String sid) {
-return ResourceContainments.of(sid) instanceof ResourceContainment.ByUnit type && type.outlivesUnit(sid);
+    private static boolean outlivesUnit(String sid) {
+        return ResourceContainments.of(sid) instanceof ResourceContainment.ByUnit type && type.outlivesUnit(sid);
     }
 }

@@ -1,6 +1,5 @@
 package org.quorate.ha.daemons.guest;
 
-import org.quorate.ha.daemons.spi.ResourceContainment;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.ha.ServiceIds;
+import org.quorate.ha.daemons.spi.ResourceContainment;
 
 /** Tells the guard what belongs to a guest. It needs neither Perl nor {@code /etc/pve}, which may hang on an isolated node. */
 public final class GuestContainment implements ResourceContainment.ByControlGroup {
@@ -23,7 +23,7 @@ public final class GuestContainment implements ResourceContainment.ByControlGrou
     }
 
     @Override
- public List<String> controlGroups(String sid) {
+    public List<String> controlGroups(String sid) {
         String id = ServiceIds.name(sid);
         return GuestDriver.isVm(sid)
                 ? List.of("/qemu.slice/" + id + ".scope")

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+
 /** Tells the guard how the services of one type are contained. No method may use {@code /etc/pve}, which can hang on an isolated node. */
 public sealed interface ResourceContainment {
     /** The service is state in the kernel, without a process. */

@@ -2,7 +2,6 @@ package org.quorate.ha.daemons.systemd;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;

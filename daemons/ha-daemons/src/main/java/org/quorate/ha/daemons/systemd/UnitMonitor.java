@@ -1,6 +1,5 @@
 package org.quorate.ha.daemons.systemd;
 
-import org.quorate.host.systemd.Systemctl;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.quorate.host.systemd.Systemctl;
 
 /**
  * Finds out which managed units run. Any thread may call it.

@@ -32,7 +32,9 @@ public record UnitRecord(
 
     /** Returns the arguments of systemctl for a start. They name the daemons, of whose failure an umbrella would say nothing. */
     List<String> startCommand(String... options) {
-        return Stream.of(List.of("start"), List.of(options), List.of("--", unit), daemons).flatMap(List::stream).toList();
+        return Stream.of(List.of("start"), List.of(options), List.of("--", unit), daemons)
+                .flatMap(List::stream)
+                .toList();
     }
 
     UnitRecord startedAt(long micros) {

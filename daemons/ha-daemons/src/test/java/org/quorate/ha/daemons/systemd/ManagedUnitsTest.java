@@ -313,7 +313,9 @@ class ManagedUnitsTest {
         write(root.resolve("proc/locks"), "");
         afterShow = () -> properties.put(DB, "Job=4\n");
         assertThat(units.running(List.of(DB))).containsExactly(DB);
-        assertThat(actions()).as("dpkg has ended and left it stopped").containsExactly("start --no-block -- db.service");
+        assertThat(actions())
+                .as("dpkg has ended and left it stopped")
+                .containsExactly("start --no-block -- db.service");
     }
 
     @Test
