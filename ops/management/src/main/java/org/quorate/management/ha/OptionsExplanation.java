@@ -3,6 +3,7 @@ package org.quorate.management.ha;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.ha.OnIsolation;
+import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.HealthCheck;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.ServiceOptions;
@@ -67,6 +68,9 @@ record OptionsExplanation(HaSnapshot snapshot, Resource resource) {
                 || options.onIsolation()
                         != ServiceOptions.defaults(resource.sid()).onIsolation()) {
             sentences.add(isolation() + (isLeased ? "" : " That applies only while its node has a lease."));
+            if (ServiceIds.isUnit(resource.sid()) && options.onIsolation() != OnIsolation.RESET) {
+                sentences.add("The guard resets the node instead if work of the unit may run in another cgroup.");
+            }
         }
         return sentences;
     }

@@ -60,7 +60,7 @@ public record Confinement(Level level, String reason) {
      *
      * @param root the root directory of the machine
      */
-    public static Confinement of(UnitFamily family, Path root) throws IOException {
+    public static Confinement of(UnitFamily family, Path root) {
         List<Confinement> all = new ArrayList<>();
         for (UnitDefinition member : family.isUmbrella() ? family.parts() : family.members()) {
             all.add(of(member, root));
@@ -68,9 +68,18 @@ public record Confinement(Level level, String reason) {
         return Collections.max(all, Comparator.comparing(Confinement::level));
     }
 
-    /** Returns the confinement of one unit, without its parts. */
-    public static Confinement of(UnitDefinition unit, Path root) throws IOException {
-        SmallFiles files = new SmallFiles(root);
+    /** Returns the confinement of one unit, without its parts. A file that cannot be read must not keep other units from being managed. */
+    public static Confinement of(UnitDefinition unit, Path root) {
+        try {
+            return examine(unit, new SmallFiles(root));
+        } catch (IOException e) {
+            return new Confinement(
+                    Level.UNKNOWN,
+                    unit.id() + " cannot be examined (" + e.toString().replace('\n', ' ') + ")");
+        }
+    }
+
+    private static Confinement examine(UnitDefinition unit, SmallFiles files) throws IOException {
         Matcher delegation = DELEGATION.matcher(startText(unit, files) + runningClients(unit, files));
         if (delegation.find()) {
             String command =

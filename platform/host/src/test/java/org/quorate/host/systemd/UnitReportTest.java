@@ -80,6 +80,14 @@ class UnitReportTest {
     }
 
     @Test
+    void aUnitWhoseFilesCannotBeReadIsNotConfined() throws IOException {
+        define(APP, start("/srv/plain"), "User=app");
+        Files.delete(root.resolve("proc/self/mountinfo"));
+
+        assertThat(report().confinement().level()).isEqualTo(Confinement.Level.UNKNOWN);
+    }
+
+    @Test
     void delegatedWorkThatNothingStopsIsAHazard() throws IOException {
         define(
                 APP,

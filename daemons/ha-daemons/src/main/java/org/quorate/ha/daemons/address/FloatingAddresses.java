@@ -10,13 +10,13 @@ import org.quorate.posix.net.InterfaceAddress;
 import org.quorate.posix.net.NetworkInterfaces;
 
 /** Adds addresses to this machine's interfaces, finds them and removes them. The guard uses this class too, so it must stay small. */
-public final class FloatingAddresses {
+final class FloatingAddresses {
     private static final Duration COMMAND_TIME = Duration.ofSeconds(10);
 
     private FloatingAddresses() {}
 
     /** Returns whether any interface has the address. This starts no process. */
-    public static boolean isPresent(String address) throws IOException {
+    static boolean isPresent(String address) throws IOException {
         return !find(parse(address)).isEmpty();
     }
 
@@ -25,7 +25,7 @@ public final class FloatingAddresses {
      *
      * @throws IOException if the address may still be there
      */
-    public static void remove(String address) throws IOException {
+    static void remove(String address) throws IOException {
         IpAddress parsed = parse(address);
         for (InterfaceAddress each : find(parsed)) {
             try {

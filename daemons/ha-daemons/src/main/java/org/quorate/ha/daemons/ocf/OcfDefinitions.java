@@ -16,15 +16,15 @@ import org.quorate.posix.file.DurableFile;
  * The files from which the script {@code ocf-agent} learns about the OCF resources that may run here. A definition has one variable of the
  * agent's environment on each line. The script deletes a resource's files when the agent's stop has succeeded.
  */
-public record OcfDefinitions(Path directory) {
+record OcfDefinitions(Path directory) {
     /** The definitions of this machine. */
-    public static final OcfDefinitions LOCAL = new OcfDefinitions(Path.of("/run/quorate/ha/ocf"));
+    static final OcfDefinitions LOCAL = new OcfDefinitions(Path.of("/run/quorate/ha/ocf"));
 
     /**
      * Returns whether the agent's stop has yet to succeed. An empty cgroup proves nothing for any agent, because it may have mounted a
      * disk, or handed its work to a daemon such as libvirtd.
      */
-    public boolean mayRun(String name) {
+    boolean mayRun(String name) {
         return !Files.notExists(directory.resolve(name));
     }
 
@@ -32,7 +32,7 @@ public record OcfDefinitions(Path directory) {
      * Announces a very short timeout to the next stop of a resource that is being contained. Agents such as VirtualDomain then use force
      * at once, instead of beginning a clean shutdown that the watchdog would end. It does nothing if the resource has stopped.
      */
-    public void hurryStop(String name) throws IOException {
+    void hurryStop(String name) throws IOException {
         try {
             Files.writeString(directory.resolve(name), "QUORATE_CONTAINED=1\n", StandardOpenOption.APPEND);
         } catch (IOException e) {
