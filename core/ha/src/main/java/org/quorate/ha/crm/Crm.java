@@ -61,7 +61,7 @@ public final class Crm {
     private final StatusReader statuses;
     private final RoundScheduler scheduler;
     private final MasterSuccession succession;
-    private final FenceDeviceWitness witness;
+    private final MasterDeviceTester deviceTester;
 
     /** The present and former members. A removed node may have to be fenced too. */
     private final SortedSet<String> knownNodes = new TreeSet<>();
@@ -85,7 +85,7 @@ public final class Crm {
         lock = new ManagerLock(env, lockWatch);
 
         scheduler = new RoundScheduler(env, leases, HURRIED_ROUND_MILLIS);
-        witness = new FenceDeviceWitness(env);
+        deviceTester = new MasterDeviceTester(env);
         succession = new MasterSuccession(env, leases, lockWatch, authority);
         enter(State.WAIT_FOR_QUORUM);
     }
@@ -354,7 +354,7 @@ public final class Crm {
         } else if (state == State.MASTER) {
             manage(requireNonNull(master));
         } else if (state == State.SLAVE && env.policy().demandsProof()) {
-            witness.round();
+            deviceTester.round();
         }
         ended = exitRequested;
     }

@@ -114,15 +114,15 @@ final class FenceDeviceMonitor {
         }
     }
 
-    /** Records the result of a {@link FenceDeviceWitness}. Returns false if the CRM command is of another kind. */
+    /** Records the result of a {@link MasterDeviceTester}. Returns false if the CRM command is of another kind. */
     boolean accept(String command) {
         for (FenceDevice device : devices()) {
             // Only a master that reads the result itself knows that its node was running.
-            FenceDeviceWitness.resultIn(command, device)
+            MasterDeviceTester.resultIn(command, device)
                     .filter(state -> state.isWorking() || device.node().equals(env.node()))
                     .ifPresent(state -> change(device, state, ""));
         }
-        return FenceDeviceWitness.isResult(command);
+        return MasterDeviceTester.isResult(command);
     }
 
     private List<FenceDevice> devices() {

@@ -20,7 +20,7 @@ import org.quorate.ha.status.ManagerStatus;
  * machine. Otherwise nobody could fence that master. The first other node does this, and reports with a CRM command. A master of an
  * earlier release records no failed test, and so never gets that command.
  */
-final class FenceDeviceWitness {
+final class MasterDeviceTester {
     private static final String COMMAND = "fence-device-state ";
 
     private static final List<FenceDeviceState> NOT_REACHED_BY_MASTER =
@@ -36,7 +36,7 @@ final class FenceDeviceWitness {
     private final HaEnvironment env;
     private final Map<FenceDevice, Test> tests = new HashMap<>();
 
-    FenceDeviceWitness(HaEnvironment env) {
+    MasterDeviceTester(HaEnvironment env) {
         this.env = env;
     }
 
