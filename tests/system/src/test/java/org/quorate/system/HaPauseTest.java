@@ -41,8 +41,9 @@ class HaPauseTest extends HaLeaseTestBase {
         String pid = server.output(mainPid("nginx"));
         List<String> before = instances();
         // One client is idle. The other does not read its answer, so that nginx has unsent data.
+        // As a transient unit, they could be work of the services that run as root, and the node would be reset.
         client.output(
-                "systemd-run bash -c 'exec 3<>/dev/tcp/%1$s/80 4<>/dev/tcp/%1$s/80; echo GET /large >&4; sleep 600'"
+                "setsid --fork bash -c 'exec 3<>/dev/tcp/%1$s/80 4<>/dev/tcp/%1$s/80; echo GET /large >&4; sleep 600' >/dev/null 2>&1"
                         .formatted(server.address(0)));
         server.await(CONNECTIONS + " | grep -E '^0 +[1-9]'");
 
