@@ -84,8 +84,38 @@ class HaUnitHazardsTest extends HaLeaseTestBase {
     }
 
     @Test
-    @MachineTestStep(from = "fiveUnits")
+    @MachineTestStep(from = "fiveUnits", to = "fiveUnits")
     @Order(4)
+    void workInAnotherUnitStartsNowhereElseAfterItsStopHasFailed() {
+        String unit = "app5.service";
+        // With an active timer, the worker looks like something that systemd has started by itself.
+        override("worker.service", "[Service]\nExecStart=/bin/bash /media/logging-service.sh " + unit);
+        override("worker.timer", "[Timer]\nOnActiveSec=1d");
+        nodes().forEach(node -> node.output("systemctl start worker.timer"));
+        override(unit, """
+                [Service]
+                Type=oneshot
+                Restart=no
+                RemainAfterExit=yes
+                ExecStart=
+                ExecStart=systemctl start worker
+                ExecStop=-systemctl stop misspelled""");
+        assertThat(add(unit)).contains("Containment: reset, because");
+        BootedMachine owner = awaitRunning(unit);
+        one.output("ha-manager relocate systemd:" + unit + ' ' + (owner.equals(two) ? three : two));
+        awaitState(unit, "error");
+        assertThat(nodeOf(unit)).isEqualTo(owner);
+
+        owner.output("systemctl stop worker && rm /run/quorate/ha/unstopped/" + unit);
+        override(unit, "ExecStop=\nExecStop=-systemctl stop worker");
+        one.output("ha-manager cleanup systemd:" + unit);
+        awaitRunning(unit);
+        stop(unit);
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveUnits")
+    @Order(5)
     void theGuardFindsWorkThatAnUnknownProgramHasHandedOver() {
         String unit = "app4.service";
         nodes().forEach(node -> node.output("cp /usr/bin/systemd-run /usr/local/bin/launcher"));
@@ -139,12 +169,20 @@ class HaUnitHazardsTest extends HaLeaseTestBase {
             victim.bootAgain();
         }
         assertOneCluster(one, two, three);
+        stop(unit);
+    }
+
+    private void stop(String unit) {
         one.output("ha-manager set systemd:" + unit + " --state stopped");
+        awaitState(unit, "stopped");
+    }
+
+    private void awaitState(String unit, String state) {
         awaitHa(
-                unit + " to stop",
+                unit + " to be in the state " + state,
                 () -> managerStatus()
                         .at("/service_status/systemd:" + unit + "/state")
                         .asText()
-                        .equals("stopped"));
+                        .equals(state));
     }
 }

@@ -2,13 +2,16 @@ package org.quorate.host.systemd;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,8 +20,10 @@ import java.util.stream.Stream;
  * Whether the work of a unit stays in its cgroups, so that empty cgroups prove that it has ended.
  *
  * @param reason a clause that can follow "because"
+ * @param mayReuseCgroups whether it hands work to a container, a guest or a unit that it does not create itself, so that the age and the
+ *     kind of a cgroup do not tell whether the work is in it
  */
-public record Confinement(Level level, String reason) {
+public record Confinement(Level level, String reason, boolean mayReuseCgroups) {
     /** The levels, from the most to the least confined. */
     public enum Level {
         /** The unit lacks the privileges to start anything elsewhere, or runs only programs that are known not to. */
@@ -44,6 +49,9 @@ public record Confinement(Level level, String reason) {
             + "|(docker|podman|docker-compose|podman-compose|nerdctl|ctr|lxc|incus|machinectl|virsh|qm|pct|systemctl)"
             + "[ \\t](?:[^\\n;&|]{0,200}?[ \\t])??(run|start|up|exec|launch))(?![\\w./-])");
 
+    /** Those of these commands that always create a cgroup. Compose also uses the containers that already run. */
+    private static final Pattern CREATION = Pattern.compile("(?!.*compose).*(run|launch)");
+
     /** The comments and messages of a script. */
     private static final String PROSE =
             "(?m)(^|[ \\t])#.*|(^|[;&|{]|then|else)[ \\t]*(echo|printf|die|fail|error|warn\\w*|log\\w*)[ \\t][^\\n;&|]*";
@@ -55,21 +63,39 @@ public record Confinement(Level level, String reason) {
     private static final Set<String> PRIVILEGED_GROUPS =
             Set.of("0", "root", "sudo", "wheel", "docker", "lxd", "incus", "incus-admin", "libvirt");
 
+    /** Assumes the worst about where delegated work runs. */
+    public Confinement(Level level, String reason) {
+        this(level, reason, level.delegates());
+    }
+
     /**
-     * Returns the confinement of the least confined member.
+     * Returns the confinement of each member that does work, in the family's order.
      *
      * @param root the root directory of the machine
      */
-    public static Confinement of(UnitFamily family, Path root) {
-        List<Confinement> all = new ArrayList<>();
+    public static Map<UnitDefinition, Confinement> ofMembers(UnitFamily family, Path root) {
+        Map<UnitDefinition, Confinement> all = new LinkedHashMap<>();
         for (UnitDefinition member : family.isUmbrella() ? family.parts() : family.members()) {
-            all.add(of(member, root));
+            all.put(member, of(member, root));
         }
-        return Collections.max(all, Comparator.comparing(Confinement::level));
+        return all;
     }
 
-    /** Returns the confinement of one unit, without its parts. A file that cannot be read must not keep other units from being managed. */
-    public static Confinement of(UnitDefinition unit, Path root) {
+    /** Returns the confinement of one or more units together. */
+    public static Confinement weakest(Collection<Confinement> all) {
+        Confinement weakest = Collections.max(all, Comparator.comparing(Confinement::level));
+        return new Confinement(weakest.level, weakest.reason, all.stream().anyMatch(Confinement::mayReuseCgroups));
+    }
+
+    /** Returns what holds for an instance that was started under a former definition. A stop runs the present stop commands. */
+    public Confinement including(Confinement former) {
+        return level.delegates()
+                ? new Confinement(level, reason, mayReuseCgroups || former.mayReuseCgroups)
+                : weakest(List.of(this, former));
+    }
+
+    /** A file that cannot be read must not keep other units from being managed. */
+    private static Confinement of(UnitDefinition unit, Path root) {
         try {
             return examine(unit, new SmallFiles(root));
         } catch (IOException e) {
@@ -86,7 +112,8 @@ public record Confinement(Level level, String reason) {
                     delegation.group(1) != null ? delegation.group(1) : delegation.group(2) + ' ' + delegation.group(3);
             return new Confinement(
                     unit.hasStopCommand() ? Level.DELEGATED : Level.UNSTOPPABLE,
-                    unit.id() + " hands its work to another cgroup with '" + command + "'");
+                    unit.id() + " hands its work to another cgroup with '" + command + "'",
+                    !delegation.reset().results().map(MatchResult::group).allMatch(CREATION.asMatchPredicate()));
         }
         if (!unit.properties().get("PAMName").isEmpty()) {
             return new Confinement(Level.UNKNOWN, "PAMName= may move " + unit.id() + " into a login session");
@@ -132,18 +159,17 @@ public record Confinement(Level level, String reason) {
     /** Returns the command lines of the clients in the unit's cgroup, which a program may run without naming them in a script. */
     private static String runningClients(UnitDefinition unit, SmallFiles files) throws IOException {
         String group = unit.properties().get("ControlGroup");
-        if (group.isEmpty() || unknownCommands(unit).isEmpty()) {
+        Optional<Path> top = CgroupHierarchy.find(files.root());
+        if (top.isEmpty() || group.isEmpty() || unknownCommands(unit).isEmpty()) {
             return "";
         }
         StringBuilder text = new StringBuilder();
-        for (String hierarchy : List.of("/sys/fs/cgroup", "/sys/fs/cgroup/unified")) {
-            for (String pid :
-                    files.text(hierarchy + group + "/cgroup.procs").lines().toList()) {
-                // Reading the command line of just any process can hang together with that process.
-                if (CLIENT.matcher(files.text("/proc/" + pid + "/comm")).matches()) {
-                    text.append(files.text("/proc/" + pid + "/cmdline").replace('\0', ' '))
-                            .append('\n');
-                }
+        for (String pid :
+                new SmallFiles(top.get()).text(group + "/cgroup.procs").lines().toList()) {
+            // Reading the command line of just any process can hang together with that process.
+            if (CLIENT.matcher(files.text("/proc/" + pid + "/comm")).matches()) {
+                text.append(files.text("/proc/" + pid + "/cmdline").replace('\0', ' '))
+                        .append('\n');
             }
         }
         return text.toString();

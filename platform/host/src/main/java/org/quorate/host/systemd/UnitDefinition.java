@@ -20,8 +20,6 @@ public record UnitDefinition(UnitProperties properties) {
                     + "User,Group,DynamicUser,SupplementaryGroups,PermissionsStartOnly,PAMName,WorkingDirectory,ControlGroup,"
                     + "ExecConditionEx,ExecStartPreEx,ExecStartEx,ExecStartPostEx,ExecStop,ExecStopPost";
 
-    private static final Pattern LOCAL_CLEANUP =
-            Pattern.compile("\\{ path=(\\S*/)?(true|sleep|rm|rmdir|touch|kill|echo|logger) ;");
     private static final Pattern COMMAND = Pattern.compile("\\{ path=(.*?) ; argv\\[]=(.*) ; flags=([^;]*);.*");
 
     /**
@@ -86,8 +84,9 @@ public record UnitDefinition(UnitProperties properties) {
 
     /** Returns whether a stop runs anything that could end work in another cgroup. */
     boolean hasStopCommand() {
-        return Stream.concat(properties.all("ExecStop").stream(), properties.all("ExecStopPost").stream())
-                .anyMatch(command -> !LOCAL_CLEANUP.matcher(command).lookingAt());
+        return Stream.of("ExecStop", "ExecStopPost")
+                .flatMap(phase -> StopCommand.of(properties, phase).stream())
+                .anyMatch(StopCommand::canEndWork);
     }
 
     /** Returns whether this is a step before a start that leaves nothing to stop or unmount. */

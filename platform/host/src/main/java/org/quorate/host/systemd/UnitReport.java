@@ -51,9 +51,12 @@ public record UnitReport(
         });
         uncontrolledWork(family).ifPresent(hazards::add);
         family.prerequisites().forEach(each -> uncontrolledMount(each).ifPresent(hazards::add));
+        Map<UnitDefinition, Confinement> confinements = Confinement.ofMembers(family, root);
+        for (Map.Entry<UnitDefinition, Confinement> member : confinements.entrySet()) {
+            hazard(member.getKey(), member.getValue(), root).ifPresent(hazards::add);
+        }
         Map<String, String> sharedParts = new TreeMap<>();
         for (UnitDefinition member : family.members()) {
-            hazard(member, root).ifPresent(hazards::add);
             families.forEach((other, theirs) -> {
                 if (ids(theirs.parts()).contains(member.id())) {
                     sharedParts.putIfAbsent(member.id(), other);
@@ -64,7 +67,7 @@ public record UnitReport(
                 family.unit().isLoaded(),
                 family.unit().isEnabled()
                         || !ids(family.members()).containsAll(family.unit().pulledBy()),
-                Confinement.of(family, root),
+                Confinement.weakest(confinements.values()),
                 ids(family.parts()),
                 sharedParts,
                 hazards);
@@ -102,15 +105,15 @@ public record UnitReport(
                 .filter(_ -> mount.properties().get("Options").contains("_netdev"));
     }
 
-    private static Optional<String> hazard(UnitDefinition unit, Path root) throws IOException {
-        Confinement confinement = Confinement.of(unit, root);
+    private static Optional<String> hazard(UnitDefinition unit, Confinement confinement, Path root) throws IOException {
         return switch (confinement.level()) {
             case CONFINED, UNKNOWN -> Optional.empty();
             case DELEGATED ->
                 RestartPolicies.find(unit, new SmallFiles(root))
                         .map(cause -> "its work would start again when a failed node boots, because " + cause);
             case UNSTOPPABLE ->
-                Optional.of(confinement.reason() + ", where it would outlive a stop; add an ExecStop= that ends it");
+                Optional.of(confinement.reason()
+                        + ", where it would outlive a stop; add an ExecStop= that ends it and waits for its end");
         };
     }
 

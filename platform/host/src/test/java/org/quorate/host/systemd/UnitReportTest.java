@@ -110,6 +110,16 @@ class UnitReportTest {
         assertThat(report().hazards()).singleElement().asString().contains("would start again");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/usr/bin/virsh -q shutdown db", "machinectl stop db", "systemctl stop --no-block db"})
+    void aStopCommandThatDoesNotWaitIsAHazard(String line) throws IOException {
+        String stop = start(line).replace("ExecStartEx", "ExecStop");
+        define(APP, start("virsh start db"), stop);
+        assertThat(report().hazards()).singleElement().asString().contains("waits for its end");
+        define(APP, start("virsh start db"), stop, STOP);
+        assertThat(report().hazards()).isEmpty();
+    }
+
     @Test
     void partsAreWhatRunsOnlyForTheUnitInTheOrderOfTheirStop() throws IOException {
         define(

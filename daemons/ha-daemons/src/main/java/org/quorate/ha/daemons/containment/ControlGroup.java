@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.quorate.host.systemd.CgroupHierarchy;
 
 /** A cgroup of version 2, with those below it. One that does not exist counts as empty. */
 record ControlGroup(Path directory) {
@@ -25,12 +26,10 @@ record ControlGroup(Path directory) {
      * @throws IOException if the machine has only cgroups of version 1, or if the path names the root
      */
     static ControlGroup of(String path) throws IOException {
-        for (String mount : List.of("/sys/fs/cgroup", "/sys/fs/cgroup/unified")) {
-            if (path.length() > 1 && Files.exists(Path.of(mount, "cgroup.controllers"))) {
-                return new ControlGroup(Path.of(mount, path));
-            }
-        }
-        throw new IOException("'" + path + "' is not a cgroup of version 2");
+        return CgroupHierarchy.find(Path.of("/"))
+                .filter(_ -> path.length() > 1)
+                .map(top -> new ControlGroup(Path.of(top.toString(), path)))
+                .orElseThrow(() -> new IOException("'" + path + "' is not a cgroup of version 2"));
     }
 
     boolean isPopulated() throws IOException {

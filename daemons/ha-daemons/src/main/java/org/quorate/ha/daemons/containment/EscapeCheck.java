@@ -41,7 +41,7 @@ final class EscapeCheck {
             if (each.managedUnit().isPresent() && !isVouchedFor) {
                 units.putIfAbsent(each.service().sid(), each.managedUnit().get());
                 for (UnitStatus member : each.managedUnit().get().members()) {
-                    if (member.isActiveWithoutProcess(root.resolve("sys/fs/cgroup"))) {
+                    if (member.isActiveWithoutProcess(root)) {
                         withoutProcesses.add(member.id());
                     }
                 }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.quorate.ha.daemons.systemd.WorkFinder;
 import org.quorate.host.BlockedUnits;
 import org.quorate.host.ManageableUnit;
+import org.quorate.host.systemd.CgroupHierarchy;
 import org.quorate.host.systemd.Systemctl;
 import org.quorate.host.systemd.UnitProperties;
 
@@ -40,8 +41,8 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
     /** The monotonic clock is behind that of processes after a suspend, which only makes more of them suspect. */
     @Override
     public Optional<String> find(long sinceMicros) throws IOException {
-        Path top = root.resolve("sys/fs/cgroup");
-        top = Files.exists(top.resolve("cgroup.controllers")) ? top : top.resolve("unified");
+        Path top = CgroupHierarchy.find(root)
+                .orElseThrow(() -> new IOException("the search for work in other cgroups needs cgroups of version 2"));
         List<Path> young = new ArrayList<>();
         collect(top, sinceMicros / MICROS_PER_TICK, young);
         List<String> services = new ArrayList<>();

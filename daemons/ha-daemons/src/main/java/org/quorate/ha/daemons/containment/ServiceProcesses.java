@@ -78,7 +78,7 @@ record ServiceProcesses(
                 status.members().stream()
                         .allMatch(
                                 each -> each.isInactive() || each.activeState().equals("active")),
-                status.mayRun(Path.of("/sys/fs/cgroup")) || outlivesUnit(service.sid()),
+                status.mayRun(Path.of("/")) || outlivesUnit(service.sid()),
                 status.isUp()
                         && status.essential().stream()
                                 .allMatch(each -> each.activeState().matches("active|reloading")));

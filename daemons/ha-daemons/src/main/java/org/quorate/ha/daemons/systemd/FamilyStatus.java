@@ -69,9 +69,9 @@ public record FamilyStatus(UnitRecord record, List<UnitStatus> members, boolean 
     }
 
     /** Returns whether anything of the service may be left. A unit that only stands for its parts is nothing without them. */
-    public boolean mayRun(Path cgroupRoot) throws IOException {
+    public boolean mayRun(Path root) throws IOException {
         for (UnitStatus member : members.subList(record.daemons().isEmpty() ? 0 : 1, members.size())) {
-            if (member.mayRun(cgroupRoot)) {
+            if (member.mayRun(root)) {
                 return true;
             }
         }

@@ -91,7 +91,7 @@ final class ManagedUnits {
             throw alias(before);
         }
         for (UnitStatus member : before.members()) {
-            if (member.isInactive() && member.mayRun(host.cgroupRoot())) {
+            if (member.isInactive() && member.mayRun(host.root())) {
                 killLeftovers(member.id());
             }
             if (member.hasFailed()) {
@@ -189,7 +189,7 @@ final class ManagedUnits {
     }
 
     private void killLeftovers(String unit) throws IOException {
-        for (int attempt = 0; status(unit).mayRun(host.cgroupRoot()); attempt++) {
+        for (int attempt = 0; status(unit).mayRun(host.root()); attempt++) {
             if (attempt == KILL_ATTEMPTS) {
                 throw new IOException(
                         "processes of " + unit + " have survived SIGKILL; see 'systemctl status " + unit + "'");
@@ -209,7 +209,7 @@ final class ManagedUnits {
             systemctl.run(Systemctl.ANSWER_TIME, List.of("kill", "--signal=KILL", "--", unit));
         } catch (IOException e) {
             // The command also fails if the last process has just ended.
-            if (status(unit).mayRun(host.cgroupRoot())) {
+            if (status(unit).mayRun(host.root())) {
                 throw e;
             }
         }

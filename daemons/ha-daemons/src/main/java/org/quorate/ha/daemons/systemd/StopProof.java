@@ -14,7 +14,7 @@ record StopProof(UnitHost host) {
         List<String> criticalMembers = new ArrayList<>();
         if (host.records().find(status.record().unit()).isPresent()) {
             for (UnitStatus member : status.members()) {
-                if (status.record().delegates() ? status.isUp() : member.isActiveWithoutProcess(host.cgroupRoot())) {
+                if (status.record().delegates() ? status.isUp() : member.isActiveWithoutProcess(host.root())) {
                     criticalMembers.add(member.id());
                 }
             }
@@ -47,7 +47,9 @@ record StopProof(UnitHost host) {
             long since = Files.exists(host.records().unstoppedMarker(record.unit()))
                     ? status.firstStartMicros()
                     : failed.stream().mapToLong(UnitStatus::startMicros).min().orElse(0);
-            host.records().setUnstopped(record.unit(), host.work().find(since).isPresent());
+            boolean mayGoOn = record.confinement().mayReuseCgroups()
+                    || host.work().find(since).isPresent();
+            host.records().setUnstopped(record.unit(), mayGoOn);
             for (UnitStatus member : failed) {
                 host.resetFailed(member.id());
             }

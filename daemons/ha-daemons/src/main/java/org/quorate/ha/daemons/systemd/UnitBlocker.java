@@ -47,6 +47,9 @@ final class UnitBlocker {
     /** The units whose drop-ins stay as they are: those that have become aliases, and former parts that may still run. */
     private Set<String> kept = Set.of();
 
+    /** Whether systemd has the drop-ins of the last examination. */
+    private boolean isApplied;
+
     private boolean isExamined;
     private long examinedNanos;
     private String examinedGeneration = "";
@@ -67,14 +70,19 @@ final class UnitBlocker {
         isExamined &= units.equals(this.units) && agentMounts.equals(this.agentMounts);
         this.units = units;
         this.agentMounts = agentMounts;
-        update();
+        examineIfStale();
+        applyDropIns();
     }
 
     /** Ensures that a unit which is about to start has the drop-ins and the record of its present definition. */
     synchronized void prepareStart(String unit) throws IOException {
         if (units.contains(unit)) {
             isExamined &= host.since(examinedNanos).compareTo(FRESH_TIME) < 0;
-            update();
+            examineIfStale();
+            // A failover starts many units, and each would compare all drop-ins.
+            if (!isApplied) {
+                applyDropIns();
+            }
         }
     }
 
@@ -96,7 +104,7 @@ final class UnitBlocker {
         return record.isPresent();
     }
 
-    private void update() throws IOException {
+    private void examineIfStale() throws IOException {
         String generation = generation();
         if (!isExamined
                 || !generation.equals(examinedGeneration)
@@ -105,6 +113,10 @@ final class UnitBlocker {
             isExamined = true;
             examinedGeneration = generation;
         }
+    }
+
+    private void applyDropIns() throws IOException {
+        isApplied = false;
         long began = host.nanoTime().getAsLong();
         for (Map.Entry<String, String> dropIn : dropIns.entrySet()) {
             if (host.since(began).compareTo(WRITE_TIME) > 0) {
@@ -124,6 +136,7 @@ final class UnitBlocker {
             needsReload = false;
             hasReloaded = true;
         }
+        isApplied = true;
     }
 
     /** systemd creates this directory again at each reload. */
@@ -144,17 +157,15 @@ final class UnitBlocker {
             String unit = entry.getKey();
             UnitFamily family = entry.getValue();
             if (family.unit().id().equals(unit)) {
-                names.addAll(record(family, part -> !texts.containsKey(part) && !units.contains(part))
-                        .parts());
+                Map<UnitDefinition, Confinement> confinements = Confinement.ofMembers(family, host.root());
+                UnitRecord record = record(
+                        family,
+                        Confinement.weakest(confinements.values()),
+                        part -> !texts.containsKey(part) && !units.contains(part));
+                names.addAll(record.parts());
+                DropIns composer = new DropIns(host, family, confinements);
                 for (UnitDefinition member : family.members()) {
-                    texts.putIfAbsent(
-                            member.id(),
-                            DropIns.of(
-                                    member,
-                                    family,
-                                    host.permits().file(unit),
-                                    host.permits().tokenFile(unit),
-                                    host.root()));
+                    texts.putIfAbsent(member.id(), composer.textOf(member));
                 }
             } else {
                 names.addAll(host.records().of(unit).parts());
@@ -162,10 +173,11 @@ final class UnitBlocker {
         }
         dropIns = texts;
         kept = names;
+        isApplied = false;
         examinedNanos = host.nanoTime().getAsLong();
     }
 
-    private UnitRecord record(UnitFamily family, Predicate<String> isFree) throws IOException {
+    private UnitRecord record(UnitFamily family, Confinement confinement, Predicate<String> isFree) throws IOException {
         String unit = family.unit().id();
         List<UnitDefinition> parts = family.parts().stream()
                 .filter(part -> isFree.test(part.id()) && !agentMounts.contains(part.mountPoint()))
@@ -178,10 +190,10 @@ final class UnitBlocker {
                         .filter(part -> family.isUmbrella() && part.isDaemon())
                         .map(UnitDefinition::id)
                         .toList(),
-                Confinement.of(family, host.root()),
+                confinement,
                 former.map(UnitRecord::firstStartMicros).orElse(0L));
         if (!former.equals(Optional.of(record))) {
-            if (former.isPresent() && host.status(unit).mayRun(host.cgroupRoot())) {
+            if (former.isPresent() && host.status(unit).mayRun(host.root())) {
                 record = record.including(former.get(), isFree);
             }
             host.records().write(record);

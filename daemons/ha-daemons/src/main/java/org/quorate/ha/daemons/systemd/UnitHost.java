@@ -23,10 +23,6 @@ record UnitHost(
         return Path.of(root.toString(), BlockedUnits.UNIT_DIRECTORY.toString());
     }
 
-    Path cgroupRoot() {
-        return root.resolve("sys/fs/cgroup");
-    }
-
     Duration since(long nanos) {
         return Duration.ofNanos(nanoTime.getAsLong() - nanos);
     }

@@ -129,7 +129,7 @@ final class UnitMonitor {
                 && host.permits().isGranted(unit)
                 && host.since(settled).compareTo(RESTART_TIME) < 0
                 && (status.isChanging() || isStoppedForUpgrade(status));
-        if (!host.isOwnName(unit, status.unit().id()) || !(isRestarting || status.mayRun(host.cgroupRoot()))) {
+        if (!host.isOwnName(unit, status.unit().id()) || !(isRestarting || status.mayRun(host.root()))) {
             observations.remove(unit);
             return false;
         }

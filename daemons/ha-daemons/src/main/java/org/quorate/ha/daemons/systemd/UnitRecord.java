@@ -46,16 +46,13 @@ public record UnitRecord(
         // Neither a new daemon that has not been started nor one that was removed is a failure.
         List<String> remaining =
                 former.daemons.stream().filter(daemons::contains).toList();
-        Confinement.Level level = confinement.level();
         return new UnitRecord(
                 unit,
                 Stream.concat(former.parts.stream().filter(isFree), parts.stream())
                         .distinct()
                         .toList(),
                 remaining.isEmpty() ? daemons : remaining,
-                level.delegates() || level.compareTo(former.confinement.level()) >= 0
-                        ? confinement
-                        : former.confinement,
+                confinement.including(former.confinement),
                 firstStartMicros);
     }
 }

@@ -22,11 +22,14 @@ public record UnitRecords(Path directory) {
             return Optional.empty();
         }
         try {
+            Confinement.Level level = Confinement.Level.valueOf(lines.get(2));
+            // A record from before an upgrade may lack the last line.
+            boolean mayReuseCgroups = lines.size() > 5 ? Boolean.parseBoolean(lines.get(5)) : level.delegates();
             return Optional.of(new UnitRecord(
                     unit,
                     words(lines.get(0)),
                     words(lines.get(1)),
-                    new Confinement(Confinement.Level.valueOf(lines.get(2)), lines.get(3)),
+                    new Confinement(level, lines.get(3), mayReuseCgroups),
                     Long.parseLong(lines.get(4))));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IOException(file(unit) + " is damaged; delete it", e);
@@ -50,7 +53,8 @@ public record UnitRecords(Path directory) {
                         String.join(" ", record.daemons()),
                         record.confinement().level().name(),
                         record.confinement().reason(),
-                        Long.toString(record.firstStartMicros())));
+                        Long.toString(record.firstStartMicros()),
+                        Boolean.toString(record.confinement().mayReuseCgroups())));
         Files.move(next, file(record.unit()), StandardCopyOption.ATOMIC_MOVE);
     }
 

@@ -8,7 +8,10 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.host.systemd.CgroupHierarchy;
+import org.quorate.host.systemd.StopCommand;
 import org.quorate.host.systemd.Systemctl;
 import org.quorate.host.systemd.UnitProperties;
 
@@ -17,9 +20,6 @@ public record UnitStatus(UnitProperties properties) {
     private static final String PROPERTIES = "ActiveState,ControlGroup,Job,InvocationID,Result,ExecStop,ExecStopPost,"
             + "ExecMainCode,ExecMainStatus,"
             + "ConditionResult,ConditionTimestampMonotonic,InactiveExitTimestampMonotonic";
-
-    /** The places of systemd's hierarchy below /sys/fs/cgroup, in the unified and in the hybrid layout. */
-    private static final List<String> HIERARCHIES = List.of("", "unified");
 
     /** Asks for all units in one call, and returns their states by the names asked for. */
     public static Map<String, UnitStatus> query(Systemctl systemctl, Collection<String> units) throws IOException {
@@ -65,11 +65,18 @@ public record UnitStatus(UnitProperties properties) {
         return activeState().equals("failed");
     }
 
-    /** Returns whether the last stop has timed out, or one of its commands has failed. */
+    /** Returns whether the last stop has timed out, or one of the commands that end the unit's work has failed. */
     public boolean hasFailedToStop() {
         return properties.get("Result").equals("timeout")
-                || properties.all("ExecStop").stream()
-                        .anyMatch(command -> command.matches(".* ; ignore_errors=no ; .* ; status=[1-9][^;]*"));
+                || StopCommand.of(properties, "ExecStop").stream().anyMatch(StopCommand::hasFailed)
+                || (endingCommands("ExecStop").isEmpty()
+                        && endingCommands("ExecStopPost").stream().anyMatch(StopCommand::hasFailed));
+    }
+
+    private List<StopCommand> endingCommands(String phase) {
+        return StopCommand.of(properties, phase).stream()
+                .filter(StopCommand::canEndWork)
+                .toList();
     }
 
     /**
@@ -81,9 +88,9 @@ public record UnitStatus(UnitProperties properties) {
         return hasFailed()
                 && (wasKilled || properties.get("ExecMainStatus").equals("125") || hasFailedToStop())
                 && Stream.of("ExecStop", "ExecStopPost")
-                        .map(properties::all)
+                        .map(this::endingCommands)
                         .noneMatch(commands ->
-                                !commands.isEmpty() && commands.getLast().contains(" ; code=exited ; status=0"));
+                                !commands.isEmpty() && commands.getLast().hasSucceeded());
     }
 
     /** Returns whether a condition has prevented the last start. */
@@ -104,30 +111,28 @@ public record UnitStatus(UnitProperties properties) {
     }
 
     /** Returns whether anything of the unit may still run. KillMode= lets processes outlive an inactive unit. */
-    boolean mayRun(Path cgroupRoot) throws IOException {
-        return !isInactive() || (!controlGroup().isEmpty() && hasProcesses(cgroupRoot));
+    boolean mayRun(Path root) throws IOException {
+        return !isInactive() || (!controlGroup().isEmpty() && hasProcesses(root));
     }
 
     /** Returns whether this is an active service without a process. Its work is in the kernel or elsewhere until its stop succeeds. */
-    public boolean isActiveWithoutProcess(Path cgroupRoot) throws IOException {
+    public boolean isActiveWithoutProcess(Path root) throws IOException {
         return id().endsWith(".service")
                 && activeState().equals("active")
-                && (controlGroup().isEmpty() || !hasProcesses(cgroupRoot));
+                && (controlGroup().isEmpty() || !hasProcesses(root));
     }
 
-    private boolean hasProcesses(Path cgroupRoot) throws IOException {
-        for (String hierarchy : HIERARCHIES) {
-            Path top = cgroupRoot.resolve(hierarchy);
-            if (Files.exists(top.resolve("cgroup.controllers"))) {
-                try {
-                    return !Files.readAllLines(Path.of(top + controlGroup(), "cgroup.events"))
-                            .contains("populated 0");
-                } catch (NoSuchFileException removed) {
-                    return false;
-                }
-            }
+    private boolean hasProcesses(Path root) throws IOException {
+        Optional<Path> top = CgroupHierarchy.find(root);
+        if (top.isEmpty()) {
+            // Version 1 has no file of events. systemd keeps the cgroup of an inactive unit only if it was not empty.
+            return Files.exists(root.resolve("sys/fs/cgroup/systemd" + controlGroup()));
         }
-        // The legacy layout has no such file. systemd keeps the cgroup of an inactive unit only if it was not empty.
-        return Files.exists(Path.of(cgroupRoot.resolve("systemd") + controlGroup()));
+        try {
+            return !Files.readAllLines(Path.of(top.get() + controlGroup(), "cgroup.events"))
+                    .contains("populated 0");
+        } catch (NoSuchFileException removed) {
+            return false;
+        }
     }
 }

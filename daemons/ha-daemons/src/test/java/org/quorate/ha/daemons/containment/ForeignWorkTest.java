@@ -1,6 +1,7 @@
 package org.quorate.ha.daemons.containment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +51,12 @@ class ForeignWorkTest {
                 Set.of(top.resolve("system.slice/guarded.service")));
 
         assertThat(work.find(UNIT_START_MICROS).isPresent()).isEqualTo(isSuspect);
+    }
+
+    @Test
+    void aMachineThatCannotBeSearchedIsNotFreeOfWork(@TempDir Path root) {
+        ForeignWork work = new ForeignWork((_, _) -> Optional.empty(), root, Set.of());
+        assertThatIOException().isThrownBy(() -> work.find(UNIT_START_MICROS)).withMessageContaining("version 2");
     }
 
     private static void write(Path file, String text) throws IOException {

@@ -2,6 +2,7 @@ package org.quorate.ha.daemons.systemd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.host.BlockedUnits;
+import org.quorate.host.systemd.Confinement;
 
 @SuppressWarnings("NullAway.Init") // The fields are set before each test.
 class ManagedUnitsTest {
@@ -478,6 +482,79 @@ class ManagedUnitsTest {
         foreignWork = Optional.empty();
         units.stop(WEB, Optional.empty());
         assertThat(units.running(List.of(WEB))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            docker run -d app,                        false
+            systemd-run tick,                         false
+            docker exec app tick,                     true
+            docker start app,                         true
+            docker compose run app,                   true
+            virsh start db,                           true
+            systemctl start enabled,                  true
+            docker run init && docker exec app tick,  true
+            """)
+    void afterAFailedStopASearchRulesOutOnlyWorkThatGetsANewCgroup(String line, boolean countsAsRunning)
+            throws IOException {
+        foreignWork = Optional.empty();
+        for (String phase : List.of("ExecStop", "ExecStopPost")) {
+            properties.put(WEB, """
+                    ExecStartEx={ path=sh ; argv[]=sh -c %s ; flags= ; status=0/0 }
+                    %s={ path=end ; ignore_errors=no ; code=exited ; status=1 }
+                    """.formatted(line, phase));
+            adopt(WEB);
+            assertThat(catchIOException(() -> units.stop(WEB, Optional.empty())) != null)
+                    .isEqualTo(countsAsRunning);
+            assertThat(units.running(List.of(WEB)).contains(WEB)).isEqualTo(countsAsRunning);
+            units.blockExactly(List.of(), Set.of());
+        }
+    }
+
+    @Test
+    void aRecordThatDoesNotSayWhereTheWorkRunsAllowsNoSearch() throws IOException {
+        write(root.resolve("records/units/web.service"), "\n\nDELEGATED\nit runs docker\n7\n");
+        assertThat(new UnitRecords(root.resolve("records")).of(WEB).confinement())
+                .isEqualTo(new Confinement(Confinement.Level.DELEGATED, "it runs docker", true));
+    }
+
+    @Test
+    void aLocalCleanUpDoesNotEndTheWorkOfADeadClient() throws IOException {
+        properties.put(WEB, """
+                ExecStartEx={ path=docker ; argv[]=docker run app ; flags= ; status=0/0 }
+                ExecStopPost={ path=docker ; argv[]=docker stop app ; ignore_errors=yes ; code=exited ; status=1 }
+                ExecStopPost={ path=/bin/rm ; argv[]=/bin/rm -f app.cid ; ignore_errors=yes ; code=exited ; status=0 }
+                ExecMainStatus=125
+                """);
+        adopt(WEB);
+        states.put(WEB, "failed");
+        assertThat(units.running(List.of(WEB))).containsExactly(WEB);
+    }
+
+    @Test
+    void theFailureToStopDetachedWorkIsNotIgnored() throws IOException {
+        write(root.resolve("web"), "ExecStop=-logger bye\nExecStop=+-docker stop app\nExecStop=-docker kill app\n");
+        properties.put(WEB, """
+                Type=oneshot
+                FragmentPath=/web
+                ExecStartEx={ path=docker ; argv[]=docker run -d app ; flags= ; status=0/0 }
+                """);
+        adopt(WEB);
+        assertThat(dropIn(WEB))
+                .content()
+                .contains("\nExecStop=\nExecStop=-logger bye\nExecStop=+docker stop app\nExecStop=-docker kill app\n");
+    }
+
+    @Test
+    void aStartAppliesTheDropInsOnlyIfTheLastExaminationHasNot() throws IOException {
+        failing = "daemon-reload";
+        assertThatIOException().isThrownBy(() -> units.blockExactly(List.of(WEB, DB), Set.of()));
+        failing = "";
+        calls.clear();
+        units.start(WEB, 0);
+        write(dropIn(WEB), "edited");
+        units.start(DB, 0);
+        assertThat(actions()).containsExactly("daemon-reload", "start -- web.service", "start -- db.service");
     }
 
     private void adopt(String... names) throws IOException {
