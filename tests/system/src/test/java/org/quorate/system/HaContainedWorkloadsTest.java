@@ -91,15 +91,7 @@ class HaContainedWorkloadsTest extends HaWorkloadTestBase {
     }
 
     private void addGuest() {
-        ExternalCommand.of(
-                        "cp",
-                        "-r",
-                        JavaCommand.SOURCES + "/daemons/ha-daemons/src/test/resources/perl",
-                        room.media().toString())
-                .output();
-        // The stand-in for notifications fails on purpose.
-        nodes().forEach(node ->
-                node.output("cp -r /media/perl/. /usr/share/perl5 && rm /usr/share/perl5/PVE/Notify.pm"));
+        installProxmoxStandIns();
         two.output("mkdir -p /etc/pve/local/qemu-server && echo 'args: " + QEMU_ARGUMENTS
                 + "' >/etc/pve/local/qemu-server/100.conf");
         manageWithoutReset("vm:100", "--failback 0");

@@ -22,12 +22,9 @@ class HaLastingContainmentTest extends HaLeaseTestBase {
 
     void oneGuest() throws IOException {
         threeNodes();
-        String standIns = JavaCommand.SOURCES + "/daemons/ha-daemons/src/test/resources/perl";
-        ExternalCommand.of("cp", "-r", standIns, room.media().toString()).output();
-        nodes().forEach(node -> node.output("""
-                mkdir -p /usr/share/perl5 && cp -r /media/perl/. /usr/share/perl5 && rm /usr/share/perl5/PVE/Notify.pm &&
-                sed /^alarm/d /media/perl/bin/fake-guest | install /dev/stdin /usr/bin/qemu-system-x86_64
-                """));
+        installProxmoxStandIns();
+        nodes().forEach(node -> node.output(
+                "sed /^alarm/d /media/perl/bin/fake-guest | install /dev/stdin /usr/bin/qemu-system-x86_64"));
         two.output("mkdir -p /etc/pve/local/qemu-server && echo 'cores: 1' >/etc/pve/local/qemu-server/100.conf");
         two.output("ha-manager options " + clusterOptions() + " && ha-manager add vm:100");
         two.await(RUNS);

@@ -43,6 +43,14 @@ abstract class HaMachinesTestBase extends BootedMachinesTestBase {
         one.output("ha-manager options " + clusterOptions());
     }
 
+    /** Installs the stand-ins for Proxmox's Perl modules, without the one for notifications, which fails on purpose. */
+    void installProxmoxStandIns() {
+        String standIns = JavaCommand.SOURCES + "/daemons/ha-daemons/src/test/resources/perl";
+        ExternalCommand.of("cp", "-r", standIns, room.media().toString()).output();
+        nodes().forEach(node ->
+                node.output("cp -r /media/perl/. /usr/share/perl5 && rm /usr/share/perl5/PVE/Notify.pm"));
+    }
+
     /** Returns the options of {@code ha-manager options}, which are set before the first service is added. */
     String clusterOptions() {
         return "--failover-time off";

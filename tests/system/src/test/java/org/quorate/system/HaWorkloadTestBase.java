@@ -63,7 +63,7 @@ abstract class HaWorkloadTestBase extends HaLeaseTestBase {
                         room.media().toString())
                 .output();
         Path sightings = room.shared().resolve("services.log");
-        room.attach(new ProcessWitness(room, programs(), sightings));
+        room.attach(new ProcessMonitor(room, programs(), sightings));
         log = new ServiceLog(sightings);
         addressMonitor = room.attach(new AddressMonitor(room));
         guest = new CountingGuest(room);

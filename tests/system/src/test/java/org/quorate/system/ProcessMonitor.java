@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * Writes a {@link ServiceLog} for programs that write none, by looking at the machines' processes from outside five times a second. It
  * relies on no unit, and also sees a second copy that only waits for a lock of the first. A frozen process does not count as running.
  */
-final class ProcessWitness implements Closeable {
+final class ProcessMonitor implements Closeable {
     private static final long INTERVAL_MILLIS = 200;
     private static final long SIGKILL_MASK = 1 << 8;
 
@@ -40,7 +40,7 @@ final class ProcessWitness implements Closeable {
     private final Future<?> watching;
 
     /** Begins to watch for the services, each of which is known by the beginning of its processes' command lines. */
-    ProcessWitness(MachinePool pool, Map<String, Pattern> commandLines, Path file) {
+    ProcessMonitor(MachinePool pool, Map<String, Pattern> commandLines, Path file) {
         this.commandLines = commandLines;
         this.file = file;
         watching = thread.scheduleWithFixedDelay(
@@ -64,7 +64,7 @@ final class ProcessWitness implements Closeable {
                     ? UUID.randomUUID()
                     : known.id();
             instances.put(place, new Instance(id, processes));
-            if (processes.stream().anyMatch(ProcessWitness::runs)) {
+            if (processes.stream().anyMatch(ProcessMonitor::runs)) {
                 append(place + ' ' + id + ' ' + ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()) + '\n');
             }
         });
