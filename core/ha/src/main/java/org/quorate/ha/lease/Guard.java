@@ -63,6 +63,7 @@ public final class Guard {
     private final long startedAt;
     private final ManagerWatch managers = new ManagerWatch();
     private WatchdogTimeouts timeouts;
+    private boolean isDeviceReliable;
     private @Nullable LeaseExchange exchange;
     private Phase phase = Phase.IDLE;
     private List<GuardedService> services = List.of();
@@ -99,6 +100,7 @@ public final class Guard {
     public Guard(Host host, WatchdogTimeouts timeouts, long process, long now) {
         this.host = host;
         this.timeouts = timeouts;
+        isDeviceReliable = timeouts.exists();
         this.process = process;
         startedAt = now;
     }
@@ -125,6 +127,26 @@ public final class Guard {
             }
         }
         checkLease(now);
+    }
+
+    /**
+     * Reports that the inherited device may reset the node late or never. The guard tells the LRM that it has none. It goes on using the
+     * device for as long as a master may rely on the reset that the previous process has promised.
+     */
+    public void distrustDevice() {
+        isDeviceReliable = false;
+    }
+
+    /** Returns whether the guard feeds a device. When that ends, the caller must disarm the device. */
+    public boolean usesDevice() {
+        return timeouts.exists();
+    }
+
+    /** A containment that is under way may be waiting for the reset. */
+    private void dropUnreliableDevice() {
+        if (!isDeviceReliable && phase != Phase.CONTAINING) {
+            timeouts = WatchdogTimeouts.NONE;
+        }
     }
 
     public Phase phase() {
@@ -257,6 +279,8 @@ public final class Guard {
             resumeOrSurrender(now);
         } else if (phase == Phase.RUNNING) {
             watchManager(now);
+        } else if (phase == Phase.IDLE) {
+            dropUnreliableDevice();
         }
         if (now >= nextHeartbeat) {
             nextHeartbeat = now + (exchange == null ? SLOW_FEED_MILLIS : LeaseTimes.HEARTBEAT);
@@ -399,6 +423,10 @@ public final class Guard {
     }
 
     private boolean configure(GuardRequest.Configure request) {
+        if (request.mayChangeVotes()) {
+            // The LRM allows that only when no master relies on the lease.
+            dropUnreliableDevice();
+        }
         if (exchange == null) {
             exchange = new LeaseExchange(request.config(), process, host::send, managers, startedAt);
             nextHeartbeat = 0;
@@ -487,7 +515,7 @@ public final class Guard {
                     isAccepted,
                     now,
                     phase,
-                    timeouts.exists(),
+                    isDeviceReliable,
                     "",
                     false,
                     0,
@@ -504,7 +532,7 @@ public final class Guard {
                 isAccepted,
                 now,
                 phase,
-                timeouts.exists(),
+                isDeviceReliable,
                 config.roster().votes(),
                 heldSince <= now,
                 leaseMillis(exchange, now),

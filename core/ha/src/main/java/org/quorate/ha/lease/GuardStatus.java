@@ -10,6 +10,7 @@ import org.quorate.ha.StatusVersion;
  * A guard's answer to a {@link GuardRequest}. Times are milliseconds on the guard's clock, and nodes are node ids.
  *
  * @param isAccepted whether the request was carried out
+ * @param hasWatchdog whether the guard has a device that would reset the node in time
  * @param votes {@link Roster#votes} of the guard's configuration, or empty if it has none
  * @param hasLease whether the lease lasts long enough to run services
  * @param leaseMillis the length of the lease that the guard asks for

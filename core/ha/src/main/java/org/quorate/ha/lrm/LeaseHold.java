@@ -191,7 +191,10 @@ final class LeaseHold {
                         .map(Roster::votes)
                         .filter(known.votes()::equals)
                         .isPresent();
-        return obstacle == LeaseObstacle.NONE && (hasVotes || (protectsServices() && promise() != GuardState.LEASED));
+        // A node that has lost its watchdog has no lock to go back to, and must still be able to stop and move its
+        // services.
+        boolean mayLease = obstacle == LeaseObstacle.NONE || (obstacle == LeaseObstacle.NO_WATCHDOG && isRunning());
+        return mayLease && (hasVotes || (protectsServices() && promise() != GuardState.LEASED));
     }
 
     /** Returns whether the guard has been given services, and has not been released from them. */

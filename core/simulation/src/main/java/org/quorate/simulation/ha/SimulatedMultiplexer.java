@@ -48,6 +48,7 @@ final class SimulatedMultiplexer {
     private long turns;
 
     private long handOverUntil = NEVER;
+    private boolean acceptsClients = true;
     private boolean isPaused;
     private boolean isBeingReplaced;
     private boolean isOver;
@@ -95,6 +96,10 @@ final class SimulatedMultiplexer {
         long turn = ++turns;
         long now = machine.guardMillis();
         long next = running.tick(now);
+        if (!running.usesDevice()) {
+            feed = OptionalInt.empty();
+            device.disarm();
+        }
         OptionalInt due = running.dueFeed(now);
         // A guard also declines if it has just fed the device, which leaves that decision the last one.
         if (due.isPresent() || running.phase() == GuardStatus.Phase.CONTAINING) {
@@ -106,7 +111,7 @@ final class SimulatedMultiplexer {
         } else if (handOverUntil != NEVER) {
             tryHandover(running, now);
         }
-        machine.setLeased(running.phase() != GuardStatus.Phase.IDLE);
+        machine.setLeased(running.usesDevice() && running.phase() != GuardStatus.Phase.IDLE);
         all.schedule(machine.nanosOf(Math.max(1, next - now)), () -> {
             if (turn == turns && isReading()) {
                 turn(running);
@@ -192,6 +197,10 @@ final class SimulatedMultiplexer {
                     successor.handle(new GuardRequest.Configure(former.config().get(), true), now);
         }
         successor.inherit(handover, now);
+        if (device.isLate() && !hasClients()) {
+            successor.distrustDevice();
+            acceptsClients = false;
+        }
     }
 
     /** Delivers SIGTERM to a process with a guard, and runs the action when it has ended. */
@@ -226,6 +235,10 @@ final class SimulatedMultiplexer {
     }
 
     // ---- the clients of the multiplexer
+
+    boolean acceptsClients() {
+        return acceptsClients;
+    }
 
     /** Returns whether a daemon has its watchdog open, or has died with it. */
     boolean hasClients() {
@@ -298,7 +311,9 @@ final class SimulatedMultiplexer {
     void kill() {
         if (!isOver) {
             isOver = true;
-            device.feed();
+            if (guard == null || guard.usesDevice()) {
+                device.feed();
+            }
         }
     }
 
@@ -317,6 +332,6 @@ final class SimulatedMultiplexer {
 
     /** Returns whether the process has left the marker that keeps a successor from starting (spec 75 §10.2). */
     boolean hasLeftMarker() {
-        return logic.isActive() || (guard != null && guard.phase() != GuardStatus.Phase.IDLE);
+        return logic.isActive() || (guard != null && guard.usesDevice() && guard.phase() != GuardStatus.Phase.IDLE);
     }
 }

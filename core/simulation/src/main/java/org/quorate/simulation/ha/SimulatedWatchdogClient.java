@@ -30,7 +30,8 @@ final class SimulatedWatchdogClient implements Watchdog {
     @Override
     public boolean isAvailable() {
         threads.current().enter(CallKind.CALL);
-        return machine.multiplexer() != null;
+        SimulatedMultiplexer multiplexer = machine.multiplexer();
+        return multiplexer != null && multiplexer.acceptsClients();
     }
 
     @Override
@@ -40,7 +41,7 @@ final class SimulatedWatchdogClient implements Watchdog {
             throw new IllegalStateException("node " + machine.nodeId() + " opens a watchdog that is open");
         }
         SimulatedMultiplexer multiplexer = machine.multiplexer();
-        if (multiplexer == null) {
+        if (multiplexer == null || !multiplexer.acceptsClients()) {
             throw new HaException("unable to open watchdog socket - Connection refused");
         }
         connection = multiplexer.connect(pid);

@@ -51,6 +51,10 @@ final class SimulatedWatchdogDevice {
         lateNanos = nanos;
     }
 
+    boolean isLate() {
+        return lateNanos > 0;
+    }
+
     void stopTimer() {
         isStopped = true;
         stoppedNanos = cluster.nowNanos();

@@ -14,6 +14,13 @@ final class LeaseFailoverTest {
     private static final String UNIT = "systemd:web.service";
     private static final String MANAGER_PAUSED = "lrm N paused\nat 40s crm N paused";
 
+    private static final String UNRELIABLE_WATCHDOG = """
+            at 1s watchdog 3 late by 30s
+            at 40s ha 3 stopped
+            at 45s guard 3 upgraded
+            at 55s ha 3 started
+            """;
+
     private static final String QDEVICE = """
             nodes 2
             quorum device.model: net
@@ -158,6 +165,29 @@ final class LeaseFailoverTest {
         assertThat(HaScripts.violated(HaScripts.parse(servicesOn(3)
                         + "at 1s watchdog 3 late by 1m\nat 40s mux 3 paused\nat 40s partition 1,2 | 3\n")))
                 .isEqualTo("SingleInstance");
+    }
+
+    @Test
+    void nobodyReliesOnAWatchdogThatAnUpgradeHasFoundUnreliable() {
+        assertUndisturbed(HaScripts.run(servicesOn(3) + UNRELIABLE_WATCHDOG + """
+                at 100s mux 3 paused
+                at 100s partition 1,2 | 3
+                at 150s check service vm:100 on 3
+                duration 150s
+                """));
+    }
+
+    @Test
+    @Tag("soak")
+    void aNodeThatHasLostItsWatchdogCanBeEvacuated() {
+        HaSimulation ha = HaScripts.run(servicesOn(3) + UNRELIABLE_WATCHDOG + """
+                at 100s check service vm:100 on 3
+                at 100s maintenance 3 on
+                duration 150s
+                """);
+
+        assertThat(ha.resets()).isZero();
+        assertRunElsewhereBy(ha, 3, 150);
     }
 
     @Test

@@ -23,7 +23,6 @@ public final class ContainmentWorker {
 
     private final Executor thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("containment").factory());
-    private final boolean canReset;
     private final Consumer<String> log;
     private final AtomicInteger orders = new AtomicInteger();
     private volatile String obstacle = "";
@@ -31,11 +30,9 @@ public final class ContainmentWorker {
     /**
      * Creates the worker.
      *
-     * @param canReset whether the node has a watchdog
      * @param log receives the decisions, and each new reason why an attempt has failed
      */
-    public ContainmentWorker(boolean canReset, Consumer<String> log) {
-        this.canReset = canReset;
+    public ContainmentWorker(Consumer<String> log) {
         this.log = log;
     }
 
@@ -53,10 +50,12 @@ public final class ContainmentWorker {
      * Contains services.
      *
      * @param isIsolation whether the lease is running out; otherwise frozen services are killed after the node has returned
+     * @param canReset whether the node has a watchdog
      * @param verified gets the ids of the services that stay frozen. It runs on the worker's thread, and never if the containment cannot
      *     be verified.
      */
-    public void contain(List<GuardedService> services, boolean isIsolation, Consumer<Set<String>> verified) {
+    public void contain(
+            List<GuardedService> services, boolean isIsolation, boolean canReset, Consumer<Set<String>> verified) {
         Containment containment = new Containment(services, isIsolation, canReset, text -> obstacle = text, log);
         if (isIdle()) {
             // Without a lease, the guard asks for the reason before the first attempt has begun.

@@ -46,6 +46,7 @@ final class GuardLoop implements Guard.Host {
     record Surroundings(
             WatchdogDevice device,
             GuardFiles files,
+            GuestStartBarrier barrier,
             LongSupplier clock,
             Runnable wake,
             BooleanSupplier mayFeed,
@@ -56,10 +57,7 @@ final class GuardLoop implements Guard.Host {
     private final Guard guard;
     private final ContainmentWorker worker;
     private final ServiceInspector inspector;
-    private final GuestStartBarrier barrier = new GuestStartBarrier(GuestStartBarrier.RUNTIME_UNITS);
-    private final ContainmentWatch watch =
-            new ContainmentWatch(new ContainmentCheck(Systemctl.LOCAL, barrier), this::runCheck);
-    private final boolean hasDevice;
+    private final ContainmentWatch watch;
     private final Queue<Heartbeat> heartbeats = new ArrayBlockingQueue<>(MAX_WAITING_HEARTBEATS);
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private @Nullable HeartbeatSocket socket;
@@ -71,9 +69,12 @@ final class GuardLoop implements Guard.Host {
 
     GuardLoop(Surroundings around) {
         this.around = around;
-        hasDevice = around.device().timeouts().most() > 0;
         guard = new Guard(this, around.device().timeouts(), new SecureRandom().nextLong() | 1, now());
-        worker = new ContainmentWorker(hasDevice, this::notice);
+        if (!around.device().isReliable()) {
+            guard.distrustDevice();
+        }
+        worker = new ContainmentWorker(this::notice);
+        watch = new ContainmentWatch(new ContainmentCheck(Systemctl.LOCAL, around.barrier()), this::runCheck);
         inspector =
                 new ServiceInspector(Systemctl.LOCAL, reason -> notice("the manager makes no progress, and " + reason));
         isMarked = around.files().isLeased();
@@ -129,6 +130,9 @@ final class GuardLoop implements Guard.Host {
                 .flatMap(contained -> watch.poll(contained, now()))
                 .ifPresent(violation -> guard.containAgain(violation, now()));
         long next = guard.tick(now());
+        if (!guard.usesDevice() && around.device().descriptor() >= 0) {
+            disarmUnreliableDevice();
+        }
         if (around.mayFeed().getAsBoolean()) {
             feed();
         }
@@ -146,13 +150,22 @@ final class GuardLoop implements Guard.Host {
     /** What fails here is tried again in each step. Until then, only the watch keeps a guest from coming back. */
     private void updateBarrier() {
         try {
-            barrier.set(guard.barred());
+            around.barrier().set(guard.barred());
             barrierFailure = "";
         } catch (IOException e) {
             if (!barrierFailure.equals(e.toString())) {
                 barrierFailure = e.toString();
                 notice("cannot change which guests systemd may start: " + e);
             }
+        }
+    }
+
+    private void disarmUnreliableDevice() {
+        try {
+            around.device().disarm();
+            notice("the unreliable watchdog is disarmed, because no master relies on it any more");
+        } catch (IOException e) {
+            around.log().log(Level.ERROR, "cannot disarm the unreliable watchdog, so it may reset the node: " + e);
         }
     }
 
@@ -199,10 +212,11 @@ final class GuardLoop implements Guard.Host {
 
     /** Returns false if the marker cannot be changed. No service may then come under the lease. */
     private boolean mark(boolean isLeased) {
+        boolean promisesReset = isLeased && guard.usesDevice();
         try {
-            if (isLeased != isMarked && hasDevice) {
-                around.files().setLeased(isLeased);
-                isMarked = isLeased;
+            if (promisesReset != isMarked) {
+                around.files().setLeased(promisesReset);
+                isMarked = promisesReset;
             }
             return true;
         } catch (IOException e) {
@@ -264,7 +278,7 @@ final class GuardLoop implements Guard.Host {
             }
             around.files().writeHandover(handover.get());
             // A successor of an earlier release would never remove the barrier. Any other sets it again at once.
-            barrier.set(Set.of());
+            around.barrier().set(Set.of());
         }
         return handover.isPresent();
     }
@@ -300,12 +314,12 @@ final class GuardLoop implements Guard.Host {
     @Override
     public void contain(List<GuardedService> services) {
         watch.reset();
-        worker.contain(services, true, this::workDone);
+        worker.contain(services, true, guard.usesDevice(), this::workDone);
     }
 
     @Override
     public void kill(List<GuardedService> services) {
-        worker.contain(services, false, this::workDone);
+        worker.contain(services, false, guard.usesDevice(), this::workDone);
     }
 
     private void workDone(Set<String> leftFrozen) {

@@ -59,8 +59,7 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
                 log.log(Level.INFO, "the watchdog takes timeouts from " + least + " to " + most + " s");
             }
             WatchdogTimeouts timeouts = new WatchdogTimeouts(least, most, setTimeout(file));
-            // The driver ipmi_watchdog starts its timer only with the first feed, and reports the BMC's errors from the
-            // second on.
+            // ipmi_watchdog starts its timer with the first feed, and reports the BMC's errors from the second on.
             file.keepAlive();
             file.keepAlive();
             return new LinuxWatchdogDevice(file, timeouts);
@@ -114,6 +113,11 @@ final class LinuxWatchdogDevice implements WatchdogDevice {
     @Override
     public WatchdogTimeouts timeouts() {
         return timeouts;
+    }
+
+    @Override
+    public boolean isReliable() {
+        return true;
     }
 
     @Override

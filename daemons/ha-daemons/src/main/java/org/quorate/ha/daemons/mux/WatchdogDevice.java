@@ -12,6 +12,11 @@ interface WatchdogDevice {
         return WatchdogTimeouts.NONE;
     }
 
+    /** Returns whether the node may promise a reset by this device. */
+    default boolean isReliable() {
+        return false;
+    }
+
     /** Restarts the timer exactly once, with this timeout from now on. */
     default void feed(int timeoutSeconds) throws IOException {}
 

@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.quorate.base.log.Level;
+import org.quorate.ha.daemons.guest.GuestStartBarrier;
 import org.quorate.ha.daemons.history.HaHistory;
 import org.quorate.ha.daemons.linux.GuardFrames;
 import org.quorate.ha.daemons.log.JournalWriter;
@@ -107,14 +108,23 @@ public final class WatchdogMuxMain {
                     inherited.isPresent() ? Optional.of(files.takeHandover()) : Optional.empty();
             WatchdogDevice device = handover.isEmpty()
                     ? watchdog.arm()
-                    : watchdog.resume(inherited.getAsInt(), handover.get().timeouts());
+                    : watchdog.resume(inherited.getAsInt(), handover.get().timeouts(), history::released);
             // Threads of this process signal it until the process ends, so it is never closed.
             EventFd wake = new EventFd();
             GuardLoop guard = new GuardLoop(new GuardLoop.Surroundings(
-                    device, files, clock::millis, wake::signal, clients::mayFeed, journal::log, this::record));
+                    device,
+                    files,
+                    new GuestStartBarrier(GuestStartBarrier.RUNTIME_UNITS),
+                    clock::millis,
+                    wake::signal,
+                    clients::mayFeed,
+                    journal::log,
+                    this::record));
             try {
-                if (device.descriptor() >= 0) {
+                if (device.isReliable()) {
                     clients.listen();
+                }
+                if (device.descriptor() >= 0) {
                     history.armed();
                 }
                 epoll.add(signals.fd(), Epoll.IN, signals.fd());
@@ -213,7 +223,7 @@ public final class WatchdogMuxMain {
         } catch (IOException e) {
             journal.log(Level.NOTICE, "the upgrade has failed, so this process goes on: " + e.getMessage());
             guard.cancelHandover();
-            if (device.descriptor() >= 0) {
+            if (device.isReliable()) {
                 clients.listen();
             }
             return true;

@@ -50,8 +50,9 @@ final class WatchdogSetup implements AutoCloseable {
      * Takes over the device of the previous guard, and replaces it if that was a release which accepted an unreliable one.
      *
      * @param fd the descriptor of the device, or -1 if there is none
+     * @param onDisarmed runs when an unreliable device for which there was no replacement has been disarmed
      */
-    WatchdogDevice resume(int fd, WatchdogTimeouts timeouts) {
+    WatchdogDevice resume(int fd, WatchdogTimeouts timeouts, Runnable onDisarmed) {
         ownsFile = true;
         if (fd < 0) {
             return WatchdogDevice.NONE;
@@ -64,12 +65,15 @@ final class WatchdogSetup implements AutoCloseable {
                 return inherited;
             }
             WatchdogSelector selector = selector(UPGRADE_TOOL_TIME);
-            Optional<WatchdogDevice> replacement = selector.keep(path) ? Optional.empty() : select(selector);
-            publish(selector.choice());
-            if (replacement.isPresent()) {
-                device = replacement.get();
-                inherited.disarm();
+            if (!selector.keep(path)) {
+                device = new UnreliableWatchdog(inherited, onDisarmed);
+                Optional<WatchdogDevice> replacement = select(selector);
+                if (replacement.isPresent()) {
+                    device = replacement.get();
+                    inherited.disarm();
+                }
             }
+            publish(selector.choice());
         } catch (IOException e) {
             log.log(Level.ERROR, "cannot check or replace the watchdog of the previous guard: " + e);
         }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.ha.HaException;
+import org.quorate.ha.daemons.guest.GuestStartBarrier;
 import org.quorate.ha.daemons.linux.SocketWatchdog;
 import org.quorate.ha.lease.WatchdogTimeouts;
 import org.quorate.posix.event.Epoll;
@@ -30,6 +31,11 @@ class WatchdogMuxServerTest implements WatchdogDevice {
     private Path marker;
     private WatchdogMuxServer server;
     private SocketWatchdog client;
+
+    @Override
+    public boolean isReliable() {
+        return true;
+    }
 
     @Override
     public WatchdogTimeouts timeouts() {
@@ -51,6 +57,7 @@ class WatchdogMuxServerTest implements WatchdogDevice {
         guard = new GuardLoop(new GuardLoop.Surroundings(
                 this,
                 GuardFiles.create(directory.resolve("guard")),
+                new GuestStartBarrier(directory.resolve("guard")),
                 () -> now,
                 () -> {},
                 server::mayFeed,
