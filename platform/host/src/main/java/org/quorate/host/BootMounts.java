@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.base.wire.SurrogateEscape;
 
 /** Finds the mount points that every boot mounts. A file system that moves with a service cannot be among them. */
@@ -21,21 +22,24 @@ final class BootMounts {
     private static final List<String> BOOT_TARGETS =
             List.of("local-fs", "remote-fs", "sysinit", "basic", "multi-user", "graphical", "default");
 
+    /** A bind mount says nothing about who mounts its disk. */
+    private static final Set<String> EXCLUDING_OPTIONS = Set.of("noauto", "bind", "rbind");
+
     private static final String MOUNT_SUFFIX = ".mount";
     private static final Pattern UNIT_ESCAPE = Pattern.compile("\\\\x(\\p{XDigit}{2})");
 
     private BootMounts() {}
 
-    /** Returns the root directory and the points in /etc/fstab without {@code noauto}. */
+    /** Returns the root directory and the points in /etc/fstab at which every boot mounts a disk. */
     static Set<String> inFstab(Path root) throws IOException {
         Set<String> points = new HashSet<>(List.of("/"));
         Path table = root.resolve("etc/fstab");
         String text = Files.exists(table) ? SurrogateEscape.decode(Files.readAllBytes(table)) : "";
         for (String line : text.lines().toList()) {
             String[] fields = line.strip().split("\\s+", -1);
-            boolean isManual =
-                    fields.length > 3 && List.of(fields[3].split(",", -1)).contains("noauto");
-            if (fields.length > 2 && !fields[0].startsWith("#") && !isManual) {
+            boolean isExcluded =
+                    fields.length > 3 && Stream.of(fields[3].split(",", -1)).anyMatch(EXCLUDING_OPTIONS::contains);
+            if (fields.length > 2 && !fields[0].startsWith("#") && !isExcluded) {
                 points.add(Mount.unescape(fields[1]).replaceFirst("(.)/$", "$1"));
             }
         }

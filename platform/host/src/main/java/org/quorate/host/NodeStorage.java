@@ -49,6 +49,7 @@ public final class NodeStorage {
         mounts = Mount.seenBy(root.resolve("proc/self"));
         Set<String> inFstab = BootMounts.inFstab(root);
         Set<String> ofUnits = BootMounts.ofUnits(root);
+        boolean isContainer = Files.exists(root.resolve("run/systemd/container"));
         Set<String> mountedWhole = mounts.stream()
                 .filter(mount -> mount.root().equals("/") || mount.type().equals("btrfs"))
                 .map(Mount::device)
@@ -58,7 +59,8 @@ public final class NodeStorage {
                 noteSystemStorage(mount);
             }
             // A machine that is a container sees only single directories of its host's file systems.
-            boolean looksPermanent = ofUnits.contains(mount.point()) || !mountedWhole.contains(mount.device());
+            boolean looksPermanent =
+                    ofUnits.contains(mount.point()) || (isContainer && !mountedWhole.contains(mount.device()));
             Optional<String> network = networkOf(mount);
             // DRBD cannot be mounted before something has promoted it, whatever /etc/fstab says.
             if (inFstab.contains(mount.point())

@@ -127,6 +127,25 @@ class SharedStorageTest {
         assertThat(suspect("30 20 8:16 /db /var/lib/db rw - xfs /dev/sdb rw\n")).isPresent();
     }
 
+    @Test
+    void aBindMountOfAnUnknownDiskIsPermanentOnlyInAContainer() throws IOException {
+        disk("8:48", RAID);
+        String mount = "30 20 8:48 /db /var/lib/db rw - xfs /dev/sdd rw\n";
+        assertThat(suspect(mount)).isPresent();
+        write("run/systemd/container", "lxc\n");
+        assertThat(suspect(mount)).isEmpty();
+    }
+
+    @Test
+    void aBindMountInFstabDoesNotMakeItsDiskLocal() throws IOException {
+        disk("8:16", ISCSI);
+        write("etc/fstab", "/dev/sdb /srv/data xfs noauto 0 0\n/srv/data/db /var/lib/db none bind,nofail 0 0\n");
+        assertThat(
+                        suspect(
+                                "30 20 8:16 / /srv/data rw - xfs /dev/sdb rw\n31 20 8:16 /db /var/lib/db rw - xfs /dev/sdb rw\n"))
+                .isPresent();
+    }
+
     /** Returns the storage of a node whose sync records its arguments, and then runs a command. */
     private SharedStorage storage(String mounts, String command) throws IOException {
         write("proc/self/mountinfo", ROOT + mounts);
