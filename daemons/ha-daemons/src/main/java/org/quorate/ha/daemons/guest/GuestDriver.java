@@ -26,7 +26,7 @@ public final class GuestDriver implements ResourceDriver {
     private static final Duration RECEIVER_EXIT_TIME = Duration.ofSeconds(30);
     private static final Duration POLL_TIME = Duration.ofMillis(50);
 
-    /** How long the paused target of a migration that the master does not know of may wait for the VM's file. */
+    /** How long the target of a migration that the master does not know of may wait for the VM's file, and then for its unlocking. */
     static final Duration HANDOVER_TIME = Duration.ofSeconds(60);
 
     /** The locks that a recovery removes too, without {@code mounted} and {@code suspended}, which are meant to outlast their task. */
@@ -36,6 +36,7 @@ public final class GuestDriver implements ResourceDriver {
     private final String node;
     private final GuestFiles files;
     private final IdleQemus idleQemus;
+    private final Arrivals arrivals = new Arrivals();
     private final ProxmoxPerl perl;
     private final GuestProcesses processes;
     private final LongSupplier nanoTime;
@@ -109,6 +110,46 @@ public final class GuestDriver implements ResourceDriver {
         } catch (IOException e) {
             throw failure("start", sid, e);
         }
+    }
+
+    /** Finishes a migration whose source has died after it moved the VM's file here. Nothing else would resume or unlock the VM. */
+    @Override
+    public void retain(String sid) {
+        String id = id(sid);
+        try {
+            Qemu target = isVm(sid) ? arriving(id).orElse(null) : null;
+            if (target == null) {
+                return;
+            }
+            if (!files.read(sid).map(GuestFiles::lockIn).orElse("").equals("migrate")) {
+                arrivals.noteComplete(id, target);
+            } else if (arrivals.noteLocked(id, target, nanoTime.getAsLong()).compareTo(HANDOVER_TIME) >= 0
+                    && !processes.tasks().has(task -> task.mayHold(id, "migrate"))) {
+                finishMigration(sid, target);
+            }
+        } catch (IOException | HaException e) {
+            // The VM is no worse off than before, so the job must not fail. The next one tries again.
+            log.accept("cannot check or finish the migration of " + sid + " - " + e.getMessage());
+        }
+    }
+
+    private void finishMigration(String sid, Qemu target) throws IOException {
+        String id = id(sid);
+        String status = perl.qemuStatuses(Set.of(id)).get(id);
+        if (status == null) {
+            throw new IOException("QEMU does not answer");
+        }
+        boolean isPaused = status.equals("paused");
+        // The memory of a former second copy may no longer fit the disks.
+        if (isPaused && idleQemus.wasPausedTarget(id, target)) {
+            log.accept("stopping the QEMU that an interrupted migration has left of " + sid);
+            task("kill", sid);
+        } else if (isPaused) {
+            log.accept("resuming " + sid + ", which an interrupted migration has left paused");
+            perl.resume(id);
+        }
+        arrivals.noteComplete(id, target);
+        removeLeftovers(sid);
     }
 
     @Override
@@ -190,7 +231,7 @@ public final class GuestDriver implements ResourceDriver {
             task("kill", sid);
         }
         // The task that has just migrated a running guest here is on another node.
-        boolean mayBeArriving = lock.equals("migrate") && incoming(id).isPresent();
+        boolean mayBeArriving = lock.equals("migrate") && arriving(id).isPresent();
         if (TASK_LOCKS.contains(lock) && !mayBeArriving && files.unlock(sid, file)) {
             log.accept("removed the stale lock '" + lock + "' from " + sid);
         }
@@ -224,6 +265,10 @@ public final class GuestDriver implements ResourceDriver {
                     < 0;
         }
         return status.equals("postmigrate") || (target.isPresent() && !status.equals("running"));
+    }
+
+    private Optional<Qemu> arriving(String id) throws IOException {
+        return incoming(id).filter(qemu -> !arrivals.isComplete(id, qemu));
     }
 
     private Optional<Qemu> incoming(String id) throws IOException {

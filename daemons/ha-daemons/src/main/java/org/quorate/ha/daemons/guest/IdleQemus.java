@@ -49,6 +49,11 @@ final class IdleQemus {
         return Duration.ofNanos(nowNanos - target.sinceNanos());
     }
 
+    boolean wasPausedTarget(String id, Qemu qemu) {
+        PausedTarget target = pausedTargets.get(id);
+        return target != null && target.qemu().equals(qemu);
+    }
+
     /** Returns the ids of those VMs whose process is idle. This starts Perl at most once. */
     Set<String> among(Map<String, Qemu> qemus) {
         Set<String> idle = new TreeSet<>();
@@ -84,8 +89,7 @@ final class IdleQemus {
         // A live migration brings its lock to the target, whereas a recovery removes it.
         boolean isLocked = lock.equals("migrate");
         boolean isSuspect = isLocked || (qemu.isIncoming() && !qemu.equals(arrived.get(id)));
-        PausedTarget target = pausedTargets.get(id);
-        String ofTarget = target != null && target.qemu().equals(qemu) ? "paused" : "inmigrate";
+        String ofTarget = wasPausedTarget(id, qemu) ? "paused" : "inmigrate";
         return isSuspect && !processes.tasks().has(task -> task.mayHold(id, "migrate"))
                 ? Optional.of(isLocked ? "postmigrate" : ofTarget)
                 : Optional.empty();

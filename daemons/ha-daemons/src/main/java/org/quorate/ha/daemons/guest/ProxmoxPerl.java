@@ -71,6 +71,11 @@ public final class ProxmoxPerl {
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
     }
 
+    /** Lets a paused VM continue, whatever lock it has. */
+    void resume(String id) throws IOException {
+        query(List.of("resume", id), "", STATUS_TIME);
+    }
+
     /**
      * Sends a notification with the template {@code fencing} (spec 75 §12), and waits for at most 60 s.
      *

@@ -4,6 +4,7 @@
 #   migrate TYPE NODE ID TARGET ONLINE
 #   kill    TYPE NODE ID                  a hard stop that ignores the lock, and does not need the guest's file
 #   state   ID...                         prints the id and QEMU's own status of each VM that answers
+#   resume  ID                            lets a paused VM continue, and ignores the lock
 #   notify  HOST                          reads the data of the template 'fencing' from standard input, as JSON
 use strict;
 use warnings;
@@ -112,6 +113,9 @@ if ($operation eq 'state') {
     for my $id (@arguments) {
         eval { print "$id ", PVE::QemuServer::Monitor::mon_cmd($id, 'query-status')->{status}, "\n" } or warn $@;
     }
+} elsif ($operation eq 'resume') {
+    load('PVE::QemuServer::Monitor');
+    PVE::QemuServer::Monitor::mon_cmd($arguments[0], 'cont');
 } elsif ($operation eq 'kill') {
     kill_guest(@arguments);
 } elsif ($operation eq 'notify') {

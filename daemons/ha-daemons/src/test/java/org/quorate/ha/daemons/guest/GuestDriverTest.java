@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -291,6 +292,45 @@ class GuestDriverTest {
         long leftover = pausedTarget();
         configure(VM, "args: -incoming defer -status paused\n");
         assertIsReplaced(leftover);
+    }
+
+    private String status() throws IOException {
+        return new ProxmoxPerl(modules).qemuStatuses(Set.of(ID)).getOrDefault(ID, "");
+    }
+
+    private void retainUntilOverdue() {
+        driver.retain(VM);
+        assertThat(file(VM, "a")).hasContent("lock: migrate\n");
+        skippedNanos += GuestDriver.HANDOVER_TIME.toNanos();
+        driver.retain(VM);
+    }
+
+    @Test
+    void aTargetThatGotTheFileBeforeItsSourceDiedIsResumedAndUnlocked() throws IOException {
+        long target = qemu("-incoming defer -status paused", "lock: migrate\n");
+        retainUntilOverdue();
+        assertThat(status()).isEqualTo("running");
+        assertThat(pid()).isEqualTo(target);
+        assertThat(file(VM, "a")).isEmptyFile();
+    }
+
+    @Test
+    void aTargetThatWasASecondCopyIsNeverResumed() throws IOException {
+        pausedTarget();
+        configure(VM, "lock: migrate\n");
+        retainUntilOverdue();
+        assertThat(processes.qemu(ID)).isEmpty();
+    }
+
+    @Test
+    void aVmThatArrivedLongAgoStaysPausedAndStopsDespiteAStaleLock() throws IOException {
+        qemu("-incoming defer -status paused", "");
+        driver.retain(VM);
+        configure(VM, "lock: migrate\n");
+        retainUntilOverdue();
+        assertThat(status()).isEqualTo("paused");
+        driver.stop(VM, OptionalInt.empty());
+        assertThat(runs(VM)).isFalse();
     }
 
     @Test
