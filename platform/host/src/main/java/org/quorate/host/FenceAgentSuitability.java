@@ -2,16 +2,13 @@ package org.quorate.host;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Recognizes fence agents whose "off" does not mean that the node has stopped. Each reason can follow "because". */
 final class FenceAgentSuitability {
     private static final String FABRIC =
             "it only cuts the node off from storage or a network and needs unfencing, while the"
                     + " node's services and addresses keep running";
-
-    private static final Pattern ACTION = Pattern.compile("<action\\s[^>]*>");
 
     private FenceAgentSuitability() {}
 
@@ -29,24 +26,22 @@ final class FenceAgentSuitability {
 
     /** Examines the output of the action {@code metadata}. A site's own script may have none, and is judged by its test alone. */
     static Optional<String> objectionToMetadata(String metadata) {
-        List<String> actions =
-                ACTION.matcher(metadata).results().map(MatchResult::group).toList();
-        if (actions.stream()
-                .anyMatch(
-                        action -> has(action, "name", "on") && has(action, "automatic|required|on_target", "1|true"))) {
+        List<AgentAction> actions = AgentAction.listedIn(metadata);
+        if (actions.stream().anyMatch(FenceAgentSuitability::isUnfencing)) {
             return Optional.of(FABRIC);
         }
         for (String needed : List.of("off", "status")) {
-            if (!actions.isEmpty() && actions.stream().noneMatch(action -> has(action, "name", needed))) {
+            if (!actions.isEmpty()
+                    && actions.stream().noneMatch(action -> action.name().equals(needed))) {
                 return Optional.of("it lacks the action '" + needed + "'");
             }
         }
         return Optional.empty();
     }
 
-    private static boolean has(String element, String names, String values) {
-        return Pattern.compile("\\s(" + names + ")\\s*=\\s*[\"'](" + values + ")[\"']")
-                .matcher(element)
-                .find();
+    private static boolean isUnfencing(AgentAction action) {
+        return action.name().equals("on")
+                && Stream.of("automatic", "required", "on_target")
+                        .anyMatch(flag -> action.attribute(flag).matches("1|true"));
     }
 }

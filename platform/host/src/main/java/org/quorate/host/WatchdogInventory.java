@@ -1,11 +1,9 @@
 package org.quorate.host;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.quorate.host.WatchdogAvailability.DEVICE;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,11 +162,7 @@ record WatchdogInventory(Path root, KernelModules modules) {
 
     /** Returns the stripped content of a file, which is empty if the file is missing. */
     String read(String absolute) throws IOException {
-        try {
-            return Files.readString(resolve(absolute), ISO_8859_1).strip();
-        } catch (NoSuchFileException absent) {
-            return "";
-        }
+        return KernelFiles.attribute(resolve(absolute));
     }
 
     private boolean exists(String absolute) {

@@ -1,8 +1,6 @@
 package org.quorate.ha.daemons.containment;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +49,7 @@ public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) i
         for (ControlGroup group : groups) {
             Set<String> pids = new HashSet<>(group.pids());
             for (ControlGroup below : group.tree()) {
-                if (isToBeFrozen(below)) {
+                if (below.isToBeFrozen()) {
                     below.pids().forEach(pids::remove);
                 }
             }
@@ -61,14 +59,5 @@ public record ContainmentCheck(Systemctl systemctl, GuestStartBarrier barrier) i
             }
         }
         return false;
-    }
-
-    /** This reads the order and not its effect, which lapses while a frozen process exits or a new one enters. */
-    private static boolean isToBeFrozen(ControlGroup group) throws IOException {
-        try {
-            return Files.readString(group.directory().resolve("cgroup.freeze")).startsWith("1");
-        } catch (NoSuchFileException removed) {
-            return false;
-        }
     }
 }

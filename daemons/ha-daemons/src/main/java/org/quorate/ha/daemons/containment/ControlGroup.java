@@ -40,6 +40,11 @@ record ControlGroup(Path directory) {
         return !read("cgroup.events").contains("frozen 0");
     }
 
+    /** This reads the order and not its effect, which lapses while a frozen process exits or a new one enters. */
+    boolean isToBeFrozen() throws IOException {
+        return read("cgroup.freeze").contains("1");
+    }
+
     /** Once this has returned, no process executes another instruction of its own, although a system call may still be under way. */
     void freeze() throws IOException {
         write("cgroup.freeze", "1");

@@ -1,9 +1,6 @@
 package org.quorate.ha.daemons.containment;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import org.quorate.host.KernelFiles;
 
 /**
  * Watches the kernel dispose of the io_uring instances of dead processes. A process exits without waiting for the requests of its ring,
@@ -29,7 +27,6 @@ record RingTeardown(Path proc) {
 
     private static final Duration PAUSE = Duration.ofMillis(10);
     private static final int SAMPLES = 20;
-    private static final int MAX_NAME_BYTES = 512;
 
     /** Returns false in a container, and on kernels that do not report where a thread sleeps, such as some before Linux 5.16. */
     boolean isObservable() throws IOException {
@@ -95,15 +92,6 @@ record RingTeardown(Path proc) {
 
     /** Returns an empty string if the thread has exited. */
     private String read(String pid, String name) throws IOException {
-        Path file = proc.resolve(pid).resolve(name);
-        // One read yields the whole text, whereas Files.readString would take its first byte separately.
-        try (InputStream content = Files.newInputStream(file)) {
-            return new String(content.readNBytes(MAX_NAME_BYTES), ISO_8859_1).strip();
-        } catch (IOException e) {
-            if (Files.exists(file)) {
-                throw e;
-            }
-            return "";
-        }
+        return KernelFiles.attribute(proc.resolve(pid).resolve(name));
     }
 }

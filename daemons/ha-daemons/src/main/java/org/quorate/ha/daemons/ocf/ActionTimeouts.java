@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.ha.config.ServiceOptions;
+import org.quorate.host.AgentAction;
 
 /** How long the actions of a resource agent may take. Each time is a whole number of seconds, and at least one. */
 record ActionTimeouts(Duration start, Duration stop, Duration monitor) {
@@ -17,21 +17,15 @@ record ActionTimeouts(Duration start, Duration stop, Duration monitor) {
     static final ActionTimeouts FALLBACK =
             new ActionTimeouts(Duration.ofMinutes(10), Duration.ofSeconds(60), Duration.ofSeconds(20));
 
-    private static final Pattern NOT_MARKUP = Pattern.compile("<!--.*?-->|<!\\[CDATA\\[.*?]]>", Pattern.DOTALL);
-    private static final Pattern ACTION = Pattern.compile("<action\\s[^>]*>");
     private static final Pattern TIME = Pattern.compile("0*([1-9]\\d{0,7}) *(ms|msec|s|sec|m|min|h|hr|d|)");
 
     /**
-     * Reads the output of the action {@code meta-data}. It uses no XML parser, because the runtime has none, and because a flaw in a
-     * description must not cost an agent its timeouts.
+     * Reads the output of the action {@code meta-data}.
      *
      * @throws IOException if it lists no action, or if one of the three has a timeout that is not a time
      */
     static ActionTimeouts parse(String metadata) throws IOException {
-        List<String> actions = ACTION.matcher(NOT_MARKUP.matcher(metadata).replaceAll(""))
-                .results()
-                .map(MatchResult::group)
-                .toList();
+        List<AgentAction> actions = AgentAction.listedIn(metadata);
         if (actions.isEmpty()) {
             throw new IOException("it lists no actions");
         }
@@ -42,21 +36,15 @@ record ActionTimeouts(Duration start, Duration stop, Duration monitor) {
     }
 
     /** An agent can list a monitor for each role and depth. */
-    private static Optional<Duration> longest(List<String> actions, String name) throws IOException {
+    private static Optional<Duration> longest(List<AgentAction> actions, String name) throws IOException {
         List<Duration> times = new ArrayList<>();
-        for (String action : actions) {
-            String timeout = attribute(action, "timeout");
-            if (attribute(action, "name").equals(name) && !timeout.isEmpty()) {
+        for (AgentAction action : actions) {
+            String timeout = action.attribute("timeout");
+            if (action.name().equals(name) && !timeout.isEmpty()) {
                 times.add(time(name, timeout));
             }
         }
         return times.stream().max(Duration::compareTo);
-    }
-
-    private static String attribute(String element, String name) {
-        Matcher value =
-                Pattern.compile("\\s" + name + "\\s*=\\s*([\"'])(.*?)\\1").matcher(element);
-        return value.find() ? value.group(2).strip() : "";
     }
 
     private static Duration time(String action, String text) throws IOException {
