@@ -41,6 +41,7 @@ public final class ConfigurationReader {
     private DatacenterConfig datacenter = DatacenterConfig.parse("", datacenterFaults::add);
     private String statusText = "";
     private ManagerStatus status = new ManagerStatus();
+    private long unrecordedTerm;
 
     /**
      * Creates a reader.
@@ -127,6 +128,17 @@ public final class ConfigurationReader {
         return hasCurrentCopies() ? Optional.of(contents.apply(lastGoodPath(path))) : Optional.empty();
     }
 
+    /** Lets copies that are current now stay so in this new term of the local master, even if it fails to write {@link #TERM}. */
+    void noteUnrecordedTerm(long term) {
+        if (hasCurrentCopies()) {
+            unrecordedTerm = term;
+        }
+    }
+
+    void noteTermRecorded() {
+        unrecordedTerm = 0;
+    }
+
     /** The masters of Proxmox and of earlier releases keep no copies, so after one of them has run, the copies may be months old. */
     private boolean hasCurrentCopies() {
         // A master writes its term before its status, so they are read in the opposite order.
@@ -134,7 +146,9 @@ public final class ConfigurationReader {
         String term = contents.apply(TERM).strip();
         return term.matches("[0-9]{1,18}")
                 && (present.masterNode == null
-                        || (!present.version.isNone() && present.version.term() <= Long.parseLong(term)));
+                        || (!present.version.isNone()
+                                && (present.version.term() <= Long.parseLong(term)
+                                        || present.version.term() == unrecordedTerm)));
     }
 
     private ManagerStatus status() {

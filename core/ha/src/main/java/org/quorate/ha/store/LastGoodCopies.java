@@ -36,11 +36,22 @@ final class LastGoodCopies {
     /** Brings all copies up to date, and logs what each new damage leads to. A failure must not delay a recovery, so it is only logged. */
     void update(long statusTerm) {
         try {
+            String term = statusTerm + "\n";
+            if (!contents.apply(ConfigurationReader.TERM).equals(term)) {
+                configuration.noteUnrecordedTerm(statusTerm);
+            }
             for (SectionFormat format : SectionFormat.values()) {
-                keep(format.path(), meaningOf(configuration.read(format)));
+                String copy = ConfigurationReader.lastGoodPath(format.path());
+                String recorded = contents.apply(copy);
+                String meaning = meaningOf(configuration.read(format));
+                // The master holds no lock, and must not undo what a command has recorded meanwhile.
+                if (!meaning.equals(recorded) && contents.apply(copy).equals(recorded)) {
+                    writer.accept(copy, meaning);
+                }
             }
             keep(DatacenterConfig.PATH, configuration.readDatacenter().meaning());
-            writeIfChanged(ConfigurationReader.TERM, statusTerm + "\n");
+            writeIfChanged(ConfigurationReader.TERM, term);
+            configuration.noteTermRecorded();
         } catch (HaException failure) {
             warnings.accept("unable to record the last good configuration, trying again in the next round - "
                     + failure.getMessage());
