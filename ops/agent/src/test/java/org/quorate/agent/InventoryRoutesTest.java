@@ -77,7 +77,8 @@ class InventoryRoutesTest {
         assertThat(get("/nodes/n1/qemu/100/snapshot"))
                 .contains("{'snaptime':1700000000,'name':'before'}", "'name':'current'");
         assertThat(get("/cluster/nextid")).isEqualTo("'102'");
-        service.put("/etc/pve/datacenter.cfg", "next-id: lower=1000\n");
+        service.put("/etc/pve/datacenter.cfg", "#Ask%3A Ann\n  next-id: lower=1000\n");
+        assertThat(get("/cluster/options")).contains("'description':'Ask: Ann\\n'");
         assertThat(get("/cluster/nextid")).isEqualTo("'1000'");
         service.put("/etc/pve/datacenter.cfg", "next-id: upper=102,lower=101\n");
         assertThat(service.asRoot("GET /cluster/nextid", "").reason()).startsWith("no guest id from 101 to 101");

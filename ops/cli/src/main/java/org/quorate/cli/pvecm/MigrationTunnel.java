@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.base.IpAddress;
 import org.quorate.base.Subnet;
+import org.quorate.ha.config.DatacenterConfig;
 import org.quorate.host.Subprocess;
 import org.quorate.management.OperationException;
 import org.quorate.management.ValidatedParameters;
@@ -47,12 +48,19 @@ final class MigrationTunnel {
         return 0;
     }
 
+    /** Returns the migration network that this content of datacenter.cfg names, or an empty text. */
+    static String configuredNetwork(String datacenterCfg) {
+        // The HA status and the doctor report the faults of this file.
+        String migration =
+                DatacenterConfig.parse(datacenterCfg, _ -> {}).values().getOrDefault("migration", "");
+        Matcher network = Pattern.compile("network=([^,\\s]+)").matcher(migration);
+        return network.find() ? network.group(1) : "";
+    }
+
     private static Optional<IpAddress> address(ValidatedParameters parameters) throws IOException {
-        Matcher configured = Pattern.compile("(?m)^\\h*migration:.*network=([^,\\s]+)")
-                .matcher(LinuxManagedHost.INSTANCE.files().text(EtcPve.ROOT.resolve("datacenter.cfg")));
-        String network = !parameters.has("migration_network") && configured.find()
-                ? configured.group(1)
-                : parameters.text("migration_network");
+        String network = parameters.has("migration_network")
+                ? parameters.text("migration_network")
+                : configuredNetwork(LinuxManagedHost.INSTANCE.files().text(EtcPve.ROOT.resolve(DatacenterConfig.PATH)));
         if (network.isEmpty()) {
             return Optional.empty();
         }

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -146,9 +148,14 @@ final class DatacenterRequests {
     }
 
     private Map<String, String> options() throws IOException {
+        String text = files.text(EtcPve.ROOT.resolve(DatacenterConfig.PATH));
         // The HA status and the doctor report the faults of this file.
-        return DatacenterConfig.parse(files.text(EtcPve.ROOT.resolve(DatacenterConfig.PATH)), _ -> {})
-                .values();
+        Map<String, String> options =
+                new TreeMap<>(DatacenterConfig.parse(text, _ -> {}).values());
+        // The comments are the notes of the datacenter, in the same form as those of a guest.
+        Optional.ofNullable(GuestConfig.parse(text).current().get("description"))
+                .ifPresent(notes -> options.put("description", notes));
+        return options;
     }
 
     private static ObjectNode summary(UserConfig.Entry pool) {
