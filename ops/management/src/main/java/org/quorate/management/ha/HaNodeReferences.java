@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.quorate.ha.ResourceOption;
 import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.config.PropertyValues;
 import org.quorate.ha.config.Resource;
@@ -22,7 +23,7 @@ import org.quorate.management.host.ManagedHost;
 /** Keeps the HA configuration in line with a node that is renamed, removed or replaced. Each change can be repeated. */
 public final class HaNodeReferences {
     private static final List<SectionFormat> FORMATS =
-            List.of(SectionFormat.RULES, SectionFormat.GROUPS, SectionFormat.FENCE_DEVICES);
+            List.of(SectionFormat.RULES, SectionFormat.GROUPS, SectionFormat.FENCE_DEVICES, SectionFormat.UNITS);
 
     private final ManagedHost managedHost;
     private final OperatorConsole operator;
@@ -49,18 +50,25 @@ public final class HaNodeReferences {
         }
     }
 
-    private static boolean isNamedByDamage(SectionFile file, String node) {
-        return file.wordsOfDamage().contains(node)
-                || naming(file, node).stream().anyMatch(file::isDamaged);
+    private static void requireNotNamedByDamage(SectionFile file, String node) throws OperationException {
+        if (file.wordsOfDamage().contains(node) || naming(file, node).stream().anyMatch(file::isDamaged)) {
+            throw new OperationException(EtcPve.ROOT.resolve(file.format().path())
+                    + " names the node in a damaged section, which 'ha-manager status' shows; correct the file first");
+        }
+    }
+
+    private static String nodesKey(SectionFormat format) {
+        return format == SectionFormat.UNITS ? ResourceOption.DISABLED_ON.key() : "nodes";
     }
 
     private static List<String> naming(SectionFile file, String node) {
         return file.sections().stream()
                 .filter(section -> file.format() == SectionFormat.FENCE_DEVICES
                         ? isDeviceOf(node, section)
-                        : PropertyValues.priorities(section.get("nodes").orElse(""))
+                        : PropertyValues.priorities(
+                                        section.get(nodesKey(file.format())).orElse(""))
                                 .containsKey(node))
-                .map(Section::id)
+                .map(file.format()::key)
                 .toList();
     }
 
@@ -72,11 +80,8 @@ public final class HaNodeReferences {
             if (!naming(file, name).isEmpty()) {
                 throw new OperationException(path + " already refers to a node '" + name + "'; remove it there first");
             }
-            if (isNamedByDamage(file, old) || isNamedByDamage(file, name)) {
-                throw new OperationException(
-                        path
-                                + " names the node in a damaged section, which 'ha-manager status' shows; correct the file first");
-            }
+            requireNotNamedByDamage(file, old);
+            requireNotNamedByDamage(file, name);
         }
     }
 
@@ -99,12 +104,12 @@ public final class HaNodeReferences {
                     ? new Section(section.type(), name + section.id().substring(old.length()), section.properties())
                     : section;
         }
-        return section.get("nodes")
+        return section.get(nodesKey(format))
                 .filter(nodes -> PropertyValues.priorities(nodes).containsKey(old))
                 .map(nodes -> PropertyValues.list(nodes).stream()
                         .map(item -> (item + ':').startsWith(old + ':') ? name + item.substring(old.length()) : item)
                         .collect(Collectors.joining(",")))
-                .map(nodes -> section.with("nodes", nodes))
+                .map(nodes -> section.with(nodesKey(format), nodes))
                 .orElse(section);
     }
 
@@ -116,15 +121,13 @@ public final class HaNodeReferences {
         return FenceDevice.nodeOf(device.id()).equals(node);
     }
 
-    /** Throws if {@link #remove} would have to leave a fence device of the node behind. */
+    /** Throws if {@link #remove} would have to leave a fence device of the node behind, or its name in {@code disabled-on}. */
     public void requireRemovable(String node) throws IOException {
-        if (isNamedByDamage(read(SectionFormat.FENCE_DEVICES), node)) {
-            throw new OperationException(EtcPve.ROOT.resolve(SectionFormat.FENCE_DEVICES.path())
-                    + " names the node in a damaged section, which 'ha-manager status' shows; correct the file first");
-        }
+        requireNotNamedByDamage(read(SectionFormat.FENCE_DEVICES), node);
+        requireNotNamedByDamage(read(SectionFormat.UNITS), node);
     }
 
-    /** Removes the node's fence device, which would switch the wrong machine off for a later node of that name. */
+    /** Removes what would be wrong for a later machine of that name: the node's fence devices, and its name in {@code disabled-on}. */
     public void remove(String node) throws IOException {
         if (hasFenceDevice(node)) {
             change(
@@ -134,6 +137,13 @@ public final class HaNodeReferences {
                             .toList()));
             operator.advise("removed the fence device of node '" + node + "'");
         }
+        if (!naming(read(SectionFormat.UNITS), node).isEmpty()) {
+            change(
+                    SectionFormat.UNITS,
+                    file -> file.withSections(file.sections().stream()
+                            .map(unit -> withoutNode(unit, node))
+                            .toList()));
+        }
         // Only the operator knows where a service may run instead.
         for (SectionFormat format : List.of(SectionFormat.RULES, SectionFormat.GROUPS)) {
             List<String> ids = naming(read(format), node);
@@ -142,6 +152,16 @@ public final class HaNodeReferences {
                         + String.join(", ", ids));
             }
         }
+    }
+
+    private static Section withoutNode(Section unit, String node) {
+        String key = ResourceOption.DISABLED_ON.key();
+        List<String> nodes = PropertyValues.list(unit.value(ResourceOption.DISABLED_ON));
+        if (!nodes.contains(node)) {
+            return unit;
+        }
+        String others = nodes.stream().filter(each -> !each.equals(node)).collect(Collectors.joining(","));
+        return others.isEmpty() ? unit.without(key) : unit.with(key, others);
     }
 
     /** Returns the files of the node's guests that the HA manager recovers to other nodes. */

@@ -103,6 +103,18 @@ class HaPreconditionsTest {
     }
 
     @Test
+    void aLaterNodeOfTheSameNameIsNotKnownToHaveAUnitDisabled() {
+        String path = SectionFormat.UNITS.path();
+        String units = "systemd: db.service\n\tdisabled-on b\n\nsystemd: web.service\n\tdisabled-on b,c\n\n";
+        FakeCluster cluster = withHaGuest(THREE, "a");
+        cluster.addName("second", cluster.node("b"));
+        FakeCluster renamed = after(after(cluster, write("a", path, units)), rename("b", "second"));
+        assertThat(file(renamed, "a", path)).isEqualTo(units.replace("on b", "on second"));
+        assertThat(file(after(renamed, delnode("second")), "a", path))
+                .isEqualTo("systemd: db.service\n\nsystemd: web.service\n\tdisabled-on c\n\n");
+    }
+
+    @Test
     void aDirectoryThatIsNotEmptyIsReportedWithTheReason() {
         assertThat(OperationException.of(new DirectoryNotEmptyException("/etc/pve/nodes/b")))
                 .hasMessage("/etc/pve/nodes/b: Directory not empty");
