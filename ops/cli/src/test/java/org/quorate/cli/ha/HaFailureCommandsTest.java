@@ -74,6 +74,16 @@ final class HaFailureCommandsTest {
     }
 
     @Test
+    void aMoveIsRefusedIfAPartnerCannotFollow() throws IOException {
+        String relocate = "relocate " + HaFixture.DB + " node2";
+        ha.output("rules add resource-affinity pair --affinity positive --resources " + WEB + ',' + HaFixture.DB);
+        report("node2", 1, "\"reason\": \"no carrier\", \"blocked\": 1");
+        assertThat(ha.refusal(relocate)).contains(WEB + "', because no carrier");
+        ha.write("ha/quorate-resources.cfg", "systemd: db.service\n\nsystemd: web.service\ntypo\n");
+        assertThat(ha.refusal(relocate)).contains("line 4 cannot be read");
+    }
+
+    @Test
     void aDryRunOfARestartShowsBothSteps() {
         assertThat(ha.output("restart --dry-run --wait " + WEB)).containsSubsequence("stop on node1", "start on node1");
     }

@@ -34,6 +34,13 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
         SortedMap<String, ServiceEntry> entries = files.store.readManagerStatus().services;
         requireNoObstacle(sid, node);
         CompiledRules rules = files.compiledRules();
+        for (String partner : rules.positivePartners(sid)) {
+            ServiceEntry entry = entries.get(partner);
+            if (entry != null && entry.state == ServiceState.STARTED && !entry.node.equals(node)) {
+                files.requireNotPinned(partner);
+                requireNoObstacle(partner, node);
+            }
+        }
         ObjectNode result = ApiJson.object().put("sid", sid).put("requested-node", node);
         rules.positivePartners(sid).stream()
                 .filter(partner -> entries.containsKey(partner))
@@ -118,7 +125,6 @@ record CommandOperations(HaFiles files, HaHost host, OperatorConsole console) {
             throw new HaException("resource '" + sid + "' is not HA managed");
         }
         files.requireNotPinned(sid);
-
         return sid;
     }
 
