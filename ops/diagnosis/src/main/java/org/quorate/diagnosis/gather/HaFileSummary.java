@@ -117,9 +117,11 @@ final class HaFileSummary {
                 : "its guard runs without a watchdog device";
     }
 
-    /** Returns the state, or nothing if there is neither a service nor a problem. */
+    /** Returns the state, or nothing if there is neither a service nor a damaged section that may be one. */
     Optional<HaClusterState> state(long configuredMs) {
-        if (resources.isEmpty() && problems.isEmpty()) {
+        if (resources.isEmpty()
+                && configuration.read(SectionFormat.RESOURCES).isIntact()
+                && configuration.read(SectionFormat.UNITS).isIntact()) {
             return Optional.empty();
         }
         List<HaClusterState.Service> services =

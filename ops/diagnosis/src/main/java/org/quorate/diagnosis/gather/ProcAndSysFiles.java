@@ -66,6 +66,7 @@ final class ProcAndSysFiles {
                     .map(mount -> new Mounted(mount.point(), mount.type(), mount.isReadOnly()))
                     .orElse(unknown);
         } catch (IOException unreadable) {
+            // Like the other files of this class, an unreadable one must not cost the doctor the rest of its facts.
             return unknown;
         }
     }

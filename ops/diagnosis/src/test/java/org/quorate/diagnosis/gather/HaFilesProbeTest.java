@@ -74,6 +74,7 @@ class HaFilesProbeTest {
     void withoutAServiceThereIsNoState() throws IOException {
         assertThat(read()).isEmpty();
         write("ha/resources.cfg", "# nothing\n");
+        write("datacenter.cfg", "max_workers: many\n");
         assertThat(read()).isEmpty();
     }
 

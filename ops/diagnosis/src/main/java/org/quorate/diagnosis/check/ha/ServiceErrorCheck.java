@@ -40,7 +40,9 @@ public final class ServiceErrorCheck extends HealthCheck {
                         .map(service -> service.id() + " is in the state error on " + ha.title(service.node()))
                         .toList())
                 .suggestFix(
-                        "Fix the cause, which the journal of that node shows. If the error remains, run 'quorate ha-manager set "
+                        "Fix the cause, which the journal of that node shows. If the error remains, run 'quorate ha-manager cleanup "
+                                + first
+                                + "'. With the master of Proxmox VE or of an earlier release, run 'quorate ha-manager set "
                                 + first
                                 + " --state disabled', wait until the service is shown as disabled, and set the state to started. This command shows what has failed.",
                         CommandRisk.ONLY_READS,
