@@ -12,7 +12,9 @@ final class ResourceNames {
     private static final Pattern UNIT_NAME =
             Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.:\\\\-]*(@[A-Za-z0-9_.:\\\\-]+)?\\.service");
 
-    private static final int MAX_UNIT_NAME_LENGTH = 255;
+    /** The directory of the drop-in that blocks a unit has the suffix ".d", and a file name has at most 255 bytes. */
+    private static final int MAX_UNIT_NAME_LENGTH = 253;
+
     private static final Pattern OCF_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,63}");
 
     private ResourceNames() {}

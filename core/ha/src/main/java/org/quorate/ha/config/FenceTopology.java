@@ -3,11 +3,14 @@ package org.quorate.ha.config;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.base.SpellingSuggestions;
 
 /**
  * The fence devices of one node.
@@ -47,13 +50,18 @@ public record FenceTopology(List<Level> levels) {
 
     /** A damaged section may be the only one that says that this device is half of a pair. */
     private static FenceDevice withDamagedPartners(FenceDevice device, SectionFile file) {
-        Stream<String> damaged = file.blocks().stream()
-                .filter(block ->
-                        !block.isIntact() && PropertyValues.list(block.text()).contains(device.name()))
-                .flatMap(block -> block.sections().stream())
-                .map(Section::id)
-                .filter(id -> id.startsWith(device.node() + '.') && file.isHeld(id))
-                .map(FenceDevice::nameOf);
+        // The damage may be in the header, so this also finds one that is mistyped or commented out.
+        Pattern header = Pattern.compile("(?m)^[\\h#]*+(\\w{1,16})[:;\\h]++" + Pattern.quote(device.node()) + "[._:-]("
+                + PropertyValues.DEVICE_NAME + ")(?![\\w.-])");
+        Stream<String> damaged = file.damagedBlocks()
+                .filter(block -> !device.name().isEmpty() && block.words().anyMatch(device.name()::equals))
+                .flatMap(block -> header.matcher(block.remarks() + block.text()).results())
+                .filter(match -> SpellingSuggestions.nearest(
+                                match.group(1).toLowerCase(Locale.ROOT),
+                                file.format().types())
+                        != null)
+                .map(match -> match.group(2))
+                .filter(name -> file.get(device.node() + '.' + name).isEmpty());
         return new FenceDevice(
                 device.id(),
                 device.agent(),

@@ -10,10 +10,12 @@ import java.util.TreeMap;
 
 /** Translates the groups of older Proxmox versions into rules (spec 75 §4.3). */
 public record Groups(SectionFile file) {
-    /** Returns the resource with the {@code failback} that its group implies. */
+    /** Returns the resource with the {@code failback} that its group implies. A held one never fails back. */
     public Resource apply(Resource resource) {
         String group = resource.group();
-        return group == null ? resource : resource.withFailback(!find(group).flag("nofailback", false));
+        return group == null || resource.isHeld()
+                ? resource
+                : resource.withFailback(!find(group).flag("nofailback", false));
     }
 
     /** Returns the rules together with one for each group that a resource names. A group that does not exist has no nodes. */

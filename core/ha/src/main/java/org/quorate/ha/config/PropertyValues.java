@@ -108,6 +108,7 @@ public final class PropertyValues {
             case "with" -> Text.DEVICE_NAMES;
             case "nodes" -> Text.NODES;
             case "resources" -> Text.SERVICES;
+            // What is no property of a resource either, such as a password, is free text like a comment.
             default -> ResourceOption.find(key).orElse(ResourceOption.COMMENT).syntax();
         };
     }

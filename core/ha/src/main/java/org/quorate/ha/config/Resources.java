@@ -42,7 +42,8 @@ public record Resources(SortedMap<String, Resource> bySid, String digest, StartO
             SectionFile guests, SectionFile units, SectionFile options, Map<String, String> guestHomes) {
         Map<String, Section> guestOptions = options.byKey();
         // A guest whose options have never been readable may be meant to have any containment.
-        options.wordsOfDamage()
+        options.damagedBlocks()
+                .flatMap(Resources::possibleGuests)
                 .forEach(id -> guestOptions.putIfAbsent(
                         id, Section.of("guest", id).with(ServiceOptions.ON_ISOLATION, OnIsolation.RESET.word())));
         SortedMap<String, Resource> bySid = new TreeMap<>();
@@ -58,6 +59,15 @@ public record Resources(SortedMap<String, Resource> bySid, String digest, StartO
                 .forEach((sid, section) ->
                         bySid.put(sid, units.isHeld(sid) ? Resource.held(section, null) : Resource.of(section, null)));
         return new Resources(bySid, guests.digest() + units.digest() + options.digest());
+    }
+
+    /** Returns the numbers in damaged options, except in the settings of the cluster, such as {@code lease-port 6000}. */
+    private static Stream<String> possibleGuests(SectionBlock damaged) {
+        return damaged.text()
+                .lines()
+                .filter(line ->
+                        SectionFormat.keys(ClusterOptions.EMPTY.type()).stream().noneMatch(line.strip()::startsWith))
+                .flatMap(line -> Stream.of(line.split("\\D+")));
     }
 
     /**

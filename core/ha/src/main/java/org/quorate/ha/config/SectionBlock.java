@@ -1,6 +1,7 @@
 package org.quorate.ha.config;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The lines of a file from one header to the next, with all that a write must preserve.
@@ -18,12 +19,24 @@ public record SectionBlock(
         INTACT,
         /** It is known which section this is, but not all that it says. */
         DAMAGED,
+        /** It is damaged and ends the file in the middle of a line, so further sections may have been lost. */
+        TRUNCATED,
         /** The lines may be the remains of any sections. */
         GARBLED
     }
 
     boolean isIntact() {
         return condition == Condition.INTACT;
+    }
+
+    boolean mayHideSections() {
+        return condition == Condition.TRUNCATED || condition == Condition.GARBLED;
+    }
+
+    /** Returns the words of the text, each as a whole and in its parts: {@code vm:100} also gives {@code vm} and {@code 100}. */
+    Stream<String> words() {
+        return PropertyValues.list(text).stream()
+                .flatMap(word -> Stream.concat(Stream.of(word), Stream.of(word.split("[:.=#]"))));
     }
 
     SectionBlock damaged() {

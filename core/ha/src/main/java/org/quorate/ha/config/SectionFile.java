@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
+import org.quorate.ha.ResourceOption;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.SectionBlock.Condition;
 
@@ -80,7 +81,7 @@ public record SectionFile(
         return byKey;
     }
 
-    private Stream<SectionBlock> damagedBlocks() {
+    Stream<SectionBlock> damagedBlocks() {
         return blocks.stream().filter(block -> !block.isIntact());
     }
 
@@ -100,10 +101,7 @@ public record SectionFile(
 
     /** Returns the words of all lines of damaged sections, which is all that can be known about whom they concern. */
     public Set<String> wordsOfDamage() {
-        return damagedBlocks()
-                .flatMap(block -> PropertyValues.list(block.text()).stream())
-                .flatMap(word -> Stream.concat(Stream.of(word), Stream.of(word.split("[:.=#]"))))
-                .collect(Collectors.toSet());
+        return damagedBlocks().flatMap(SectionBlock::words).collect(Collectors.toSet());
     }
 
     /**
@@ -112,9 +110,12 @@ public record SectionFile(
      */
     public SectionFile withLastGood(SectionFile lastGood) {
         Optional<SectionBlock> hiding = damagedBlocks()
-                .filter(block -> format.hasResources() || block.condition() == Condition.GARBLED)
+                .filter(block -> format.hasResources() || block.mayHideSections())
                 .findFirst();
         Map<String, Section> merged = byKey(sections);
+        // A held resource pins its start group. One that has never been managed runs nowhere, and must not cost others
+        // their failover.
+        merged.replaceAll((key, section) -> isDamaged(key) ? section.without(ResourceOption.AFTER.key()) : section);
         SortedMap<String, Damage> found = new TreeMap<>(damage);
         byKey(lastGood.sections).forEach((key, section) -> {
             Damage own = damage.get(key);

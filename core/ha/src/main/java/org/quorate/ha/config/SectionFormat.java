@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.ha.ResourceType;
 import org.quorate.ha.ResourceType.Trait;
 import org.quorate.ha.ServiceIds;
@@ -80,6 +81,12 @@ public enum SectionFormat {
                 .findFirst()
                 .map(key -> "missing value for required option '" + key + "'")
                 .or(() -> unless(!ranksAvoidedNodes, "the nodes of a negative rule cannot have priorities"));
+    }
+
+    /** Returns all keys that a section of this type may have, the required ones first. */
+    public static List<String> keys(String type) {
+        return Stream.concat(requiredKeys(type).stream(), optionalKeys(type).stream())
+                .toList();
     }
 
     public static boolean hasKey(String type, String key) {

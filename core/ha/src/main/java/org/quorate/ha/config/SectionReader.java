@@ -140,9 +140,7 @@ final class SectionReader {
                 || lacksColon
                 || between.stream().anyMatch(remark -> hasKnownType(remark.replaceFirst("^[\\s#]++", "")))
                 || (!Character.isWhitespace(line.charAt(0))
-                        && header(line)
-                                .filter(header -> !resembles(header.type(), keys()))
-                                .isPresent());
+                        && header(line).filter(header -> !mayBeProperty(header)).isPresent());
     }
 
     private boolean hasKnownType(String line) {
@@ -151,13 +149,19 @@ final class SectionReader {
                 .isPresent();
     }
 
+    /** Tells {@code state: stopped} from a header with a mistyped or unknown type. */
+    private boolean mayBeProperty(Section header) {
+        return resembles(header.type(), keys())
+                && format.types().stream().noneMatch(type -> SpellingSuggestions.distance(header.type(), type) <= 1);
+    }
+
     private List<String> keys() {
         return format.types().stream()
-                .flatMap(type -> Stream.concat(
-                        SectionFormat.requiredKeys(type).stream(), SectionFormat.optionalKeys(type).stream()))
+                .flatMap(type -> SectionFormat.keys(type).stream())
                 .toList();
     }
 
+    /** A word for a state counts too, because a mistyped request to stop a service must not be skipped. */
     private static boolean resembles(String word, List<String> keys) {
         return word.matches("state.*|(start|stop|enable|disable|ignore)(p?e?d)?")
                 || (WORD.matcher(word).matches() && SpellingSuggestions.nearest(word, keys) != null);
@@ -182,14 +186,12 @@ final class SectionReader {
                 || !header.matches()
                 || !header.group(1).isEmpty()
                 || !header.group(4).isBlank()) {
-            fault(Condition.GARBLED, lineNumber, " - ignore config line: " + shown(line));
+            fault(Condition.GARBLED, lineNumber, ignored(line));
         } else if (refusal.isPresent()) {
             // With an unknown type, the id still says which section is meant.
-            boolean hasBadId = format.types().contains(open.sections.getFirst().type());
-            fault(
-                    hasBadId ? Condition.GARBLED : Condition.DAMAGED,
-                    lineNumber,
-                    " (skip section '" + key() + "'): " + refusal.get());
+            Section section = open.sections.getFirst();
+            boolean hasBadId = format.types().contains(section.type()) || mayBeProperty(section);
+            fault(hasBadId ? Condition.GARBLED : Condition.DAMAGED, lineNumber, skipped(key(), refusal.get()));
         }
     }
 
@@ -202,14 +204,13 @@ final class SectionReader {
         Optional<Section> header =
                 header(line).filter(section -> format.refuseHeader(section).isEmpty());
         if (gap == Gap.EMPTY_LINE) {
-            fault(Condition.GARBLED, lineNumber, " - ignore config line: " + shown(line));
+            fault(Condition.GARBLED, lineNumber, ignored(line));
             open.hasValidHeader = false;
         } else if (header.isPresent() || !property.matches()) {
             fault(
                     Condition.GARBLED,
                     lineNumber,
-                    (open.hasValidHeader ? " (section '" + key() + "')" : "") + " - ignore config line: "
-                            + shown(line));
+                    (open.hasValidHeader ? " (section '" + key() + "')" : "") + ignored(line));
             header.ifPresent(open.sections::add);
         } else if (open.hasValidHeader) {
             readProperty(line, property.group(1), property.group(2).strip());
@@ -258,11 +259,10 @@ final class SectionReader {
         }
         if (open.hasValidHeader) {
             SectionFormat.refuseProperties(open.sections.getLast())
-                    .ifPresent(reason ->
-                            fault(Condition.DAMAGED, open.lastLine, " (skip section '" + key() + "'): " + reason));
+                    .ifPresent(reason -> fault(Condition.DAMAGED, open.lastLine, skipped(key(), reason)));
         }
         Condition condition =
-                mayBeTruncated && open.condition == Condition.DAMAGED ? Condition.GARBLED : open.condition;
+                mayBeTruncated && open.condition == Condition.DAMAGED ? Condition.TRUNCATED : open.condition;
         blocks.add(new SectionBlock(
                 open.reportedLine,
                 open.remarks,
@@ -282,15 +282,20 @@ final class SectionReader {
                 SectionBlock former = first.putIfAbsent(format.key(section), block);
                 if (former != null && !(former.isIntact() && former.text().equals(block.text()))) {
                     contested.add(format.key(section));
-                    warn(
-                            block.line(),
-                            " (skip section '" + format.key(section) + "'): it is also defined at line "
-                                    + former.line());
+                    warn(block.line(), skipped(format.key(section), "it is also defined at line " + former.line()));
                 }
             }
         }
         blocks.replaceAll(block ->
                 block.sections().stream().map(format::key).anyMatch(contested::contains) ? block.damaged() : block);
+    }
+
+    private static String skipped(String key, String reason) {
+        return " (skip section '" + key + "'): " + reason;
+    }
+
+    private String ignored(String line) {
+        return " - ignore config line: " + shown(line);
     }
 
     /** Warnings end up in the journal, in the status and in reports that operators pass on. */

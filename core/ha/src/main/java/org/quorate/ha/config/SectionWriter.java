@@ -50,6 +50,14 @@ final class SectionWriter {
                     text.append(block.remarks());
                     append(section, block.extras());
                 }
+            } else if (block.condition() == SectionBlock.Condition.TRUNCATED) {
+                // It stays last and unterminated, because nothing else shows that the sections after it were not
+                // removed on purpose.
+                added.forEach(each -> append(each, List.of()));
+                text.append(block.remarks()).append(block.text());
+                return file.finalRemarks().isEmpty()
+                        ? text.substring(0, text.length() - 1)
+                        : text + "\n" + file.finalRemarks().stripTrailing();
             } else {
                 text.append(block.remarks()).append(block.text()).append('\n');
             }

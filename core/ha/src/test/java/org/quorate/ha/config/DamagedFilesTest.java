@@ -151,6 +151,79 @@ class DamagedFilesTest {
         assertThat(cluster.read(UNITS)).contains(GOOD + "\tstate stopped\n\n" + below.stripLeading() + "\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNewDamagedSectionLeavesTheFailoverOfItsPrerequisiteAlone(boolean hasCopies) {
+        edit(UNITS, GOOD);
+        if (!hasCopies) {
+            outdateCopies();
+        }
+        edit(UNITS, GOOD + "\nip: 192.0.2.1\n\tafter " + WEB + "\n\tinterfce eth0\n");
+        cluster.node("n1").powerOff();
+        cluster.run(400);
+        assertThat(cluster.runningOn(WEB)).containsExactly("n2");
+        assertThat(cluster.status().services).containsOnlyKeys(WEB);
+    }
+
+    @Test
+    void aHeldGuestDoesNotFollowTheGroupInItsDamagedSection() {
+        cluster.add("vm:100", "n1");
+        edit(SectionFormat.GROUPS.path(), "group: far\n\tnodes n2\n\ntypo: x\n");
+        outdateCopies();
+        edit(GUESTS, "vm: 100\n\tgroup far\n\tstate ignord\n");
+        assertThat(cluster.runningOn("vm:100")).containsExactly("n1");
+    }
+
+    @Test
+    void aWriteKeepsTheSectionsThatWereCutOff() {
+        String first = "guest: 100\n\ton-isol";
+        cluster.write(SectionFormat.OPTIONS.path(), first + "ation kill\n\nguest: 101\n\ton-isolation reset\n");
+        cluster.add("vm:101", "n1");
+        cluster.run(40);
+        edit(SectionFormat.OPTIONS.path(), first);
+        cluster.store().write(cluster.store().read(SectionFormat.OPTIONS).with(ClusterOptions.EMPTY));
+        assertThat(resource("vm:101").options().onIsolation()).isEqualTo(OnIsolation.RESET);
+        assertThat(cluster.read(SectionFormat.OPTIONS.path())).contains("cluster: options\n\n" + first);
+    }
+
+    @Test
+    void aNumberAmongTheDamagedOptionsOfTheClusterIsNoGuest() {
+        cluster.add("vm:100", "n1");
+        cluster.write(SectionFormat.OPTIONS.path(), "cluster: options\n\tfailover-time 100\n\tlease-in-vm 1\n");
+        assertThat(resource("vm:100").options().onIsolation()).isEqualTo(OnIsolation.AUTO);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "device n1.b\n\tagent fence_apc\n\twith a\n",
+                "node: n1.b\n\tagent fence_apc\n\twith a\n",
+                "#device: n1.b\n\tagent fence_apc\n\twith a\n",
+                "device: n1-b\n\tagent fence_apc\n\twith a\n",
+                "devise: n1.b\n\tagent fence_apc\n\twith a\n",
+                "device: n1.b\n\tagent fence_apc\n\twith=a\n"
+            })
+    void halfOfAPairOfOutletsIsNoFenceLevel(String partner) {
+        cluster.write(
+                SectionFormat.FENCE_DEVICES.path(),
+                partner + "\ndevice: n1.a\n\tagent fence_apc\n\ndevice: n2.a\n\tagent fence_apc\n");
+        Map<String, FenceTopology> topologies = cluster.store().readFenceTopologies();
+        assertThat(requireNonNull(topologies.get("n1")).levels())
+                .flatMap(FenceTopology.Level::missing)
+                .containsExactly("b");
+        assertThat(requireNonNull(topologies.get("n2")).levels())
+                .flatMap(FenceTopology.Level::missing)
+                .isEmpty();
+    }
+
+    @Test
+    void aMistypedTypeOfRuleLeavesTheRuleAboveItAlone() {
+        assertThat(SectionFormat.RULES
+                        .parse(avoiding("n1", 1) + "\nnod-affinity: other\n", _ -> {})
+                        .damage())
+                .containsOnlyKeys("other");
+    }
+
     @Test
     void aMistypedHeaderIsNoNewKeyOfProxmox() {
         assertThat(SectionFormat.RESOURCES

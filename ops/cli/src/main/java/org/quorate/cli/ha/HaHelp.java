@@ -124,7 +124,10 @@ public final class HaHelp {
         return text.replaceAll("(.{1," + TEXT_COLUMNS + "})(?: |$)", "$1\n").strip();
     }
 
-    /** Reads help.txt, and adds the declared properties of resources. A line in brackets lists the operations and options that the text below it describes. */
+    /**
+     * Reads help.txt, and adds the declared properties of resources. A line in brackets lists the operations and options that the text
+     * below it describes.
+     */
     private static Map<String, String> texts() {
         try (InputStream file = Objects.requireNonNull(HaHelp.class.getResourceAsStream("help.txt"))) {
             Map<String, String> texts = new TreeMap<>();

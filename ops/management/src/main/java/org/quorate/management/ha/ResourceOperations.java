@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
@@ -48,8 +47,7 @@ record ResourceOperations(HaFiles files, HaHost host) {
     }
 
     private Map<String, Section> guestOptions() {
-        return files.store.read(SectionFormat.OPTIONS).sections().stream()
-                .collect(Collectors.toMap(Section::id, section -> section));
+        return files.store.read(SectionFormat.OPTIONS).byKey();
     }
 
     private static Section find(SectionFile file, String sid) {
@@ -144,7 +142,7 @@ record ResourceOperations(HaFiles files, HaHost host) {
 
     private void writeGuest(SectionFile file, Section former, ValidatedParameters parameters) {
         List<String> deleted = PropertyValues.list(parameters.text("delete"));
-        Predicate<String> isOption = Sections.keys(GUEST)::contains;
+        Predicate<String> isOption = SectionFormat.keys(GUEST)::contains;
         SectionFile changed = file.with(Sections.updated(
                 former, parameters, deleted.stream().filter(isOption.negate()).toList()));
         SectionFile options = files.store.read(SectionFormat.OPTIONS);

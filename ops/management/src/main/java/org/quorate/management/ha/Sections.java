@@ -2,7 +2,6 @@ package org.quorate.management.ha;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import java.util.stream.Stream;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ValueSyntax;
 import org.quorate.ha.config.PropertyValues;
@@ -16,11 +15,6 @@ import org.quorate.management.peer.ApiJson;
 final class Sections {
     private Sections() {}
 
-    static List<String> keys(String type) {
-        return Stream.concat(SectionFormat.requiredKeys(type).stream(), SectionFormat.optionalKeys(type).stream())
-                .toList();
-    }
-
     /** Returns the section with the properties that the parameters set, and without those in the parameter {@code delete}. */
     static Section updated(Section section, ValidatedParameters parameters) {
         return updated(section, parameters, PropertyValues.list(parameters.text("delete")));
@@ -30,7 +24,7 @@ final class Sections {
     static Section updated(Section section, ValidatedParameters parameters, List<String> deleted) {
         Section result = section;
         for (String key : deleted) {
-            if (!keys(section.type()).contains(key)) {
+            if (!SectionFormat.hasKey(section.type(), key)) {
                 throw new HaException("no such option '" + key + "'");
             }
             if (SectionFormat.requiredKeys(section.type()).contains(key)) {
@@ -41,7 +35,7 @@ final class Sections {
             }
             result = result.without(key);
         }
-        for (String key : keys(section.type())) {
+        for (String key : SectionFormat.keys(section.type())) {
             // A rule with the key 'disable' is off whatever its value, so 0 is never stored (spec 75 §2.2).
             if (parameters.has(key) && (!key.equals("disable") || parameters.isOn(key))) {
                 result = result.with(key, stored(section.type(), key, parameters));
