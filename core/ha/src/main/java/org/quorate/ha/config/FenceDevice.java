@@ -58,20 +58,13 @@ public record FenceDevice(
     }
 
     /** Returns whether either of two devices of one node names the other as a partner. */
-    public boolean isPairedWith(FenceDevice other) {
+    boolean isPairedWith(FenceDevice other) {
         return partners.contains(other.name()) || other.partners.contains(name());
     }
 
-    /**
-     * Returns whether two devices that must switch different things have the same agent and parameters. Such a copy passes every test,
-     * because the other machine or outlet is on as well.
-     */
-    public boolean duplicates(FenceDevice other) {
-        return !id.equals(other.id)
-                && (!node().equals(other.node()) || isPairedWith(other))
-                && !target().isEmpty()
-                && agent.equals(other.agent)
-                && parameters.equals(other.parameters);
+    /** Returns whether both devices have the same agent and parameters, apart from the password. */
+    boolean hasTargetOf(FenceDevice other) {
+        return agent.equals(other.agent) && !target().isEmpty() && target().equals(other.target());
     }
 
     private Map<String, String> target() {
@@ -80,8 +73,10 @@ public record FenceDevice(
         return target;
     }
 
-    /** Returns a text that changes when the device is pointed elsewhere. The password has no part in it, so that it can be corrected
-     * while the node is lost. */
+    /**
+     * Returns a text that changes when the device is pointed elsewhere. The password has no part in it, so that it can be corrected while
+     * the node is lost.
+     */
     public String fingerprint() {
         return Integer.toHexString((agent + target()).hashCode());
     }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -87,6 +88,19 @@ public record FenceTopology(List<Level> levels) {
 
     public List<FenceDevice> devices() {
         return levels.stream().flatMap(level -> level.devices().stream()).toList();
+    }
+
+    /**
+     * Returns one of these devices that has the target of the given one, although it is for another node or for another outlet of the same
+     * level. Such a copy passes every test, because the other machine or outlet is on as well.
+     */
+    public Optional<FenceDevice> duplicateOf(FenceDevice device) {
+        return levels.stream()
+                .filter(level -> !level.node().equals(device.node())
+                        || level.devices().stream().anyMatch(each -> each.id().equals(device.id())))
+                .flatMap(level -> level.devices().stream())
+                .filter(other -> !other.id().equals(device.id()) && other.hasTargetOf(device))
+                .findFirst();
     }
 
     /** Returns the longest delay of any device, if one is set. It decides which of two nodes survives, whichever device is used. */

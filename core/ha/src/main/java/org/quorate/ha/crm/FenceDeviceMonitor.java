@@ -103,7 +103,7 @@ final class FenceDeviceMonitor {
         ended.keySet().retainAll(levels);
         for (Level level : levels) {
             try {
-                if (!refuseDuplicates(level, devices)) {
+                if (!refuseDuplicates(level)) {
                     advance(level);
                 }
             } catch (HaException failure) {
@@ -117,8 +117,10 @@ final class FenceDeviceMonitor {
     /** Records the result of a {@link MasterDeviceTester}. Returns false if the CRM command is of another kind. */
     boolean accept(String command) {
         for (FenceDevice device : devices()) {
+            // A late result must not restore the trust that the master has withdrawn meanwhile.
             // Only a master that reads the result itself knows that its node was running.
             MasterDeviceTester.resultIn(command, device)
+                    .filter(state -> !state.isTrusted() || MasterDeviceTester.isNeededIn(states.of(device)))
                     .filter(state -> state.isWorking() || device.node().equals(env.node()))
                     .ifPresent(state -> change(device, state, ""));
         }
@@ -138,11 +140,10 @@ final class FenceDeviceMonitor {
     }
 
     /** Nothing shows which of two copies is right, unless one is left over from a former member. */
-    private boolean refuseDuplicates(Level level, List<FenceDevice> all) {
+    private boolean refuseDuplicates(Level level) {
         List<FenceDevice> copies = level.devices().stream()
-                .filter(device -> all.stream()
-                        .anyMatch(other ->
-                                device.duplicates(other) && env.view().members().containsKey(other.node())))
+                .filter(device -> env.view().members().keySet().stream()
+                        .anyMatch(node -> topologyOf(node).duplicateOf(device).isPresent()))
                 .toList();
         if (copies.isEmpty()) {
             return false;

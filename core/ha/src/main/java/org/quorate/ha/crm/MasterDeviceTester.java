@@ -40,6 +40,11 @@ final class MasterDeviceTester {
         this.env = env;
     }
 
+    /** Returns whether a device of the master that has this state is tested by a peer. */
+    static boolean isNeededIn(FenceDeviceState state) {
+        return NOT_REACHED_BY_MASTER.contains(state);
+    }
+
     static boolean isResult(String command) {
         return command.startsWith(COMMAND);
     }
@@ -65,10 +70,10 @@ final class MasterDeviceTester {
             }
             ManagerStatus status = env.store().readManagerStatus();
             String master = status.masterNode;
-            List<FenceDevice> devices = master == null || !isWitnessOf(master)
+            List<FenceDevice> devices = master == null || !isFirstPeerOf(master)
                     ? List.of()
                     : topologies.getOrDefault(master, FenceTopology.NONE).devices().stream()
-                            .filter(device -> NOT_REACHED_BY_MASTER.contains(status.fenceDevices.of(device)))
+                            .filter(device -> isNeededIn(status.fenceDevices.of(device)))
                             .toList();
             tests.keySet().retainAll(devices);
             devices.forEach(device -> advance(device, status.fenceDevices.of(device)));
@@ -77,7 +82,7 @@ final class MasterDeviceTester {
         }
     }
 
-    private boolean isWitnessOf(String master) {
+    private boolean isFirstPeerOf(String master) {
         return env.view().isPresent(master)
                 && env.view().members().keySet().stream()
                         .filter(node -> !node.equals(master) && env.view().isPresent(node))

@@ -258,4 +258,27 @@ class PowerFencingTest {
         assertThat(stateOf("n2.left")).isEqualTo(FenceDeviceState.INCOMPLETE);
         assertThat(switched).isEmpty();
     }
+
+    @Test
+    void aCopiedOutletIsNotUsedIfOnlyAThirdOneNamesBoth() {
+        String right = "device: n2.right\n\tagent fence_apc\n\tparams plug=2\n\n";
+        start("n2", LEFT.replace("right", "right,rear") + right + right.replace("right", "rear"));
+        lose("n2");
+        assertWaits();
+        assertThat(switched).isEmpty();
+    }
+
+    @Test
+    void aLateResultOfAPeerDoesNotOverruleTheAnswerOff() {
+        stuck.put("n1", PowerOutcome.OFF);
+        start("n1", BMC.replace("n2", "n1"));
+        run(20);
+        FenceDevice device = requireNonNull(
+                        cluster.store().readFenceTopologies().get("n1"))
+                .devices()
+                .getFirst();
+        cluster.store().queueCommand("fence-device-state n1 " + device.fingerprint() + " tested_by_peer");
+        run(5);
+        assertThat(stateOf("n1")).isEqualTo(FenceDeviceState.REPORTS_OFF);
+    }
 }

@@ -38,6 +38,23 @@ class HaFenceDevicesTest {
     }
 
     @Test
+    void twoOutletsStayJoinedWhenTheOneThatNamedBothLeavesThem() throws IOException {
+        cluster.output(SET + "--name rear --with left --params ip=c");
+        cluster.output(SET + "--name left --delete with");
+        assertThat(cluster.read("priv/ha-fence-devices.cfg")).contains("\twith rear\n", "\twith right\n");
+    }
+
+    @Test
+    void aRemovedOutletIsForgottenOnceNoOtherNamesIt() {
+        cluster.output(SET + "--name rear --with left --params ip=c");
+        cluster.output("fence-device remove node2 --name left");
+        cluster.output(SET + "--name rear --with right");
+        assertThat(cluster.refusal("fence-test node2")).contains("--name left");
+        cluster.output(SET + "--name right --with rear");
+        assertThat(cluster.output("fence-test node2")).hasLineCount(2);
+    }
+
+    @Test
     void allDevicesAreListedAndTestedInTheirOrder() {
         cluster.output(SET + "--params ip=bmc");
         assertThat(cluster.output("fence-device list"))
@@ -63,6 +80,8 @@ class HaFenceDevicesTest {
             fence-device set node2 --name left --with left | itself
             fence-device set node2 --name left --params ip=b | same agent and parameters
             fence-device set node3 --agent fence_ipmilan --params ip=b | same agent and parameters
+            fence-device set node3 --agent fence_ipmilan --params ip=b --password other | same agent and parameters
+            fence-device set node2 --agent fence_ipmilan --name rear --with left --params ip=b | same agent and parameters
             fence-device remove node2 | has no fence device without a name
             fence-test node2 --name middle | shows the values for --name
             """)

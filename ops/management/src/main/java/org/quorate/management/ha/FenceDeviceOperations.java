@@ -70,9 +70,12 @@ record FenceDeviceOperations(HaFiles files, HaHost host) {
             if (section.get("agent").isEmpty()) {
                 throw new HaException("a new device needs --agent, such as fence_ipmilan");
             }
-            requireOwnTarget(file, FenceDevice.of(section));
             boolean isUnpaired = PropertyValues.list(parameters.text("delete")).contains("with");
-            files.store.write(isUnpaired ? unpaired(file.with(section), node, name) : paired(file.with(section), node));
+            SectionFile changed = isUnpaired
+                    ? unpaired(paired(file, node).with(section), node, name)
+                    : paired(file.with(section), node);
+            requireOwnTarget(changed, FenceDevice.of(section));
+            files.store.write(changed);
         });
     }
 
@@ -96,24 +99,29 @@ record FenceDeviceOperations(HaFiles files, HaHost host) {
     }
 
     private static void requireOwnTarget(SectionFile file, FenceDevice device) {
-        for (FenceDevice other : file.sections().stream().map(FenceDevice::of).toList()) {
-            if (device.duplicates(other)) {
+        for (FenceTopology topology : FenceTopology.byNode(file).values()) {
+            topology.duplicateOf(device).ifPresent(other -> {
                 throw new HaException(
                         "the " + other + " has the same agent and parameters, so both would switch the same"
                                 + " machine or outlet; give each device its own address or plug");
-            }
+            });
         }
     }
 
-    /** Both halves name each other, so that neither counts alone when the other is removed. */
+    /** All devices of a level name each other, so that the level does not fall apart when one of them leaves it. */
     private static SectionFile paired(SectionFile file, String node) {
-        List<FenceDevice> devices = devicesIn(file, node);
+        List<FenceTopology.Level> levels = topologyIn(file, node).levels();
         return withPartners(
                 file,
                 node,
                 device -> Stream.concat(
                         device.partners().stream(),
-                        devices.stream().filter(device::isPairedWith).map(FenceDevice::name)));
+                        levels.stream()
+                                .map(FenceTopology.Level::devices)
+                                .filter(level -> level.contains(device))
+                                .flatMap(List::stream)
+                                .filter(other -> !other.equals(device))
+                                .map(FenceDevice::name)));
     }
 
     private static SectionFile unpaired(SectionFile file, String node, String name) {
@@ -123,7 +131,7 @@ record FenceDeviceOperations(HaFiles files, HaHost host) {
     private static SectionFile withPartners(
             SectionFile file, String node, Function<FenceDevice, Stream<String>> partners) {
         SectionFile changed = file;
-        for (FenceDevice device : devicesIn(file, node)) {
+        for (FenceDevice device : topologyIn(file, node).devices()) {
             List<String> names = partners.apply(device).distinct().toList();
             if (!names.equals(device.partners())) {
                 Section section = file.get(device.id()).orElseThrow();
@@ -134,8 +142,8 @@ record FenceDeviceOperations(HaFiles files, HaHost host) {
         return changed;
     }
 
-    private static List<FenceDevice> devicesIn(SectionFile file, String node) {
-        return FenceTopology.byNode(file).getOrDefault(node, FenceTopology.NONE).devices();
+    private static FenceTopology topologyIn(SectionFile file, String node) {
+        return FenceTopology.byNode(file).getOrDefault(node, FenceTopology.NONE);
     }
 
     /** Removes the named device, or else the unnamed one. */
@@ -156,9 +164,7 @@ record FenceDeviceOperations(HaFiles files, HaHost host) {
         SectionFile file = files.store.read(SectionFormat.FENCE_DEVICES);
         List<ObjectNode> answers = new ArrayList<>();
         List<String> failures = new ArrayList<>();
-        for (FenceTopology.Level level : FenceTopology.byNode(file)
-                .getOrDefault(node, FenceTopology.NONE)
-                .levels()) {
+        for (FenceTopology.Level level : topologyIn(file, node).levels()) {
             for (FenceDevice device : level.devices()) {
                 try {
                     if (!parameters.has("name") || device.id().equals(idIn(parameters))) {
@@ -216,7 +222,7 @@ record FenceDeviceOperations(HaFiles files, HaHost host) {
         String node = FenceDevice.nodeOf(id);
         String name = FenceDevice.nameOf(id);
         return new HaException("node '" + node + "' has no fence device"
-                + (devicesIn(file, node).isEmpty()
+                + (topologyIn(file, node).devices().isEmpty()
                         ? "; 'ha-manager fence-device list' shows those that have one"
                         : (name.isEmpty() ? " without a name" : " '" + name + "'")
                                 + "; 'ha-manager fence-device list' shows the values for --name"));
