@@ -45,6 +45,9 @@ import org.quorate.ha.status.ServiceState;
 
 /** The work of the CRM that holds the manager lock (spec 75 §4). It works from memory, and overwrites manager_status in each round. */
 final class Master {
+    /** This is a little less than a round, so that jitter skips no regular one. */
+    private static final long BALANCE_INTERVAL_MILLIS = HaTimes.ROUND - 1000;
+
     private final HaEnvironment env;
     private final PartitionAuthority authority;
     private final ManagerStatus status;
@@ -71,6 +74,7 @@ final class Master {
     private boolean fullyDisarmed;
     private boolean wantsToMoveGuests;
     private boolean isBusy;
+    private long balanceDueAt = Long.MIN_VALUE;
 
     /** Whether a successor may have read that this master can be replaced at once. */
     private boolean isReplaceable;
@@ -241,15 +245,7 @@ final class Master {
         }
         Disarm disarm = status.disarm;
         if (disarm == null) {
-            balancer.balance(
-                            round.selector,
-                            round.settings,
-                            sid -> round.resource(sid).autoRebalance() && !namedByDamagedRules.contains(sid))
-                    .ifPresent(move -> commands.requestMove(
-                            move.task() + " " + move.sid() + " " + move.target(),
-                            move.task(),
-                            move.sid(),
-                            move.target()));
+            balance(round, commands);
             unprobed = UnitAdoption.adopt(round, this::isConfirmedOff);
             settle(round, status.services.keySet(), renewedAtMillis);
         } else {
@@ -265,6 +261,21 @@ final class Master {
             }
         }
         return true;
+    }
+
+    /** The hold duration is a number of regular rounds, so early rounds must not count. */
+    private void balance(Round round, CrmCommands commands) {
+        long now = env.clock().monotonicMillis();
+        if (now < balanceDueAt && env.policy().demandsProof()) {
+            return;
+        }
+        balanceDueAt = now + BALANCE_INTERVAL_MILLIS;
+        balancer.balance(
+                        round.selector,
+                        round.settings,
+                        sid -> round.resource(sid).autoRebalance() && !namedByDamagedRules.contains(sid))
+                .ifPresent(move -> commands.requestMove(
+                        move.task() + " " + move.sid() + " " + move.target(), move.task(), move.sid(), move.target()));
     }
 
     /** A node that no longer writes cannot correct an old copy of its lrm_status, so the status keeps what that node last said. */

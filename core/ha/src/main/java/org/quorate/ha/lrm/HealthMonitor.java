@@ -94,8 +94,8 @@ final class HealthMonitor {
                         && each.getValue().outcome().get().isEmpty());
     }
 
-    /** Returns the failures for the next write of lrm_status. */
-    SortedMap<String, FailureReport> report() {
+    /** Returns the failures for the next write of lrm_status. They are no news afterwards, so a failing write is not repeated at each poll. */
+    SortedMap<String, FailureReport> takeReport() {
         reported = new TreeMap<>();
         services.forEach((sid, service) -> service.report().ifPresent(report -> reported.put(sid, report)));
         return reported;
@@ -121,7 +121,7 @@ final class HealthMonitor {
         }
         hasNews |= !due.isEmpty() && beginChecks(due);
         SortedMap<String, FailureReport> former = reported;
-        return !former.equals(report()) || hasNews;
+        return !former.equals(takeReport()) || hasNews;
     }
 
     private boolean collectChecks() {

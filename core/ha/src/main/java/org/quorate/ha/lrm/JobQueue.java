@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.ha.HaTimes;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Resources;
@@ -45,6 +46,9 @@ final class JobQueue {
     /** The limit of datacenter.cfg is meant for guests, whose migrations must not hold up the move of an address. */
     private static final int MAX_HOST_WORKERS = 32;
 
+    /** A series of jobs that could not find out the state of their service. */
+    private record FailedQueries(int count, long sinceMillis) {}
+
     private static final class Slot {
         final Job job;
         int waits;
@@ -54,12 +58,19 @@ final class JobQueue {
         int generation;
         final JobFindings findings = new JobFindings();
 
+        /** Whether a round has begun since the job ended. */
+        boolean hasHadRound;
+
         @Nullable
         Supplier<OptionalInt> outcome;
 
         Slot(Job job, int waits) {
             this.job = job;
             this.waits = waits;
+        }
+
+        boolean hasEnded() {
+            return requireNonNull(outcome).get().isPresent();
         }
     }
 
@@ -70,7 +81,7 @@ final class JobQueue {
     private final SortedMap<String, Slot> begun = new TreeMap<>();
     private final SortedMap<String, JobResult> results = new TreeMap<>();
     private final Map<String, Integer> retries = new HashMap<>();
-    private final Map<String, Integer> failedQueries = new HashMap<>();
+    private final Map<String, FailedQueries> failedQueries = new HashMap<>();
     private final HealthMonitor health;
     private boolean hasNews;
     private boolean stopFailed;
@@ -87,7 +98,7 @@ final class JobQueue {
         return health;
     }
 
-    /** Advances the health checks, and returns whether a host service has needed a round since {@link #takeNews}. */
+    /** Advances the health checks, and returns whether a host service has needed a round since {@link #beginRound}. */
     boolean poll() {
         hasNews |= health.poll(Stream.concat(waiting.values().stream(), begun.values().stream())
                 .map(slot -> slot.group)
@@ -96,7 +107,8 @@ final class JobQueue {
     }
 
     /** Notes that a round begins, and returns whether a host service has asked for it. */
-    boolean takeNews() {
+    boolean beginRound() {
+        begun.values().forEach(slot -> slot.hasHadRound = slot.hasEnded());
         boolean had = hasNews;
         hasNews = false;
         return had;
@@ -116,14 +128,12 @@ final class JobQueue {
     }
 
     boolean hasRunningJob() {
-        return begun.values().stream()
-                .anyMatch(slot -> requireNonNull(slot.outcome).get().isEmpty());
+        return begun.values().stream().anyMatch(slot -> !slot.hasEnded());
     }
 
-    /** Returns whether a job has ended since the last run. */
+    /** Returns whether a job has ended since the last run. One that a round could not collect waits for the next regular round. */
     boolean hasFinishedJob() {
-        return begun.values().stream()
-                .anyMatch(slot -> requireNonNull(slot.outcome).get().isPresent());
+        return begun.values().stream().anyMatch(slot -> slot.hasEnded() && !slot.hasHadRound);
     }
 
     /** Returns whether a stop on the LRM's own initiative has failed since {@link #forgetFailedStops}. */
@@ -285,7 +295,7 @@ final class JobQueue {
         boolean mayRepeat = exitCode == JobResult.NOT_EXECUTED
                 && !job.state().isMove()
                 && env.policy().outlastsErrors();
-        if (mayRepeat && failedQueries.merge(sid, 1, Integer::sum) < MAX_FAILED_QUERIES) {
+        if (mayRepeat && repeatsQuery(sid)) {
             return;
         }
         failedQueries.remove(sid);
@@ -299,6 +309,17 @@ final class JobQueue {
         }
         results.put(job.uid(), new JobResult(sid, job.state().word(), exitCode));
         newResult = true;
+    }
+
+    /** Counts a failed query, and returns whether it is repeated. Early rounds do not shorten the time that regular ones would take. */
+    private boolean repeatsQuery(String sid) {
+        long now = env.clock().monotonicMillis();
+        FailedQueries series = failedQueries.merge(
+                sid,
+                new FailedQueries(1, now),
+                (former, _) -> new FailedQueries(former.count() + 1, former.sinceMillis()));
+        return series.count() < MAX_FAILED_QUERIES
+                || now - series.sinceMillis() < (MAX_FAILED_QUERIES - 1) * HaTimes.ROUND;
     }
 
     /** Applies the policy of host services, and returns whether the master gets the result. */

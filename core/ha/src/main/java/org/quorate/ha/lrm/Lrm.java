@@ -85,7 +85,7 @@ public final class Lrm implements LrmDaemon {
                 env.clock().epochSeconds(),
                 queue.results(),
                 report,
-                queue.health().report(),
+                queue.health().takeReport(),
                 LrmStatus.FEATURE_LEVEL);
     }
 
@@ -182,7 +182,7 @@ public final class Lrm implements LrmDaemon {
     public long round() {
         long start = env.clock().monotonicMillis();
         scheduler.roundBegins(start);
-        boolean hadNews = queue.takeNews();
+        boolean hadNews = queue.beginRound();
         boolean refreshed = env.refresh();
         lease.update();
         advance(
