@@ -115,8 +115,12 @@ final class CrmCommands {
         });
     }
 
-    /** Gives the command to the service and its positive partners, unless a negative partner is in the way. */
+    /** Gives the command to the service and its positive partners, unless one cannot move or a negative partner is in the way. */
     void requestMove(String line, String task, String sid, String target) {
+        if (round.hasPinnedPartner(sid)) {
+            log.error("crm command error - a service that would move along has a damaged section: " + line);
+            return;
+        }
         for (String partner : round.selector.rules().negativePartners(sid)) {
             ServiceEntry other = status.services.get(partner);
             if (other != null && other.node.equals(target) && (other.target == null || other.target.equals(target))) {

@@ -102,6 +102,12 @@ final class Round {
         return avoidance.select(sid, entry, resource(sid).failback(), preference);
     }
 
+    /** Returns whether a move of the service would take one along that could not be started again. */
+    boolean hasPinnedPartner(String sid) {
+        return selector.rules().positivePartners(sid).stream()
+                .anyMatch(partner -> status.services.containsKey(partner) && configured.isPinned(partner));
+    }
+
     /** Returns the state in which a service goes on after a move, a recovery or a freeze. */
     ServiceState onward(String sid) {
         return resource(sid).state() == RequestedState.STARTED ? ServiceState.STARTED : ServiceState.REQUEST_STOP;

@@ -5,9 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.quorate.ha.ResourceType.Trait;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.RequestedState;
 import org.quorate.ha.placement.NodeSelector;
@@ -35,15 +33,13 @@ final class ServiceSteps {
             "suspending",
             "suspended");
 
-    /** How long a host service stays on a node after it has used up {@code max_relocate}. */
-    private static final long SERIES_PAUSE_MILLIS = 20_000;
-
     private final Round round;
     private final HaLog log;
     private final String sid;
     private final ServiceEntry entry;
     private final RequestedState wanted;
     private final OptionalInt result;
+    private final RelocationLimits limits;
 
     private ServiceSteps(Round round, String sid, ServiceEntry entry) {
         this.round = round;
@@ -52,6 +48,7 @@ final class ServiceSteps {
         log = round.log;
         wanted = round.resource(sid).state();
         result = round.reports.resultOf(entry);
+        limits = new RelocationLimits(round, sid, entry);
     }
 
     /** Makes one step, and returns whether the service's state has changed. */
@@ -75,6 +72,10 @@ final class ServiceSteps {
                 round.status.isRebuilding = true;
                 round.hasChanged = true;
             }
+            return;
+        }
+        if (wouldLoseStopCommand()) {
+            obey(true);
             return;
         }
         switch (entry.state) {
@@ -106,6 +107,19 @@ final class ServiceSteps {
                 && result.orElse(JobResult.SUCCESS) != JobResult.SUCCESS
                 && home != null
                 && !home.equals(entry.node);
+    }
+
+    /** A pending command ends with its state, so the start after a restart or after the move of a host service would ignore it. */
+    private boolean wouldLoseStopCommand() {
+        return hasStopCommand(entry)
+                && wanted == RequestedState.STARTED
+                && round.env.policy().completesTransitions()
+                && (entry.state == ServiceState.REQUEST_STOP
+                        || (entry.state.isMove() && ServiceIds.isHostService(sid)));
+    }
+
+    private static boolean hasStopCommand(ServiceEntry service) {
+        return !service.command.isEmpty() && service.command.getFirst().equals("stop");
     }
 
     private void fenceIfLost() {
@@ -255,9 +269,7 @@ final class ServiceSteps {
     }
 
     private void started() {
-        if (entry.disruptiveMoves > 0 && hasRecovered()) {
-            entry.disruptiveMoves = 0;
-        }
+        limits.resetIfRecovered();
         NodeState nodeState = round.status.stateOf(entry.node);
         if (nodeState != NodeState.ONLINE) {
             fenceIfLost();
@@ -286,13 +298,6 @@ final class ServiceSteps {
         } else {
             startFailed(result.getAsInt());
         }
-    }
-
-    private boolean hasRecovered() {
-        long intervalMillis = round.resource(sid).options().checkIntervalSeconds() * 1000L;
-        return entry.running
-                && round.env.clock().monotonicMillis() - entry.runningSinceMillis
-                        >= FailureReport.STABLE_INTERVALS * intervalMillis;
     }
 
     private void noteRunning() {
@@ -333,31 +338,14 @@ final class ServiceSteps {
 
     /** Moves the service if that can help. Otherwise it stays in the state {@code started}, and its LRM keeps trying. */
     private void hostServiceFailed() {
-        long now = round.env.clock().monotonicMillis();
-        if (!entry.isFailing) {
-            entry.nextSeriesAtMillis = now + SERIES_PAUSE_MILLIS;
-            if (!entry.running) {
-                entry.failedNodes = Stream.concat(entry.failedNodes.stream(), Stream.of(entry.node))
-                        .distinct()
-                        .toList();
-            }
-        } else if (now >= entry.nextSeriesAtMillis) {
-            entry.failedNodes = List.of();
-        }
+        limits.noteFailure();
         entry.running = false;
-        int maxRelocate = round.resource(sid).maxRelocate();
         // A node that cannot tell whether the service runs could not report its stop either.
-        boolean mayMove = result.orElse(JobResult.FAILURE) == JobResult.FAILURE
-                && maxRelocate > 0
-                && entry.failedNodes.size() <= maxRelocate
-                && !sparesPartners(now);
+        boolean mayMove = result.orElse(JobResult.FAILURE) == JobResult.FAILURE && limits.permitsMove();
         Optional<String> other = mayMove ? round.avoidance.selectOther(sid, entry) : Optional.empty();
         if (other.isPresent()) {
             log.warn("service " + sid + " has failed on node '" + entry.node + "', relocating service.");
-            if (hasWorkingPartner()) {
-                entry.disruptiveMoves++;
-                entry.disruptedAtMillis = now;
-            }
+            limits.noteMove();
             moveTo(other.get(), NodeSelector.Preference.NEXT);
             return;
         }
@@ -368,33 +356,6 @@ final class ServiceSteps {
             round.env.event(HaEvent.Kind.SERVICE_FAILED, sid, entry.node, text);
         }
         place(NodeSelector.Preference.STAY);
-    }
-
-    /** A service that works nowhere must not keep dragging its database from node to node. */
-    private boolean sparesPartners(long now) {
-        return entry.disruptiveMoves >= round.status.nodes.size()
-                && now - entry.disruptedAtMillis < round.resource(sid).options().failureSeconds() * 1000L
-                && hasWorkingPartner();
-    }
-
-    /** Returns whether a move would interrupt something that works without this service, other than an address. */
-    private boolean hasWorkingPartner() {
-        Set<String> others = partners();
-        others.remove(sid);
-        round.configured.order().dependents(sid).forEach(others::remove);
-        return others.stream()
-                .filter(partner -> !Trait.STATELESS.appliesTo(partner))
-                .flatMap(partner -> Stream.ofNullable(round.status.services.get(partner)))
-                .anyMatch(other -> other.shownState() == ServiceState.STARTED || other.state.isMove());
-    }
-
-    /** Returns the services that move along when this one has failed. */
-    private Set<String> partners() {
-        Set<String> partners = new TreeSet<>(round.configured.order().group(sid));
-        if (ServiceIds.isHostService(sid)) {
-            partners.addAll(round.selector.rules().positivePartners(sid));
-        }
-        return partners;
     }
 
     private void startFailed(int exitCode) {
@@ -457,12 +418,19 @@ final class ServiceSteps {
                         ? "migrate service '" + sid + "' to node '" + node + "' (running)"
                         : "relocate service '" + sid + "' to node '" + node + "'");
         round.move(sid, entry, live ? ServiceState.MIGRATE : ServiceState.RELOCATE, node, reason);
-        // The rule of a group would otherwise bring the service back to where most of the group is.
-        for (String partner : partners()) {
+        if (preference == NodeSelector.Preference.NEXT) {
+            takePartnersTo(node);
+        }
+    }
+
+    /** The rule of a group would otherwise bring the service back to where most of the group is. */
+    private void takePartnersTo(String node) {
+        for (String partner : limits.partners()) {
             ServiceEntry other = round.status.services.get(partner);
-            boolean isSettled =
-                    other != null && (other.state == ServiceState.STARTED || other.state == ServiceState.STOPPED);
-            if (other != null && isSettled && preference == NodeSelector.Preference.NEXT && !other.node.equals(node)) {
+            if (other != null
+                    && (other.state == ServiceState.STARTED || other.state == ServiceState.STOPPED)
+                    && !other.node.equals(node)
+                    && !hasStopCommand(other)) {
                 other.command = List.of(ServiceIds.migratesLive(partner) ? "migrate" : "relocate", node);
             }
         }

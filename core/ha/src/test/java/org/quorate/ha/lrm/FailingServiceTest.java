@@ -4,11 +4,16 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.ha.config.SectionFormat;
 import org.quorate.ha.fake.FakeCluster;
 import org.quorate.ha.fake.FakeNode;
+import org.quorate.ha.spi.Load;
+import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.ServiceEntry;
 import org.quorate.ha.status.ServiceState;
@@ -21,6 +26,8 @@ final class FailingServiceTest {
     private static final String LONE_UNIT = "systemd: web.service\n";
     private static final String LONE_ADDRESS = "ip: 192.0.2.10\n\tcheck exec:true\n";
     private static final String GROUP = LONE_UNIT + "\n" + LONE_ADDRESS + "\tafter " + UNIT + "\n";
+    private static final String TOGETHER =
+            "resource-affinity: together\n\taffinity positive\n\tresources " + UNIT + "," + ADDRESS + "\n";
 
     private final FakeCluster cluster = FakeCluster.safe(3);
     private final FakeNode first = cluster.node("n1");
@@ -315,5 +322,93 @@ final class FailingServiceTest {
         assertRunsAfter(4, ADDRESS, "n1");
         assertThat(starts()).isEqualTo(2);
         assertThat(cluster.store().readLrmStatus("n1").failures()).isEmpty();
+    }
+
+    @Test
+    void aStopCommandDuringARestartIsObeyed() {
+        start(LONE_UNIT);
+        cluster.store().queueCommand("restart " + UNIT);
+        cluster.store().queueCommand("stop " + UNIT + " 60");
+        cluster.run(30);
+        assertThat(cluster.stateOf(UNIT)).isEqualTo(ServiceState.STOPPED);
+        assertThat(starts()).isZero();
+    }
+
+    @Test
+    void aStopCommandDuringTheMoveOfAFailedServiceIsObeyed() {
+        start(LONE_ADDRESS);
+        cluster.tickMillis = 1000;
+        first.unhealthy.add(ADDRESS);
+        cluster.runUntil(() -> cluster.stateOf(ADDRESS).isMove());
+        cluster.store().queueCommand("stop " + ADDRESS + " 60");
+        cluster.run(30);
+        assertThat(cluster.stateOf(ADDRESS)).isEqualTo(ServiceState.STOPPED);
+        assertThat(starts()).isZero();
+    }
+
+    @Test
+    void aStopCommandIsNotReplacedByTheMoveOfAPartner() {
+        cluster.write("ha/rules.cfg", TOGETHER);
+        start(LONE_UNIT + "\n" + LONE_ADDRESS);
+        cluster.tickMillis = 1000;
+        first.unhealthy.add(ADDRESS);
+        cluster.runUntil(() -> failuresOnFirst(ADDRESS) > 0);
+        cluster.store().queueCommand("stop " + UNIT + " 60");
+        assertRunsAfter(30, ADDRESS, "n2");
+        assertThat(cluster.stateOf(UNIT)).isEqualTo(ServiceState.STOPPED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPartnerThatCouldNotBeStartedAgainIsNotTakenAlong(boolean isCommanded) {
+        cluster.write("ha/rules.cfg", TOGETHER);
+        start(LONE_UNIT + "\n" + LONE_ADDRESS);
+        cluster.write(SectionFormat.UNITS.path(), LONE_UNIT + "\tmax_restart many\n\n" + LONE_ADDRESS);
+        // Another term makes the last good copies unusable.
+        cluster.write("ha/last-good/term", "1\n");
+        assertThat(cluster.store().readResources().isPinned(UNIT)).isTrue();
+        if (isCommanded) {
+            cluster.store().queueCommand("relocate " + ADDRESS + " n2");
+        } else {
+            first.unhealthy.add(ADDRESS);
+        }
+        assertRunsAfter(30, UNIT, "n1");
+        assertThat(stops(ADDRESS)).isZero();
+    }
+
+    @Test
+    void aCleanupOnAnIsolatedNodeDoesNotStartASecondInstance() {
+        start(LONE_ADDRESS);
+        first.unhealthy.add(ADDRESS);
+        first.unstoppable.add(ADDRESS);
+        cluster.run(10);
+        cluster.tickMillis = 1000;
+        first.stop(ExitReason.RESTART);
+        cluster.runUntil(() -> !first.hasDaemons());
+        first.startDaemons();
+        cluster.run(30);
+        first.connected = false;
+        cluster.store().queueCommand("cleanup " + ADDRESS);
+        assertRunsAfter(400, ADDRESS, "n1");
+        assertThat(cluster.stateOf(ADDRESS)).isEqualTo(ServiceState.FENCE);
+    }
+
+    @Test
+    void earlyRoundsDoNotShortenTheHoldDurationOfBalancing() {
+        cluster.write("datacenter.cfg", "crs: ha=dynamic,ha-auto-rebalance=1\n");
+        cluster.add("vm:100", "n1");
+        cluster.add("vm:101", "n1");
+        cluster.add(UNIT, "");
+        Load idle = new Load(0.1, 8, 1e9, 16e9);
+        Load guest = new Load(3, 4, 6e9, 8e9);
+        Map<String, Load> guests = Map.of("vm:100", guest, "vm:101", guest);
+        cluster.run(60);
+        cluster.figures =
+                new LoadFigures(Map.of("n1", new Load(7, 8, 14e9, 16e9), "n2", idle, "n3", idle), guests, Map.of());
+        assertThat(cluster.runUntil(() -> {
+                    cluster.store().queueCommand("cleanup " + UNIT);
+                    return !first.running.containsAll(guests.keySet());
+                }))
+                .isBetween(18, 45);
     }
 }
