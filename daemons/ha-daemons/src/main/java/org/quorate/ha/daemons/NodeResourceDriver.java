@@ -53,6 +53,7 @@ record NodeResourceDriver(ResourceDriver units, ResourceDriver addresses, Resour
         driverOf(sid).start(sid, token);
     }
 
+    /** The driver of units gets all host services, because it needs their start order and the mounts of OCF resources. */
     @Override
     public void define(Collection<Resource> resources) {
         for (ResourceDriver driver : all()) {

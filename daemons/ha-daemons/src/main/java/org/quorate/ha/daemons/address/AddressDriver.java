@@ -165,7 +165,7 @@ public final class AddressDriver implements ResourceDriver {
     @Override
     public void block(Set<String> unitSids) {}
 
-    private Optional<String> linkProblem(IpAddress address) throws IOException {
+    private static Optional<String> linkProblem(IpAddress address) throws IOException {
         List<InterfaceAddress> places = FloatingAddresses.find(address);
         if (places.isEmpty()) {
             return Optional.of("no interface has the address " + address);
