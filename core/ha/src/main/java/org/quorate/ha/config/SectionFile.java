@@ -113,8 +113,7 @@ public record SectionFile(
                 .filter(block -> format.hasResources() || block.mayHideSections())
                 .findFirst();
         Map<String, Section> merged = byKey(sections);
-        // A held resource pins its start group. One that has never been managed runs nowhere, and must not cost others
-        // their failover.
+        // A held resource pins its start group, so one that was never managed would cost others their failover.
         merged.replaceAll((key, section) -> isDamaged(key) ? section.without(ResourceOption.AFTER.key()) : section);
         SortedMap<String, Damage> found = new TreeMap<>(damage);
         byKey(lastGood.sections).forEach((key, section) -> {

@@ -51,8 +51,7 @@ final class SectionWriter {
                     append(section, block.extras());
                 }
             } else if (block.condition() == SectionBlock.Condition.TRUNCATED) {
-                // It stays last and unterminated, because nothing else shows that the sections after it were not
-                // removed on purpose.
+                // It stays last and unterminated, because nothing else shows that later sections were lost.
                 added.forEach(each -> append(each, List.of()));
                 text.append(block.remarks()).append(block.text());
                 return file.finalRemarks().isEmpty()

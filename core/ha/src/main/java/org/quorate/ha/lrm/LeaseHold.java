@@ -191,8 +191,7 @@ final class LeaseHold {
                         .map(Roster::votes)
                         .filter(known.votes()::equals)
                         .isPresent();
-        // A node that has lost its watchdog has no lock to go back to, and must still be able to stop and move its
-        // services.
+        // A node that has lost its watchdog has no lock to go back to, but must still stop and move its services.
         boolean mayLease = obstacle == LeaseObstacle.NONE || (obstacle == LeaseObstacle.NO_WATCHDOG && isRunning());
         return mayLease && (hasVotes || (protectsServices() && promise() != GuardState.LEASED));
     }

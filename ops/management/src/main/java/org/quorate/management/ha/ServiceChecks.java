@@ -36,9 +36,8 @@ record ServiceChecks(HaFiles files, HaHost host) {
         if (ServiceIds.isAddress(sid)) {
             requireNoNodeAddress(IpAddress.of(ServiceIds.name(sid)));
         }
-        if (SectionFormat.requiredKeys(ServiceIds.type(sid)).contains("agent") && !parameters.has("agent")) {
-            throw new HaException("an " + ServiceIds.type(sid)
-                    + " resource needs --agent PROVIDER:NAME, such as heartbeat:Filesystem");
+        if (ServiceIds.type(sid).equals(ServiceIds.OCF_TYPE) && !parameters.has("agent")) {
+            throw new HaException("an ocf resource needs --agent PROVIDER:NAME, such as heartbeat:Filesystem");
         }
         requireCurrentManagers("resources of the type " + ServiceIds.type(sid));
     }
