@@ -22,6 +22,11 @@ public final class BlockedUnits {
 
     private BlockedUnits() {}
 
+    /** Returns {@link #UNIT_DIRECTORY} below the root directory of a machine. */
+    public static Path unitDirectory(Path root) {
+        return Path.of(root.toString(), UNIT_DIRECTORY.toString());
+    }
+
     /** Returns the path of the drop-in for a unit whose name {@link ManageableUnit} accepts, or for a part of it. */
     public static Path dropIn(Path unitDirectory, String unit) {
         return unitDirectory.resolve(unit + SUFFIX).resolve(DROP_IN);

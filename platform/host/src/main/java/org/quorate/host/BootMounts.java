@@ -64,7 +64,7 @@ final class BootMounts {
 
     private static boolean isResource(Path root, String unit) {
         return Files.exists(
-                BlockedUnits.dropIn(root.resolve(Path.of("/").relativize(BlockedUnits.UNIT_DIRECTORY)), unit));
+                BlockedUnits.dropIn(BlockedUnits.unitDirectory(root), unit));
     }
 
     /** systemd requires a mount unit to be named after its mount point. */

@@ -93,7 +93,7 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
         return SYSTEM_UNIT.matcher(name).matches()
                 || ManageableUnit.isInfrastructure(name)
                 || Files.exists(
-                        BlockedUnits.dropIn(Path.of(root.toString(), BlockedUnits.UNIT_DIRECTORY.toString()), name));
+                        BlockedUnits.dropIn(BlockedUnits.unitDirectory(root), name));
     }
 
     private boolean isYoung(ControlGroup group, long sinceTicks) throws IOException {

@@ -20,7 +20,7 @@ import org.quorate.host.systemd.Systemctl;
 record UnitHost(
         Systemctl systemctl, Path root, Permits permits, UnitRecords records, WorkFinder work, LongSupplier nanoTime) {
     Path unitDirectory() {
-        return Path.of(root.toString(), BlockedUnits.UNIT_DIRECTORY.toString());
+        return BlockedUnits.unitDirectory(root);
     }
 
     Duration since(long nanos) {
