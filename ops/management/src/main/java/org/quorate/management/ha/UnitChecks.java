@@ -155,7 +155,8 @@ record UnitChecks(HaFiles files, HaHost host) {
         return level == Confinement.Level.CONFINED
                 ? action + ", because " + reason + '.'
                 : action
-                        + ", or a reset if the node has a container, a guest or a transient unit that is younger than the unit, because "
+                        + ", or a reset if the node has a container, a guest, a transient unit, a session of su or a hand-started"
++ " service that is younger than the unit, because "
                         + reason + ". An unprivileged User= avoids that reset.";
     }
 
