@@ -2,6 +2,8 @@ package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
+import java.util.List;
 import java.io.IOException;
 import java.time.Instant;
 import org.junit.jupiter.api.Order;
@@ -12,6 +14,11 @@ import org.junit.jupiter.api.Test;
 @Tag("soak")
 class HaUnitHazardsTest extends HaLeaseTestBase {
     private static final String MOUNTED = "mountpoint -q /srv/my-data";
+
+    @Override
+    Path image() {
+        return MachinePool.workloadImage();
+    }
 
     @Test
     @MachineTestStep(from = "fiveUnits", to = "fiveUnits")
@@ -114,8 +121,34 @@ class HaUnitHazardsTest extends HaLeaseTestBase {
     }
 
     @Test
-    @MachineTestStep(from = "fiveUnits")
+    @MachineTestStep(from = "fiveUnits", to = "fiveUnits")
     @Order(5)
+    void workThatHasAlreadyEndedIsNoErrorNextToAnUnrelatedContainer() {
+        ExternalCommand.of("cp", "-r", "src/test/resources/ha/workloads", room.media().toString()).output();
+        HaWorkloadTestBase.setUp(two, "container");
+        HaWorkloadTestBase.setUp(two, "libvirt_guest");
+        two.output("sed '/<disk/,/<.disk/d; /qemu:arg/d' /etc/libvirt/counter.xml >/tmp/guest.xml && virsh define /tmp/guest.xml");
+        String run = "docker run --rm --network host %s app busybox sleep 999";
+        String oneshot = "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=";
+        override("attached.service", "[Service]\nExecStart=" + run.formatted("--name %n") + "\nExecStop=docker stop -t 1 %n\nExecStop=docker rm %n");
+        override("detached.service", oneshot + run.formatted("-d --name gone") + "\nExecStop=-docker stop gone");
+        override("guest.service", oneshot + "virsh start counter\nExecStop=-virsh shutdown counter\nExecStop=-virsh destroy counter");
+        List<String> units = List.of("attached.service", "detached.service", "guest.service");
+        List<String> sids = units.stream().map(unit -> "systemd:" + unit).toList();
+        two.output("systemctl start " + String.join(" ", units));
+        units.forEach(this::add);
+        awaitStarted(sids, List.of(two));
+
+        two.output(run.formatted("-d --name unrelated") + " && docker kill gone && virsh destroy counter");
+        units.forEach(this::stop);
+
+        assertThat(two.output("docker ps --format {{.Names}}")).isEqualToIgnoringNewLines("unrelated");
+        two.output("docker kill unrelated");
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveUnits")
+    @Order(6)
     void theGuardFindsWorkThatAnUnknownProgramHasHandedOver() {
         String unit = "app4.service";
         nodes().forEach(node -> node.output("cp /usr/bin/systemd-run /usr/local/bin/launcher"));

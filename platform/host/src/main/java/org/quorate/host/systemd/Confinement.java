@@ -20,10 +20,10 @@ import java.util.stream.Stream;
  * Whether the work of a unit stays in its cgroups, so that empty cgroups prove that it has ended.
  *
  * @param reason a clause that can follow "because"
- * @param mayReuseCgroups whether it hands work to a container, a guest or a unit that it does not create itself, so that the age and the
- *     kind of a cgroup do not tell whether the work is in it
+ * @param mayEludeSearch whether a search for younger cgroups can miss its work, which may be in the kernel, or in a container, a guest or
+ *     a unit that it does not create itself
  */
-public record Confinement(Level level, String reason, boolean mayReuseCgroups) {
+public record Confinement(Level level, String reason, boolean mayEludeSearch) {
     /** The levels, from the most to the least confined. */
     public enum Level {
         /** The unit lacks the privileges to start anything elsewhere, or runs only programs that are known not to. */
@@ -47,10 +47,14 @@ public record Confinement(Level level, String reason, boolean mayReuseCgroups) {
     /** A command with which another daemon runs something. Options may stand between the program and its verb. */
     private static final Pattern DELEGATION = Pattern.compile("(?<![\\w.-])(?:(systemd-run|lxc-start)"
             + "|(docker|podman|docker-compose|podman-compose|nerdctl|ctr|lxc|incus|machinectl|virsh|qm|pct|systemctl)"
-            + "[ \\t](?:[^\\n;&|]{0,200}?[ \\t])??(run|start|up|exec|launch))(?![\\w./-])");
+            + "[ \\t](?:[^\\n;&|]{0,200}?[ \\t])??(run|start|up|exec|launch|play))(?![\\w./-])");
 
     /** Those of these commands that always create a cgroup. Compose also uses the containers that already run. */
     private static final Pattern CREATION = Pattern.compile("(?!.*compose).*(run|launch)");
+
+    /** An assignment such as {@code DOCKER=/usr/bin/docker} or {@code DOCKER=$(which docker)}, with the variable and the command. */
+    private static final Pattern CLIENT_VARIABLE = Pattern.compile("\\b(\\w+)=[\"']?(?:(?:\\$\\(|`)(?:which|command -v) )?(?:[\\w/]*bin/)?"
+            + "((?:docker|podman)(?:[- ]compose)?|systemd-run|systemctl|virsh)(?![\\w./-])");
 
     /** The comments and messages of a script. */
     private static final String PROSE =
@@ -84,20 +88,22 @@ public record Confinement(Level level, String reason, boolean mayReuseCgroups) {
     /** Returns the confinement of one or more units together. */
     public static Confinement weakest(Collection<Confinement> all) {
         Confinement weakest = Collections.max(all, Comparator.comparing(Confinement::level));
-        return new Confinement(weakest.level, weakest.reason, all.stream().anyMatch(Confinement::mayReuseCgroups));
+        return new Confinement(weakest.level, weakest.reason, all.stream().anyMatch(Confinement::mayEludeSearch));
     }
 
     /** Returns what holds for an instance that was started under a former definition. A stop runs the present stop commands. */
     public Confinement including(Confinement former) {
         return level.delegates()
-                ? new Confinement(level, reason, mayReuseCgroups || former.mayReuseCgroups)
+                ? new Confinement(level, reason, mayEludeSearch || former.mayEludeSearch)
                 : weakest(List.of(this, former));
     }
 
     /** A file that cannot be read must not keep other units from being managed. */
     private static Confinement of(UnitDefinition unit, Path root) {
         try {
-            return examine(unit, new SmallFiles(root));
+            Confinement found = examine(unit, new SmallFiles(root));
+            boolean hasWorkWithoutProcess = !found.level.delegates() && unit.isDetached() && unit.hasStopCommand();
+            return hasWorkWithoutProcess ? new Confinement(found.level, found.reason, true) : found;
         } catch (IOException e) {
             return new Confinement(
                     Level.UNKNOWN,
@@ -148,12 +154,21 @@ public record Confinement(Level level, String reason, boolean mayReuseCgroups) {
             text.append(command.line()).append('\n');
             for (String word : command.line().split("[\\s;&|]+")) {
                 if (word.startsWith("/")) {
-                    text.append(files.script(word).replaceAll(PROSE, "").replace("\\\n", " "))
+                    text.append(expandClients(files.script(word).replaceAll(PROSE, "").replace("\\\n", " ")))
                             .append('\n');
                 }
             }
         }
         return text.toString();
+    }
+
+    /** Replaces the variables in which a script keeps the name of a client. */
+    private static String expandClients(String script) {
+        String expanded = script;
+        for (MatchResult assignment : CLIENT_VARIABLE.matcher(script).results().toList()) {
+            expanded = expanded.replaceAll("\"?\\$\\{?" + assignment.group(1) + "\\b}?\"?", assignment.group(2));
+        }
+        return expanded;
     }
 
     /** Returns the command lines of the clients in the unit's cgroup, which a program may run without naming them in a script. */

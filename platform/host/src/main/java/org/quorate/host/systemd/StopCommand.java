@@ -32,6 +32,16 @@ public record StopCommand(String text) {
         return canEndWork(text.replaceFirst("^\\{ path=", ""));
     }
 
+    /** Returns whether this is a stop by Compose, which also succeeds if nothing runs. */
+    public boolean isCompose() {
+        return text.matches(".*(docker|podman)[- ]compose .*");
+    }
+
+    /** Returns false if the command has not run, or if systemd has been reloaded since. */
+    public boolean hasResult() {
+        return !text.contains(" ; code=(null) ; ");
+    }
+
     public boolean hasSucceeded() {
         return text.contains(" ; code=exited ; status=0");
     }

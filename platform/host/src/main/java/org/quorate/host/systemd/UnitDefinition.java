@@ -18,7 +18,10 @@ public record UnitDefinition(UnitProperties properties) {
             "LoadState,UnitFileState,FragmentPath,DropInPaths,DefaultDependencies,Type,Where,Options,ConsistsOf,"
                     + "Requires,Wants,BindsTo,Upholds,Triggers,PartOf,StopWhenUnneeded,RequiredBy,WantedBy,BoundBy,UpheldBy,TriggeredBy,"
                     + "User,Group,DynamicUser,SupplementaryGroups,PermissionsStartOnly,PAMName,WorkingDirectory,ControlGroup,"
-                    + "ExecConditionEx,ExecStartPreEx,ExecStartEx,ExecStartPostEx,ExecStop,ExecStopPost";
+                    + "RemainAfterExit,ExecConditionEx,ExecStartPreEx,ExecStartEx,ExecStartPostEx,ExecStop,ExecStopPost";
+
+    /** Unlike {@code docker run}, these do not pass SIGTERM on to the work for which they wait. */
+    private static final Pattern NON_FORWARDING_CLIENT = Pattern.compile("\\b(systemd-run|(docker|podman|compose) exec) ");
 
     private static final Pattern COMMAND = Pattern.compile("\\{ path=(.*?) ; argv\\[]=(.*) ; flags=([^;]*);.*");
 
@@ -68,6 +71,13 @@ public record UnitDefinition(UnitProperties properties) {
     /** Returns whether this is a service that is meant to keep a process. */
     public boolean isDaemon() {
         return isOrdinaryService() && !properties.get("Type").equals("oneshot");
+    }
+
+    /** Returns whether the unit's work can go on after its processes have ended cleanly. */
+    public boolean isDetached() {
+        return properties.get("Type").equals("oneshot")
+                || properties.get("RemainAfterExit").equals("yes")
+                || properties.all("ExecStartEx").stream().anyMatch(NON_FORWARDING_CLIENT.asPredicate());
     }
 
     /** Returns whether the unit runs nothing but {@code true}, as one does that only stands for others. */

@@ -38,6 +38,7 @@ class UnitReportTest {
         write(
                 "srv/plain",
                 "#!/bin/sh\n# not docker run\necho try systemctl start db\nping db || die try docker start db\nexec server\n");
+        write("srv/variable", "#!/bin/sh\nENGINE=$(command -v docker)\n\"${ENGINE}\" run -d app\n");
         write("nas/launch", "#!/bin/sh\nexec docker run app\n");
     }
 
@@ -58,6 +59,8 @@ class UnitReportTest {
             /usr/bin/docker compose -f a.yml up              | User=           | DELEGATED
             /bin/sh -c exec systemd-run --wait tick          | User=           | DELEGATED
             /bin/sh /srv/launch                              | User=           | DELEGATED
+            /srv/variable                                    | User=           | DELEGATED
+            /usr/bin/podman kube play app.yaml               | User=           | DELEGATED
             /usr/bin/virsh start db                          | User=           | DELEGATED
             /bin/systemctl start other                       | User=           | DELEGATED
             """)

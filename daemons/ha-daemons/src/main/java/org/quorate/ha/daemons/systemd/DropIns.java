@@ -18,9 +18,6 @@ import org.quorate.host.systemd.UnitFamily;
  * @param confinements those of the members that do work
  */
 record DropIns(UnitHost host, UnitFamily family, Map<UnitDefinition, Confinement> confinements) {
-    /** Matches a command whose failure systemd ignores. The groups are what stands before and after the sign for that. */
-    private static final Pattern IGNORES_FAILURE = Pattern.compile("([@:+!]*)-(.*)");
-
     String textOf(UnitDefinition member) throws IOException {
         Path permit = host.permits().file(family.unit().id());
         StringBuilder text = new StringBuilder("""
@@ -59,41 +56,8 @@ record DropIns(UnitHost host, UnitFamily family, Map<UnitDefinition, Confinement
         }
         Confinement confinement = confinements.get(member);
         if (confinement != null && confinement.level().delegates()) {
-            List<String> commands = stopCommands(own);
-            text.append(member.isDaemon() ? "" : strictStop(commands)).append(repeatedStop(commands));
+            text.append(new DelegatedStop(own, member.isDetached()).settings());
         }
         return text.toString();
-    }
-
-    /** Only the first command that ends work must succeed, because later ones are often fallbacks that find nothing to do. */
-    private static String strictStop(List<String> commands) {
-        List<String> ending = commands.stream().filter(StopCommand::canEndWork).toList();
-        if (ending.isEmpty() || !ending.stream().allMatch(IGNORES_FAILURE.asMatchPredicate())) {
-            return "";
-        }
-        List<String> strict = new ArrayList<>(commands);
-        strict.set(
-                commands.indexOf(ending.getFirst()),
-                IGNORES_FAILURE.matcher(ending.getFirst()).replaceFirst("$1$2"));
-        return "# No process waits for the unit's work, so only the result of the stop command tells whether it has ended.\nExecStop=\n"
-                + strict.stream().map(command -> "ExecStop=" + command + '\n').collect(Collectors.joining());
-    }
-
-    private static String repeatedStop(List<String> commands) {
-        return "# systemd skips ExecStop= if the unit dies, but the work that it has handed to another cgroup goes on.\n"
-                + commands.stream()
-                        .map(command -> "ExecStopPost="
-                                + (IGNORES_FAILURE.matcher(command).matches() ? "" : "-") + command + '\n')
-                        .collect(Collectors.joining());
-    }
-
-    private static List<String> stopCommands(List<String> assignments) {
-        String key = "ExecStop=";
-        // An empty assignment drops the earlier ones.
-        return assignments.stream()
-                .skip(assignments.lastIndexOf(key) + 1L)
-                .filter(line -> line.startsWith(key))
-                .map(line -> line.substring(key.length()))
-                .toList();
     }
 }

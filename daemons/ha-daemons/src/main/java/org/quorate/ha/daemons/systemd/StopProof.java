@@ -14,7 +14,7 @@ record StopProof(UnitHost host) {
         List<String> criticalMembers = new ArrayList<>();
         if (host.records().find(status.record().unit()).isPresent()) {
             for (UnitStatus member : status.members()) {
-                if (status.record().delegates() ? status.isUp() : member.isActiveWithoutProcess(host.root())) {
+                if ((status.record().mayDelegate(member) && status.isUp()) || member.isActiveWithoutProcess(host.root())) {
                     criticalMembers.add(member.id());
                 }
             }
@@ -25,7 +25,7 @@ record StopProof(UnitHost host) {
     /** Notes how the stop commands have ended. */
     void noteStop(FamilyStatus before, List<String> criticalMembers) throws IOException {
         boolean hasFailed = UnitStatus.query(host.systemctl(), criticalMembers).values().stream()
-                .anyMatch(UnitStatus::hasFailedToStop);
+                .anyMatch(member -> member.hasFailedToStop() || member.hasUnexplainedFailure());
         if (hasFailed || (before.isUp() && !criticalMembers.isEmpty())) {
             UnitRecord record = before.record();
             host.records()
@@ -43,11 +43,14 @@ record StopProof(UnitHost host) {
         if (status.isUnstopped()) {
             List<UnitStatus> failed =
                     status.members().stream().filter(UnitStatus::hasFailed).toList();
+            boolean isMarked = Files.exists(host.records().unstoppedMarker(record.unit()));
             // Without the marker, the work of all earlier starts has ended.
-            long since = Files.exists(host.records().unstoppedMarker(record.unit()))
+            long since = isMarked
                     ? status.firstStartMicros()
                     : failed.stream().mapToLong(UnitStatus::startMicros).min().orElse(0);
-            boolean mayGoOn = record.confinement().mayReuseCgroups()
+            // Compose also fails on a node that lacks its file, which must not keep the service from moving.
+            boolean hadWork = isMarked || failed.stream().anyMatch(UnitStatus::mayHaveLostItsWork);
+            boolean mayGoOn = (hadWork && record.confinement().mayEludeSearch())
                     || host.work().find(since).isPresent();
             host.records().setUnstopped(record.unit(), mayGoOn);
             for (UnitStatus member : failed) {

@@ -30,6 +30,11 @@ public record UnitRecord(
         return confinement.level().delegates();
     }
 
+    /** Returns whether a member may be one that hands work over. A plain helper next to a container is not. */
+    boolean mayDelegate(UnitStatus member) {
+        return confinement.level() == Confinement.Level.UNSTOPPABLE || (delegates() && member.hasStopCommand());
+    }
+
     /** Returns the arguments of systemctl for a start. They name the daemons, of whose failure an umbrella would say nothing. */
     List<String> startCommand(String... options) {
         return Stream.of(List.of("start"), List.of(options), List.of("--", unit), daemons)

@@ -24,12 +24,12 @@ public record UnitRecords(Path directory) {
         try {
             Confinement.Level level = Confinement.Level.valueOf(lines.get(2));
             // A record from before an upgrade may lack the last line.
-            boolean mayReuseCgroups = lines.size() > 5 ? Boolean.parseBoolean(lines.get(5)) : level.delegates();
+            boolean mayEludeSearch = lines.size() > 5 ? Boolean.parseBoolean(lines.get(5)) : level.delegates();
             return Optional.of(new UnitRecord(
                     unit,
                     words(lines.get(0)),
                     words(lines.get(1)),
-                    new Confinement(level, lines.get(3), mayReuseCgroups),
+                    new Confinement(level, lines.get(3), mayEludeSearch),
                     Long.parseLong(lines.get(4))));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IOException(file(unit) + " is damaged; delete it", e);
@@ -54,7 +54,7 @@ public record UnitRecords(Path directory) {
                         record.confinement().level().name(),
                         record.confinement().reason(),
                         Long.toString(record.firstStartMicros()),
-                        Boolean.toString(record.confinement().mayReuseCgroups())));
+                        Boolean.toString(record.confinement().mayEludeSearch())));
         Files.move(next, file(record.unit()), StandardCopyOption.ATOMIC_MOVE);
     }
 

@@ -79,18 +79,47 @@ public record UnitStatus(UnitProperties properties) {
                 .toList();
     }
 
+    /** Returns whether a stop has failed for another reason than the main process, and a reload has erased the results of its commands. */
+    boolean hasUnexplainedFailure() {
+        return isFailedAndUnstopped()
+                && properties.get("ExecMainStatus").matches("0|15")
+                && !endingCommands("ExecStop").stream().allMatch(StopCommand::hasResult);
+    }
+
+    boolean hasStopCommand() {
+        return !lastEndingCommands().isEmpty();
+    }
+
+    /** Returns the drop-in's repetitions of {@code ExecStop=}, which come last, or else the commands that the unit has. */
+    private List<StopCommand> lastEndingCommands() {
+        List<StopCommand> stop = endingCommands("ExecStop");
+        List<StopCommand> post = endingCommands("ExecStopPost");
+        if (stop.isEmpty()) {
+            return post;
+        }
+        return post.size() < stop.size() ? stop : post.subList(post.size() - stop.size(), post.size());
+    }
+
     /**
-     * Returns whether the client of delegated work has ended for another reason than the end of that work, and no stop command has
-     * succeeded since. Docker and Podman exit with 125 for an error of their own. The drop-in's command is the last one.
+     * Returns whether the client of delegated work has ended for another reason than the end of that work, and the stop commands have not
+     * succeeded since. Docker and Podman exit with 125 for an error of their own.
      */
     boolean mayHaveLostItsWork() {
         boolean wasKilled = properties.get("ExecMainCode").matches("[23]");
+        return isFailedAndUnstopped()
+                && (wasKilled || properties.get("ExecMainStatus").equals("125") || hasFailedToStop());
+    }
+
+    /** Returns whether Compose has failed and could not clean up. Its exit status does not tell whether it has started anything. */
+    boolean mayHaveLeftContainers() {
+        return isFailedAndUnstopped()
+                && lastEndingCommands().stream().anyMatch(each -> each.isCompose() && each.hasResult() && !each.hasSucceeded());
+    }
+
+    private boolean isFailedAndUnstopped() {
         return hasFailed()
-                && (wasKilled || properties.get("ExecMainStatus").equals("125") || hasFailedToStop())
-                && Stream.of("ExecStop", "ExecStopPost")
-                        .map(this::endingCommands)
-                        .noneMatch(commands ->
-                                !commands.isEmpty() && commands.getLast().hasSucceeded());
+                && Stream.of(endingCommands("ExecStop"), lastEndingCommands())
+                        .noneMatch(commands -> !commands.isEmpty() && commands.stream().allMatch(StopCommand::hasSucceeded));
     }
 
     /** Returns whether a condition has prevented the last start. */

@@ -531,18 +531,62 @@ class ManagedUnitsTest {
         assertThat(units.running(List.of(WEB))).containsExactly(WEB);
     }
 
-    @Test
-    void theFailureToStopDetachedWorkIsNotIgnored() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"Type=oneshot, docker run -d app", "RemainAfterExit=yes, docker compose up -d", "Type=simple, systemd-run --wait tick", "Type=simple, docker exec app tick"})
+    void theFailureToStopDetachedWorkIsNotIgnored(String setting, String line) throws IOException {
         write(root.resolve("web"), "ExecStop=-logger bye\nExecStop=+-docker stop app\nExecStop=-docker kill app\n");
-        properties.put(WEB, """
-                Type=oneshot
-                FragmentPath=/web
-                ExecStartEx={ path=docker ; argv[]=docker run -d app ; flags= ; status=0/0 }
-                """);
+        properties.put(WEB, setting + "\nFragmentPath=/web\n" + startsWith(line));
         adopt(WEB);
         assertThat(dropIn(WEB))
                 .content()
                 .contains("\nExecStop=\nExecStop=-logger bye\nExecStop=+docker stop app\nExecStop=-docker kill app\n");
+    }
+
+    @Test
+    void aSearchForCgroupsDoesNotExcuseAPoolThatIsStillImported() throws IOException {
+        foreignWork = Optional.empty();
+        properties.put(WEB, "Requires=db.service\n" + startsWith("docker run app") + ran("ExecStop", "docker stop app", 0));
+        properties.put(DB, "Type=oneshot\nPartOf=web.service\n" + startsWith("zpool import a") + ran("ExecStop", "zpool export a", 1));
+        states.put(DB, "active");
+        adopt(WEB);
+        assertThatIOException().isThrownBy(() -> units.stop(WEB, Optional.empty()));
+    }
+
+    @Test
+    void aKilledHelperOfAContainerLeavesNoWorkBehind() throws IOException {
+        properties.put(WEB, "Wants=db.service\n" + startsWith("docker start -a app") + ran("ExecStop", "docker stop app", 0));
+        properties.put(DB, "PartOf=web.service\nExecMainCode=2\nResult=timeout\n" + startsWith("helper"));
+        states.put(DB, "failed");
+        adopt(WEB);
+        units.stop(WEB, Optional.empty());
+        assertThat(units.running(List.of(WEB))).isEmpty();
+    }
+
+    @Test
+    void aLaterCommandDoesNotExcuseTheFailureToStopTheWorkOfADeadClient() throws IOException {
+        properties.put(WEB, "ExecMainCode=2\n" + startsWith("docker run app") + ran("ExecStopPost", "docker stop app", 1) + ran("ExecStopPost", "notify", 0));
+        adopt(WEB);
+        states.put(WEB, "failed");
+        assertThat(units.running(List.of(WEB))).containsExactly(WEB);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, docker-1f.scope, true", "1, , false", "0, docker-1f.scope, false"})
+    void aFailedComposeCountsAsRunningIfItMayHaveLeftAContainer(int statusOfDown, String younger, boolean runs) throws IOException {
+        foreignWork = Optional.ofNullable(younger);
+        properties.put(WEB, "ExecMainStatus=1\n" + startsWith("docker compose up") + ran("ExecStopPost", "docker compose down", statusOfDown).replace("errors=no", "errors=yes"));
+        adopt(WEB);
+        states.put(WEB, "failed");
+        assertThat(catchIOException(() -> units.stop(WEB, Optional.empty())) != null).isEqualTo(runs);
+        assertThat(units.running(List.of(WEB)).contains(WEB)).isEqualTo(runs);
+    }
+
+    @Test
+    void aReloadDoesNotEraseAFailedStop() throws IOException {
+        properties.put(WEB, startsWith("virsh start db") + "ExecMainStatus=0\nExecStop={ path=end ; code=(null) ; status=0/0 }\n");
+        adopt(WEB);
+        afterShow = () -> states.putIfAbsent(WEB, "failed");
+        assertThatIOException().isThrownBy(() -> units.stop(WEB, Optional.empty()));
     }
 
     @Test
@@ -555,6 +599,14 @@ class ManagedUnitsTest {
         write(dropIn(WEB), "edited");
         units.start(DB, 0);
         assertThat(actions()).containsExactly("daemon-reload", "start -- web.service", "start -- db.service");
+    }
+
+    private static String startsWith(String line) {
+        return "ExecStartEx={ path=%s ; argv[]=%s ; flags= ; status=0/0 }\n".formatted(line.split(" ")[0], line);
+    }
+
+    private static String ran(String phase, String line, int status) {
+        return "%s={ path=%s ; argv[]=%s ; ignore_errors=no ; code=exited ; status=%d }\n".formatted(phase, line.split(" ")[0], line, status);
     }
 
     private void adopt(String... names) throws IOException {
