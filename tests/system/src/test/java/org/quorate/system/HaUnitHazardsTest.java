@@ -110,12 +110,17 @@ class HaUnitHazardsTest extends HaLeaseTestBase {
         assertThat(add(unit)).contains("Containment: reset, because");
         BootedMachine owner = awaitRunning(unit);
         one.output("ha-manager relocate systemd:" + unit + ' ' + (owner.equals(two) ? three : two));
+        owner.await("test -e /run/quorate/ha/unstopped/" + unit);
+        assertThat(awaitRunning(unit)).isEqualTo(owner);
+        one.output("ha-manager set systemd:" + unit + " --state stopped");
         awaitState(unit, "error");
         assertThat(nodeOf(unit)).isEqualTo(owner);
 
         owner.output("systemctl stop worker && rm /run/quorate/ha/unstopped/" + unit);
         override(unit, "ExecStop=\nExecStop=-systemctl stop worker");
         one.output("ha-manager cleanup systemd:" + unit);
+        awaitState(unit, "stopped");
+        one.output("ha-manager set systemd:" + unit + " --state started");
         awaitRunning(unit);
         stop(unit);
     }
