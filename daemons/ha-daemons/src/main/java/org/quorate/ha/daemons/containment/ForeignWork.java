@@ -2,6 +2,7 @@ package org.quorate.ha.daemons.containment;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import org.quorate.host.KernelFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +87,7 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
     private boolean hasKnownOrigin(String name) throws IOException {
         Matcher session = SESSION.matcher(name);
         if (session.matches()) {
-            return read(root.resolve("run/systemd/sessions/" + session.group(1)))
+            return KernelFiles.attribute(root.resolve("run/systemd/sessions/" + session.group(1)))
                     .lines()
                     .anyMatch(line -> line.matches("SERVICE=(sshd|login|cron)"));
         }
@@ -98,7 +99,7 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
 
     private boolean isYoung(ControlGroup group, long sinceTicks) throws IOException {
         for (String pid : group.pids()) {
-            String stat = read(root.resolve("proc").resolve(pid).resolve("stat"));
+            String stat = KernelFiles.attribute(root.resolve("proc").resolve(pid).resolve("stat"));
             // The start is the 20th field after the name, which can contain anything.
             if (!stat.isEmpty()
                     && Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[19]) < sinceTicks) {
@@ -106,17 +107,5 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
             }
         }
         return group.isPopulated();
-    }
-
-    /** Returns an empty string if the process or the session has ended. */
-    private static String read(Path file) throws IOException {
-        try {
-            return Files.readString(file, ISO_8859_1);
-        } catch (IOException e) {
-            if (Files.exists(file)) {
-                throw e;
-            }
-            return "";
-        }
     }
 }
