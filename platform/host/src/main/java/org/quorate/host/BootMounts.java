@@ -63,8 +63,7 @@ final class BootMounts {
     }
 
     private static boolean isResource(Path root, String unit) {
-        return Files.exists(
-                BlockedUnits.dropIn(BlockedUnits.unitDirectory(root), unit));
+        return Files.exists(BlockedUnits.dropIn(BlockedUnits.unitDirectory(root), unit));
     }
 
     /** systemd requires a mount unit to be named after its mount point. */

@@ -2,10 +2,10 @@ package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import java.util.List;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,15 +129,26 @@ class HaUnitHazardsTest extends HaLeaseTestBase {
     @MachineTestStep(from = "fiveUnits", to = "fiveUnits")
     @Order(5)
     void workThatHasAlreadyEndedIsNoErrorNextToAnUnrelatedContainer() {
-        ExternalCommand.of("cp", "-r", "src/test/resources/ha/workloads", room.media().toString()).output();
+        ExternalCommand.of(
+                        "cp",
+                        "-r",
+                        "src/test/resources/ha/workloads",
+                        room.media().toString())
+                .output();
         HaWorkloadTestBase.setUp(two, "container");
         HaWorkloadTestBase.setUp(two, "libvirt_guest");
-        two.output("sed '/<disk/,/<.disk/d; /qemu:arg/d' /etc/libvirt/counter.xml >/tmp/guest.xml && virsh define /tmp/guest.xml");
+        two.output(
+                "sed '/<disk/,/<.disk/d; /qemu:arg/d' /etc/libvirt/counter.xml >/tmp/guest.xml && virsh define /tmp/guest.xml");
         String run = "docker run --rm --network host %s app busybox sleep 999";
         String oneshot = "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=";
-        override("attached.service", "[Service]\nExecStart=" + run.formatted("--name %n") + "\nExecStop=docker stop -t 1 %n\nExecStop=docker rm %n");
+        override(
+                "attached.service",
+                "[Service]\nExecStart=" + run.formatted("--name %n")
+                        + "\nExecStop=docker stop -t 1 %n\nExecStop=docker rm %n");
         override("detached.service", oneshot + run.formatted("-d --name gone") + "\nExecStop=-docker stop gone");
-        override("guest.service", oneshot + "virsh start counter\nExecStop=-virsh shutdown counter\nExecStop=-virsh destroy counter");
+        override(
+                "guest.service",
+                oneshot + "virsh start counter\nExecStop=-virsh shutdown counter\nExecStop=-virsh destroy counter");
         List<String> units = List.of("attached.service", "detached.service", "guest.service");
         List<String> sids = units.stream().map(unit -> "systemd:" + unit).toList();
         two.output("systemctl start " + String.join(" ", units));
@@ -148,7 +159,16 @@ class HaUnitHazardsTest extends HaLeaseTestBase {
         units.forEach(this::stop);
 
         assertThat(two.output("docker ps --format {{.Names}}")).isEqualToIgnoringNewLines("unrelated");
-        two.output("docker kill unrelated");
+
+        // Without --force, this command fails and leaves the container running.
+        override("detached.service", "ExecStop=\nExecStop=-docker rm gone");
+        one.output("ha-manager set systemd:detached.service --state started");
+        two.await("systemctl is-active detached.service");
+        one.output("ha-manager set systemd:detached.service --state stopped");
+        awaitState("detached.service", "error");
+        two.output("docker kill unrelated gone && rm /run/quorate/ha/unstopped/detached.service");
+        one.output("ha-manager cleanup systemd:detached.service");
+        awaitState("detached.service", "stopped");
     }
 
     @Test

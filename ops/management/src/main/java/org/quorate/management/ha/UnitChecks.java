@@ -156,7 +156,7 @@ record UnitChecks(HaFiles files, HaHost host) {
                 ? action + ", because " + reason + '.'
                 : action
                         + ", or a reset if the node has a container, a guest, a transient unit, a session of su or a hand-started"
-+ " service that is younger than the unit, because "
+                        + " service that is younger than the unit, because "
                         + reason + ". An unprivileged User= avoids that reset.";
     }
 

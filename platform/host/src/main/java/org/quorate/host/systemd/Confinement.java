@@ -53,8 +53,9 @@ public record Confinement(Level level, String reason, boolean mayEludeSearch) {
     private static final Pattern CREATION = Pattern.compile("(?!.*compose).*(run|launch)");
 
     /** An assignment such as {@code DOCKER=/usr/bin/docker} or {@code DOCKER=$(which docker)}, with the variable and the command. */
-    private static final Pattern CLIENT_VARIABLE = Pattern.compile("\\b(\\w+)=[\"']?(?:(?:\\$\\(|`)(?:which|command -v) )?(?:[\\w/]*bin/)?"
-            + "((?:docker|podman)(?:[- ]compose)?|systemd-run|systemctl|virsh)(?![\\w./-])");
+    private static final Pattern CLIENT_VARIABLE =
+            Pattern.compile("\\b(\\w+)=[\"']?(?:(?:\\$\\(|`)(?:which|command -v) )?(?:[\\w/]*bin/)?"
+                    + "((?:docker|podman)(?:[- ]compose)?|systemd-run|systemctl|virsh)(?![\\w./-])");
 
     /** The comments and messages of a script. */
     private static final String PROSE =
@@ -154,7 +155,8 @@ public record Confinement(Level level, String reason, boolean mayEludeSearch) {
             text.append(command.line()).append('\n');
             for (String word : command.line().split("[\\s;&|]+")) {
                 if (word.startsWith("/")) {
-                    text.append(expandClients(files.script(word).replaceAll(PROSE, "").replace("\\\n", " ")))
+                    text.append(expandClients(
+                                    files.script(word).replaceAll(PROSE, "").replace("\\\n", " ")))
                             .append('\n');
                 }
             }

@@ -21,7 +21,8 @@ public record UnitDefinition(UnitProperties properties) {
                     + "RemainAfterExit,ExecConditionEx,ExecStartPreEx,ExecStartEx,ExecStartPostEx,ExecStop,ExecStopPost";
 
     /** Unlike {@code docker run}, these do not pass SIGTERM on to the work for which they wait. */
-    private static final Pattern NON_FORWARDING_CLIENT = Pattern.compile("\\b(systemd-run|(docker|podman|compose) exec) ");
+    private static final Pattern NON_FORWARDING_CLIENT =
+            Pattern.compile("\\b(systemd-run|(docker|podman|compose) exec) ");
 
     private static final Pattern COMMAND = Pattern.compile("\\{ path=(.*?) ; argv\\[]=(.*) ; flags=([^;]*);.*");
 

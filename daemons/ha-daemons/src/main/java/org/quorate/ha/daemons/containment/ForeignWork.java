@@ -1,8 +1,6 @@
 package org.quorate.ha.daemons.containment;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import org.quorate.host.KernelFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.ha.daemons.systemd.WorkFinder;
 import org.quorate.host.BlockedUnits;
+import org.quorate.host.KernelFiles;
 import org.quorate.host.ManageableUnit;
 import org.quorate.host.systemd.CgroupHierarchy;
 import org.quorate.host.systemd.Systemctl;
@@ -93,13 +92,13 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
         }
         return SYSTEM_UNIT.matcher(name).matches()
                 || ManageableUnit.isInfrastructure(name)
-                || Files.exists(
-                        BlockedUnits.dropIn(BlockedUnits.unitDirectory(root), name));
+                || Files.exists(BlockedUnits.dropIn(BlockedUnits.unitDirectory(root), name));
     }
 
     private boolean isYoung(ControlGroup group, long sinceTicks) throws IOException {
         for (String pid : group.pids()) {
-            String stat = KernelFiles.attribute(root.resolve("proc").resolve(pid).resolve("stat"));
+            String stat =
+                    KernelFiles.attribute(root.resolve("proc").resolve(pid).resolve("stat"));
             // The start is the 20th field after the name, which can contain anything.
             if (!stat.isEmpty()
                     && Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[19]) < sinceTicks) {

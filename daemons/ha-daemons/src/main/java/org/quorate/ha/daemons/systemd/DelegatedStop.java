@@ -26,7 +26,10 @@ record DelegatedStop(List<String> assignments, boolean isDetached) {
                     "state=$(\"$1\" ps --all --filter \"name=^/?$0$\" --format {{.State}})"
                             + " && case $state in \"\"|[Ee]xited*|[Rr]emoving) ;; *) false;; esac"),
             // This status means that the unit is not loaded.
-            Idiom.of("systemctl stop", "systemd-run(?!.*\\s(--user|--scope|--host|--machine|-H|-M)).*\\s(--unit|-u)", "test $? = 5"),
+            Idiom.of(
+                    "systemctl stop",
+                    "systemd-run(?!.*\\s(--user|--scope|--host|--machine|-H|-M)).*\\s(--unit|-u)",
+                    "test $? = 5"),
             Idiom.of("virsh destroy", "virsh start", "test \"$(LC_ALL=C \"$1\" domstate \"$0\")\" = \"shut off\""));
 
     /**
@@ -38,7 +41,8 @@ record DelegatedStop(List<String> assignments, boolean isDetached) {
     private record Idiom(Pattern command, String naming, String hasEnded) {
         static Idiom of(String command, String naming, String hasEnded) {
             return new Idiom(
-                    Pattern.compile("(?<prefix>[-+!]*)(?<line>(/\\S*/)?" + command + " (?<name>([\\w.%-]|\\$\\{\\w+})+))"),
+                    Pattern.compile(
+                            "(?<prefix>[-+!]*)(?<line>(/\\S*/)?" + command + " (?<name>([\\w.%-]|\\$\\{\\w+})+))"),
                     naming,
                     hasEnded);
         }
@@ -52,7 +56,8 @@ record DelegatedStop(List<String> assignments, boolean isDetached) {
         List<String> commands = new ArrayList<>();
         for (String command : own) {
             Optional<String> idempotent = idempotent(command);
-            // Of the other commands only the first counts, because later ones are often fallbacks that find nothing to do.
+            // Of the other commands only the first counts, because later ones are often fallbacks that find nothing to
+            // do.
             boolean counts = isDetached && (idempotent.isPresent() || (ignoresAll && ending.indexOf(command) == 0));
             String line = idempotent.orElse(command);
             commands.add(counts ? strict(line) : line);
@@ -60,10 +65,14 @@ record DelegatedStop(List<String> assignments, boolean isDetached) {
         String replacement = commands.equals(own)
                 ? ""
                 : "# These are the unit's own commands, changed so that their results tell whether its work has ended.\nExecStop=\n"
-                        + commands.stream().map(line -> "ExecStop=" + line + '\n').collect(Collectors.joining());
+                        + commands.stream()
+                                .map(line -> "ExecStop=" + line + '\n')
+                                .collect(Collectors.joining());
         return replacement
                 + "# systemd skips ExecStop= if the unit dies, but the work that it has handed to another cgroup goes on.\n"
-                + commands.stream().map(line -> "ExecStopPost=-" + strict(line) + '\n').collect(Collectors.joining());
+                + commands.stream()
+                        .map(line -> "ExecStopPost=-" + strict(line) + '\n')
+                        .collect(Collectors.joining());
     }
 
     private static String strict(String command) {
@@ -78,7 +87,11 @@ record DelegatedStop(List<String> assignments, boolean isDetached) {
             if (stop.matches() && starts(idiom, stop.group("name"))) {
                 String script = "\"$@\" || { " + idiom.hasEnded + "; }";
                 return Optional.of("%s/bin/sh -c '%s' %s %s"
-                        .formatted(stop.group("prefix"), script.replace("$", "$$"), stop.group("name"), stop.group("line")));
+                        .formatted(
+                                stop.group("prefix"),
+                                script.replace("$", "$$"),
+                                stop.group("name"),
+                                stop.group("line")));
             }
         }
         return Optional.empty();
@@ -87,8 +100,7 @@ record DelegatedStop(List<String> assignments, boolean isDetached) {
     /** The absence of a misspelled name proves nothing, and neither does asking another daemon than the one that has the work. */
     private boolean starts(Idiom idiom, String name) {
         Pattern naming = Pattern.compile("^\\S*" + idiom.naming + "[ =]+" + Pattern.quote(name) + "(\\s|$)");
-        return values("ExecStart").stream()
-                .anyMatch(naming.asPredicate());
+        return values("ExecStart").stream().anyMatch(naming.asPredicate());
     }
 
     private List<String> values(String key) {

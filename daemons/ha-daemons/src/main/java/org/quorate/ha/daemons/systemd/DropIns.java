@@ -2,13 +2,9 @@ package org.quorate.ha.daemons.systemd;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.quorate.host.systemd.Confinement;
-import org.quorate.host.systemd.StopCommand;
 import org.quorate.host.systemd.UnitDefinition;
 import org.quorate.host.systemd.UnitFamily;
 

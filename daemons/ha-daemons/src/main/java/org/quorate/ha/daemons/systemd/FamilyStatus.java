@@ -34,7 +34,9 @@ public record FamilyStatus(UnitRecord record, List<UnitStatus> members, boolean 
                     .map(member -> Objects.requireNonNull(states.get(member)))
                     .toList();
             boolean isUnstopped = Files.exists(records.unstoppedMarker(record.unit()))
-                    || members.stream().filter(record::mayDelegate).anyMatch(each -> each.mayHaveLostItsWork() || each.mayHaveLeftContainers());
+                    || members.stream()
+                            .filter(record::mayDelegate)
+                            .anyMatch(each -> each.mayHaveLostItsWork() || each.mayHaveLeftContainers());
             families.put(record.unit(), new FamilyStatus(record, members, isUnstopped));
         }
         return families;

@@ -14,7 +14,8 @@ record StopProof(UnitHost host) {
         List<String> criticalMembers = new ArrayList<>();
         if (host.records().find(status.record().unit()).isPresent()) {
             for (UnitStatus member : status.members()) {
-                if ((status.record().mayDelegate(member) && status.isUp()) || member.isActiveWithoutProcess(host.root())) {
+                if ((status.record().mayDelegate(member) && status.isUp())
+                        || member.isActiveWithoutProcess(host.root())) {
                     criticalMembers.add(member.id());
                 }
             }

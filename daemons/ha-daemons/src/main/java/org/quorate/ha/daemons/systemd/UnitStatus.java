@@ -113,13 +113,15 @@ public record UnitStatus(UnitProperties properties) {
     /** Returns whether Compose has failed and could not clean up. Its exit status does not tell whether it has started anything. */
     boolean mayHaveLeftContainers() {
         return isFailedAndUnstopped()
-                && lastEndingCommands().stream().anyMatch(each -> each.isCompose() && each.hasResult() && !each.hasSucceeded());
+                && lastEndingCommands().stream()
+                        .anyMatch(each -> each.isCompose() && each.hasResult() && !each.hasSucceeded());
     }
 
     private boolean isFailedAndUnstopped() {
         return hasFailed()
                 && Stream.of(endingCommands("ExecStop"), lastEndingCommands())
-                        .noneMatch(commands -> !commands.isEmpty() && commands.stream().allMatch(StopCommand::hasSucceeded));
+                        .noneMatch(commands ->
+                                !commands.isEmpty() && commands.stream().allMatch(StopCommand::hasSucceeded));
     }
 
     /** Returns whether a condition has prevented the last start. */

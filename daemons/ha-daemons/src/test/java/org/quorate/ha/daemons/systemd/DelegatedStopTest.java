@@ -30,14 +30,20 @@ class DelegatedStopTest {
             String start, String stop, int status, String answer, boolean succeeds, @TempDir Path bin)
             throws IOException, InterruptedException {
         Path client = bin.resolve(stop.split(" ")[0]);
-        Files.writeString(client, "#!/bin/sh\ncase $1 in ps|domstate) %s;; *) exit %d;; esac\n".formatted(answer, status));
+        Files.writeString(
+                client, "#!/bin/sh\ncase $1 in ps|domstate) %s;; *) exit %d;; esac\n".formatted(answer, status));
         Files.setPosixFilePermissions(client, PosixFilePermissions.fromString("rwx------"));
 
-        String settings = new DelegatedStop(List.of("ExecStart=" + start, "ExecStop=-" + bin + '/' + stop), true).settings();
+        String settings =
+                new DelegatedStop(List.of("ExecStart=" + start, "ExecStop=-" + bin + '/' + stop), true).settings();
 
         String command = settings.replaceFirst("(?s).*\nExecStop=([^\n]+).*", "$1");
         assertThat(command).startsWith("/");
         assertThat(settings).endsWith("ExecStopPost=-" + command + '\n');
-        assertThat(new ProcessBuilder("sh", "-c", command.replace("$$", "$")).start().waitFor() == 0).isEqualTo(succeeds);
+        assertThat(new ProcessBuilder("sh", "-c", command.replace("$$", "$"))
+                                .start()
+                                .waitFor()
+                        == 0)
+                .isEqualTo(succeeds);
     }
 }

@@ -532,7 +532,12 @@ class ManagedUnitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Type=oneshot, docker run -d app", "RemainAfterExit=yes, docker compose up -d", "Type=simple, systemd-run --wait tick", "Type=simple, docker exec app tick"})
+    @CsvSource({
+        "Type=oneshot, docker run -d app",
+        "RemainAfterExit=yes, docker compose up -d",
+        "Type=simple, systemd-run --wait tick",
+        "Type=simple, docker exec app tick"
+    })
     void theFailureToStopDetachedWorkIsNotIgnored(String setting, String line) throws IOException {
         write(root.resolve("web"), "ExecStop=-logger bye\nExecStop=+-docker stop app\nExecStop=-docker kill app\n");
         properties.put(WEB, setting + "\nFragmentPath=/web\n" + startsWith(line));
@@ -545,8 +550,12 @@ class ManagedUnitsTest {
     @Test
     void aSearchForCgroupsDoesNotExcuseAPoolThatIsStillImported() throws IOException {
         foreignWork = Optional.empty();
-        properties.put(WEB, "Requires=db.service\n" + startsWith("docker run app") + ran("ExecStop", "docker stop app", 0));
-        properties.put(DB, "Type=oneshot\nPartOf=web.service\n" + startsWith("zpool import a") + ran("ExecStop", "zpool export a", 1));
+        properties.put(
+                WEB, "Requires=db.service\n" + startsWith("docker run app") + ran("ExecStop", "docker stop app", 0));
+        properties.put(
+                DB,
+                "Type=oneshot\nPartOf=web.service\n" + startsWith("zpool import a")
+                        + ran("ExecStop", "zpool export a", 1));
         states.put(DB, "active");
         adopt(WEB);
         assertThatIOException().isThrownBy(() -> units.stop(WEB, Optional.empty()));
@@ -554,7 +563,8 @@ class ManagedUnitsTest {
 
     @Test
     void aKilledHelperOfAContainerLeavesNoWorkBehind() throws IOException {
-        properties.put(WEB, "Wants=db.service\n" + startsWith("docker start -a app") + ran("ExecStop", "docker stop app", 0));
+        properties.put(
+                WEB, "Wants=db.service\n" + startsWith("docker start -a app") + ran("ExecStop", "docker stop app", 0));
         properties.put(DB, "PartOf=web.service\nExecMainCode=2\nResult=timeout\n" + startsWith("helper"));
         states.put(DB, "failed");
         adopt(WEB);
@@ -564,7 +574,10 @@ class ManagedUnitsTest {
 
     @Test
     void aLaterCommandDoesNotExcuseTheFailureToStopTheWorkOfADeadClient() throws IOException {
-        properties.put(WEB, "ExecMainCode=2\n" + startsWith("docker run app") + ran("ExecStopPost", "docker stop app", 1) + ran("ExecStopPost", "notify", 0));
+        properties.put(
+                WEB,
+                "ExecMainCode=2\n" + startsWith("docker run app") + ran("ExecStopPost", "docker stop app", 1)
+                        + ran("ExecStopPost", "notify", 0));
         adopt(WEB);
         states.put(WEB, "failed");
         assertThat(units.running(List.of(WEB))).containsExactly(WEB);
@@ -572,18 +585,26 @@ class ManagedUnitsTest {
 
     @ParameterizedTest
     @CsvSource({"1, docker-1f.scope, true", "1, , false", "0, docker-1f.scope, false"})
-    void aFailedComposeCountsAsRunningIfItMayHaveLeftAContainer(int statusOfDown, String younger, boolean runs) throws IOException {
+    void aFailedComposeCountsAsRunningIfItMayHaveLeftAContainer(int statusOfDown, String younger, boolean runs)
+            throws IOException {
         foreignWork = Optional.ofNullable(younger);
-        properties.put(WEB, "ExecMainStatus=1\n" + startsWith("docker compose up") + ran("ExecStopPost", "docker compose down", statusOfDown).replace("errors=no", "errors=yes"));
+        properties.put(
+                WEB,
+                "ExecMainStatus=1\n" + startsWith("docker compose up")
+                        + ran("ExecStopPost", "docker compose down", statusOfDown)
+                                .replace("errors=no", "errors=yes"));
         adopt(WEB);
         states.put(WEB, "failed");
-        assertThat(catchIOException(() -> units.stop(WEB, Optional.empty())) != null).isEqualTo(runs);
+        assertThat(catchIOException(() -> units.stop(WEB, Optional.empty())) != null)
+                .isEqualTo(runs);
         assertThat(units.running(List.of(WEB)).contains(WEB)).isEqualTo(runs);
     }
 
     @Test
     void aReloadDoesNotEraseAFailedStop() throws IOException {
-        properties.put(WEB, startsWith("virsh start db") + "ExecMainStatus=0\nExecStop={ path=end ; code=(null) ; status=0/0 }\n");
+        properties.put(
+                WEB,
+                startsWith("virsh start db") + "ExecMainStatus=0\nExecStop={ path=end ; code=(null) ; status=0/0 }\n");
         adopt(WEB);
         afterShow = () -> states.putIfAbsent(WEB, "failed");
         assertThatIOException().isThrownBy(() -> units.stop(WEB, Optional.empty()));
@@ -606,7 +627,8 @@ class ManagedUnitsTest {
     }
 
     private static String ran(String phase, String line, int status) {
-        return "%s={ path=%s ; argv[]=%s ; ignore_errors=no ; code=exited ; status=%d }\n".formatted(phase, line.split(" ")[0], line, status);
+        return "%s={ path=%s ; argv[]=%s ; ignore_errors=no ; code=exited ; status=%d }\n"
+                .formatted(phase, line.split(" ")[0], line, status);
     }
 
     private void adopt(String... names) throws IOException {
