@@ -129,12 +129,7 @@ class HaUnitHazardsTest extends HaLeaseTestBase {
     @MachineTestStep(from = "fiveUnits", to = "fiveUnits")
     @Order(5)
     void workThatHasAlreadyEndedIsNoErrorNextToAnUnrelatedContainer() {
-        ExternalCommand.of(
-                        "cp",
-                        "-r",
-                        "src/test/resources/ha/workloads",
-                        room.media().toString())
-                .output();
+        HaWorkloadTestBase.provideScripts(room);
         HaWorkloadTestBase.setUp(two, "container");
         HaWorkloadTestBase.setUp(two, "libvirt_guest");
         two.output(

@@ -56,12 +56,7 @@ abstract class HaWorkloadTestBase extends HaLeaseTestBase {
         contained.clear();
         resetting.clear();
         threeNodes();
-        ExternalCommand.of(
-                        "cp",
-                        "-r",
-                        "src/test/resources/ha/workloads",
-                        room.media().toString())
-                .output();
+        provideScripts(room);
         Path sightings = room.shared().resolve("services.log");
         room.attach(new ProcessMonitor(room, programs(), sightings));
         log = new ServiceLog(sightings);
@@ -78,6 +73,16 @@ abstract class HaWorkloadTestBase extends HaLeaseTestBase {
         awaitStarted(resources(), List.of(two));
         databases().forEach(name -> nodes().forEach(node -> setUp(node, "database_client " + name)));
         awaitAtHome();
+    }
+
+    /** Puts the scripts where the machines and {@link #setUp} find them. */
+    static void provideScripts(MachinePool pool) {
+        ExternalCommand.of(
+                        "cp",
+                        "-r",
+                        "src/test/resources/ha/workloads",
+                        pool.media().toString())
+                .output();
     }
 
     static void setUp(BootedMachine machine, String function) {

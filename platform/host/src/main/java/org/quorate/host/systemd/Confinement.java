@@ -144,8 +144,15 @@ public record Confinement(Level level, String reason, boolean mayEludeSearch) {
 
     private static List<UnitDefinition.StartCommand> unknownCommands(UnitDefinition unit) {
         return unit.startCommands().stream()
-                .filter(command -> !KNOWN_PROGRAM.matcher(command.program()).matches())
+                .filter(command ->
+                        !KNOWN_PROGRAM.matcher(command.program()).matches() || startsApacheUnit(command, unit))
                 .toList();
+    }
+
+    /** Debian's script has systemd start apache2.service, unless a variable says that this is that unit. */
+    private static boolean startsApacheUnit(UnitDefinition.StartCommand command, UnitDefinition unit) {
+        return command.line().matches("\\S*apache2?ctl start")
+                && !unit.properties().get("Environment").contains("APACHE_STARTED_BY_SYSTEMD=");
     }
 
     /** Returns the command lines of the unknown programs, and the scripts that they name, without comments and messages. */

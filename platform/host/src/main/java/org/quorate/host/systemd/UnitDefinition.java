@@ -18,7 +18,7 @@ public record UnitDefinition(UnitProperties properties) {
             "LoadState,UnitFileState,FragmentPath,DropInPaths,DefaultDependencies,Type,Where,Options,ConsistsOf,"
                     + "Requires,Wants,BindsTo,Upholds,Triggers,PartOf,StopWhenUnneeded,RequiredBy,WantedBy,BoundBy,UpheldBy,TriggeredBy,"
                     + "User,Group,DynamicUser,SupplementaryGroups,PermissionsStartOnly,PAMName,WorkingDirectory,ControlGroup,"
-                    + "RemainAfterExit,ExecConditionEx,ExecStartPreEx,ExecStartEx,ExecStartPostEx,ExecStop,ExecStopPost";
+                    + "Environment,RemainAfterExit,ExecConditionEx,ExecStartPreEx,ExecStartEx,ExecStartPostEx,ExecStop,ExecStopPost";
 
     /** Unlike {@code docker run}, these do not pass SIGTERM on to the work for which they wait. */
     private static final Pattern NON_FORWARDING_CLIENT =

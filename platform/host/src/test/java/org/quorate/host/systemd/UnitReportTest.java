@@ -73,6 +73,15 @@ class UnitReportTest {
     }
 
     @Test
+    void apachesScriptIsConfinedOnlyIfItStartsTheServerItself() throws IOException {
+        write("usr/sbin/apachectl", "#!/bin/sh\n[ -n \"$APACHE_STARTED_BY_SYSTEMD\" ] || systemctl start apache2\n");
+        define(APP, start("/usr/sbin/apachectl start"), STOP);
+        assertThat(report().confinement().level()).isEqualTo(Confinement.Level.DELEGATED);
+        define(APP, start("/usr/sbin/apachectl start"), STOP, "Environment=APACHE_STARTED_BY_SYSTEMD=true");
+        assertThat(report().confinement().level()).isEqualTo(Confinement.Level.CONFINED);
+    }
+
+    @Test
     void aCommandThatIgnoresTheUserMustBeKnown() throws IOException {
         String post = "ExecStartPostEx={ path=%1$s ; argv[]=%1$s ; flags=no-setuid ; status=0/0 }";
         define(APP, start("/bin/sh -c exec mariadbd"), "User=app", post.formatted("/etc/mysql/debian-start"));

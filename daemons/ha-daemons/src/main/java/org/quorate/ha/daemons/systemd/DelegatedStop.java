@@ -56,8 +56,7 @@ record DelegatedStop(List<String> assignments, boolean isDetached) {
         List<String> commands = new ArrayList<>();
         for (String command : own) {
             Optional<String> idempotent = idempotent(command);
-            // Of the other commands only the first counts, because later ones are often fallbacks that find nothing to
-            // do.
+            // Of the other commands only the first counts, because later ones are often fallbacks.
             boolean counts = isDetached && (idempotent.isPresent() || (ignoresAll && ending.indexOf(command) == 0));
             String line = idempotent.orElse(command);
             commands.add(counts ? strict(line) : line);

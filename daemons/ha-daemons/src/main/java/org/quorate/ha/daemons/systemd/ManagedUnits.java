@@ -85,7 +85,7 @@ final class ManagedUnits {
     void start(String unit, long token) throws IOException {
         requireWellNamed(unit);
         blocker.prepareStart(unit);
-        proof.settle(host.records().of(unit));
+        proof.prepareStart(host.records().of(unit));
         FamilyStatus before = host.status(unit);
         if (!before.unit().id().equals(unit)) {
             throw alias(before);

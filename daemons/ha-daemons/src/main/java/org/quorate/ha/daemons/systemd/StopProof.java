@@ -35,8 +35,18 @@ record StopProof(UnitHost host) {
         }
     }
 
+    /** Throws with advice for the operator if a start would create a second container or transient unit beside one that nothing ends. */
+    void prepareStart(UnitRecord record) throws IOException {
+        Confinement confinement = record.confinement();
+        if (confinement.level() == Confinement.Level.UNSTOPPABLE && !confinement.mayEludeSearch()) {
+            require(record);
+        } else {
+            settle(record);
+        }
+    }
+
     /** Looks for delegated work that is in doubt, and keeps the result, which must outlast systemd's memory of the failure. */
-    void settle(UnitRecord record) throws IOException {
+    private void settle(UnitRecord record) throws IOException {
         if (!record.delegates()) {
             return;
         }

@@ -631,6 +631,19 @@ class ManagedUnitsTest {
                 .formatted(phase, line.split(" ")[0], line, status);
     }
 
+    @Test
+    void workThatNothingEndsIsNotStartedAgainOnItsOwnNode() throws IOException {
+        properties.put(
+                WEB, "ExecStartEx={ path=systemd-run ; argv[]=systemd-run --wait tick ; flags= ; status=0/0 }\n");
+        adopt(WEB);
+        states.remove(WEB);
+        assertThatIOException().isThrownBy(() -> units.start(WEB, 0)).withMessageContaining("end it by hand");
+        assertThat(actions()).isEmpty();
+        foreignWork = Optional.empty();
+        units.start(WEB, 0);
+        assertThat(actions()).containsExactly("start -- web.service");
+    }
+
     private void adopt(String... names) throws IOException {
         units.blockExactly(List.of(names), Set.of());
         for (String unit : names) {
