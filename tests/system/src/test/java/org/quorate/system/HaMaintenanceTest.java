@@ -53,21 +53,21 @@ class HaMaintenanceTest extends HaMachinesTestBase {
     @Test
     @MachineTestStep(from = "fiveServices", to = "fiveServices")
     @Order(4)
-    void aServiceThatStartsNowhereWaitsInTheErrorStateUntilItIsDisabled() {
+    void aServiceThatStartsNowhereShowsAnErrorUntilItIsDisabledOrRepaired() {
         String unit = UNITS.getFirst();
         String dropIn = "/etc/systemd/system/" + unit + ".d/broken.conf";
         room.all()
                 .forEach(machine -> machine.output(
                         "printf '[Service]\\nExecStartPre=/bin/false\\n' >" + dropIn + " && systemctl daemon-reload"));
         named(log.latest(unit).orElseThrow().node()).output("systemctl kill -s KILL " + unit);
-        awaitState(unit, "error");
-        assertThat(refused(one, "ha-manager set systemd:" + unit + " --state started"))
-                .contains("must be disabled and fixed first");
+        String showsError = "ha-manager status | grep -x 'service systemd:" + unit + " (.*, error)'";
+        awaitHa("the error", () -> one.run(showsError).succeeded());
 
         one.output("ha-manager set systemd:" + unit + " --state disabled");
         awaitState(unit, "stopped");
-        room.all().forEach(machine -> machine.output("rm " + dropIn + " && systemctl daemon-reload"));
         one.output("ha-manager set systemd:" + unit + " --state started");
+        awaitHa("the error to return", () -> one.run(showsError).succeeded());
+        room.all().forEach(machine -> machine.output("rm " + dropIn + " && systemctl daemon-reload"));
         awaitAllServices();
     }
 
