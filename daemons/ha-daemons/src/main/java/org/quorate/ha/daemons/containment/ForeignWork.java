@@ -1,6 +1,5 @@
 package org.quorate.ha.daemons.containment;
 
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
