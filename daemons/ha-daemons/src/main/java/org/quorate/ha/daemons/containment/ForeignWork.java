@@ -35,6 +35,12 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
     private static final Pattern SYSTEM_UNIT = Pattern.compile(
             "init\\.scope|.*\\.(mount|socket|swap)|(systemd-(?!nspawn)|quorate-|(serial-|container-)?getty@|user-runtime-dir@).*");
 
+    /** A runtime that creates no cgroups, as on a machine that is itself a container, leaves its work in those of these daemons. */
+    private static final Pattern RUNTIME_UNIT = Pattern.compile("(containerd|docker|libvirtd|virtqemud)\\.service");
+
+    /** Matches the beginning of the file {@code stat} of a process that exists once for each container or guest. */
+    private static final Pattern RUNTIME_WORK = Pattern.compile("\\d+ \\((containerd-shim|qemu-system-|kvm\\))");
+
     private static final Pattern SESSION = Pattern.compile("session-(\\w+)\\.scope");
 
     /** The monotonic clock is behind that of processes after a suspend, which only makes more of them suspect. */
@@ -47,7 +53,9 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
         List<String> services = new ArrayList<>();
         for (Path group : young) {
             String name = group.getFileName().toString();
-            if (!name.endsWith(".service") || group.toString().contains("/user@")) {
+            if (!name.endsWith(".service")
+                    || group.toString().contains("/user@")
+                    || RUNTIME_UNIT.matcher(name).matches()) {
                 return Optional.of(top.relativize(group).toString());
             }
             services.add(name);
@@ -76,7 +84,9 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
             // These hold one cgroup for each unit or container.
             if (name.matches(".*\\.slice|user@.*|docker|libpod_parent|machine|lxc|lxc\\.monitor")) {
                 collect(group.directory(), sinceTicks, young);
-            } else if (isYoung(group, sinceTicks)) {
+            } else if (RUNTIME_UNIT.matcher(name).matches()
+                    ? hasYoungWork(group, sinceTicks)
+                    : isYoung(group, sinceTicks)) {
                 young.add(group.directory());
             }
         }
@@ -96,14 +106,31 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
 
     private boolean isYoung(ControlGroup group, long sinceTicks) throws IOException {
         for (String pid : group.pids()) {
-            String stat =
-                    KernelFiles.attribute(root.resolve("proc").resolve(pid).resolve("stat"));
-            // The start is the 20th field after the name, which can contain anything.
-            if (!stat.isEmpty()
-                    && Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[19]) < sinceTicks) {
+            String stat = statOf(pid);
+            if (!stat.isEmpty() && startTicks(stat) < sinceTicks) {
                 return false;
             }
         }
         return group.isPopulated();
+    }
+
+    private boolean hasYoungWork(ControlGroup runtime, long sinceTicks) throws IOException {
+        for (String pid : runtime.pids()) {
+            String stat = statOf(pid);
+            if (RUNTIME_WORK.matcher(stat).lookingAt() && startTicks(stat) >= sinceTicks) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns an empty string if the process has ended. */
+    private String statOf(String pid) throws IOException {
+        return KernelFiles.attribute(root.resolve("proc", pid, "stat"));
+    }
+
+    /** The start is the 20th field after the name, which can contain anything. */
+    private static long startTicks(String stat) {
+        return Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[19]);
     }
 }

@@ -53,6 +53,25 @@ class ForeignWorkTest {
         assertThat(work.find(UNIT_START_MICROS).isPresent()).isEqualTo(isSuspect);
     }
 
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            containerd.service, containerd-shim, 600, true
+            containerd.service, containerd-shim, 400, false
+            containerd.service, containerd,      600, false
+            libvirtd.service,   qemu-system-x86, 600, true
+            """)
+    void workWithoutACgroupOfItsOwnIsFoundInThatOfItsRuntime(
+            String unit, String program, int startTicks, boolean isSuspect, @TempDir Path root) throws IOException {
+        Path top = root.resolve("sys/fs/cgroup");
+        write(top.resolve("cgroup.controllers"), "");
+        write(top.resolve(unit, "cgroup.events"), "populated 1\n");
+        write(top.resolve(unit, "cgroup.procs"), "8\n9\n");
+        write(root.resolve("proc/8/stat"), "8 (daemon) S" + " 0".repeat(20));
+        write(root.resolve("proc/9/stat"), "9 (" + program + ") S" + " 0".repeat(18) + " " + startTicks + " 0\n");
+        ForeignWork work = new ForeignWork((_, _) -> Optional.of("WantedBy=multi-user.target"), root, Set.of());
+        assertThat(work.find(UNIT_START_MICROS).isPresent()).isEqualTo(isSuspect);
+    }
+
     @Test
     void aMachineThatCannotBeSearchedIsNotFreeOfWork(@TempDir Path root) {
         ForeignWork work = new ForeignWork((_, _) -> Optional.empty(), root, Set.of());
