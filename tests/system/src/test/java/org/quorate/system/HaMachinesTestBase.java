@@ -43,6 +43,15 @@ abstract class HaMachinesTestBase extends BootedMachinesTestBase {
         one.output("ha-manager options " + clusterOptions());
     }
 
+    void awaitState(String unit, String state) {
+        awaitHa(
+                unit + " to reach the state " + state,
+                () -> managerStatus()
+                        .at("/service_status/systemd:" + unit + "/state")
+                        .asText()
+                        .equals(state));
+    }
+
     /** Installs the stand-ins for Proxmox's Perl modules, without the one for notifications, which fails on purpose. */
     void installProxmoxStandIns() {
         String standIns = JavaCommand.SOURCES + "/daemons/ha-daemons/src/test/resources/perl";

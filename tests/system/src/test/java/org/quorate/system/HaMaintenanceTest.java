@@ -100,13 +100,4 @@ class HaMaintenanceTest extends HaMachinesTestBase {
         Deadline.seconds(90).await(machine + " to shut down", () -> !machine.isOn(), machine::journal);
         assertThat(machine.wasReset()).isFalse();
     }
-
-    private void awaitState(String unit, String state) {
-        awaitHa(
-                unit + " to reach the state " + state,
-                () -> managerStatus()
-                        .at("/service_status/systemd:" + unit + "/state")
-                        .asText()
-                        .equals(state));
-    }
 }

@@ -229,13 +229,4 @@ class HaUnitHazardsTest extends HaLeaseTestBase {
         one.output("ha-manager set systemd:" + unit + " --state stopped");
         awaitState(unit, "stopped");
     }
-
-    private void awaitState(String unit, String state) {
-        awaitHa(
-                unit + " to be in the state " + state,
-                () -> managerStatus()
-                        .at("/service_status/systemd:" + unit + "/state")
-                        .asText()
-                        .equals(state));
-    }
 }
