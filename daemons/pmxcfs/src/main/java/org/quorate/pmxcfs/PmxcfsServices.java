@@ -86,6 +86,7 @@ final class PmxcfsServices implements AutoCloseable {
             PmxcfsLogger log,
             WalBackedDatabase database,
             CommitLogFile commitFile,
+            WalSyncThread sync,
             FileSystemThread thread,
             @Nullable CorosyncConnection connection,
             @Nullable CorosyncConfSync configuration,
@@ -97,7 +98,7 @@ final class PmxcfsServices implements AutoCloseable {
         this.connection = connection;
         this.configuration = configuration;
         this.failure = failure;
-        this.sync = new WalSyncThread(database::sync).start();
+        this.sync = sync.startThread(thread::execute);
     }
 
     /** Performs steps 8 to 14 of spec 60 §1.3. */
@@ -265,6 +266,7 @@ final class PmxcfsServices implements AutoCloseable {
         AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
         CommitLogFile commitFile = new CommitLogFile(file);
         CommitLog commits = openCommitLog(commitFile, tree, isNew, options.local());
+        WalSyncThread backgroundSync = new WalSyncThread(database::sync, () -> database.sync() && commitFile.sync());
         // Loading has left the rows and several maps of them.
         heap.collect();
         LongConsumer upkeep = elapsed -> {
@@ -278,6 +280,7 @@ final class PmxcfsServices implements AutoCloseable {
                     log,
                     database,
                     commitFile,
+                    backgroundSync,
                     new FileSystemThread(tree, status, treeWriter, WallClock.SYSTEM, database::sync, failure::set)
                             .afterEachTask(heap::limitGrowth)
                             .start(),
@@ -326,7 +329,7 @@ final class PmxcfsServices implements AutoCloseable {
         sync.start(new CorosyncConfGuard(
                 options.corosyncConf(), node.name(), connection, new CorosyncConfSync.StatusKeys(thread), log));
         connection.start();
-        return new PmxcfsServices(log, database, commitFile, thread, connection, sync, failure);
+        return new PmxcfsServices(log, database, commitFile, backgroundSync, thread, connection, sync, failure);
     }
 
     private static CommitLog openCommitLog(CommitLogFile file, Tree tree, boolean isNew, boolean local)

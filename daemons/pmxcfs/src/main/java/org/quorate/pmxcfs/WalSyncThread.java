@@ -1,42 +1,82 @@
 package org.quorate.pmxcfs;
 
-import java.util.concurrent.CountDownLatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.commit.BackgroundSync;
+import org.quorate.pmxcfs.files.ServiceStoppedException;
 import org.quorate.pmxcfs.owner.UninterruptibleJoin;
 
 /**
- * Syncs the write-ahead log to disk about once a second, so that the owner thread need not wait for it. The thread is
- * never interrupted, because that would close the file that it is syncing.
+ * Syncs the logs to disk, about once a second and on request, so that the owner thread need not wait for the disk. The
+ * thread is never interrupted, because that would close the file that it is syncing.
  */
-final class WalSyncThread implements AutoCloseable {
-    private final Runnable sync;
-    private final CountDownLatch stop = new CountDownLatch(1);
-    private final Thread thread;
+final class WalSyncThread implements BackgroundSync, AutoCloseable {
+    private final Runnable periodic;
+    private final BooleanSupplier requested;
+    private final BlockingQueue<Consumer<Boolean>> requests = new LinkedBlockingQueue<>();
+    private final Semaphore wakeUp = new Semaphore(0);
+    private volatile boolean isClosed;
+    private @Nullable Thread thread;
 
-    WalSyncThread(Runnable sync) {
-        this.sync = sync;
-        this.thread = Thread.ofPlatform().daemon().name("write-ahead log sync").unstarted(this::run);
+    /**
+     * Creates the object without starting its thread.
+     *
+     * @param periodic runs after each second without a request
+     * @param requested syncs everything, and returns whether it is on disk
+     */
+    WalSyncThread(Runnable periodic, BooleanSupplier requested) {
+        this.periodic = periodic;
+        this.requested = requested;
     }
 
-    WalSyncThread start() {
-        thread.start();
+    /** Starts the thread, which reports the results of requests through {@code owner}. */
+    WalSyncThread startThread(Executor owner) {
+        thread = Thread.ofPlatform().daemon().name("write-ahead log sync").start(() -> run(owner));
         return this;
     }
 
-    private void run() {
+    @Override
+    public void start(Consumer<Boolean> done) {
+        requests.add(done);
+        wakeUp.release();
+    }
+
+    private void run(Executor owner) {
         try {
-            while (!stop.await(1, TimeUnit.SECONDS)) {
-                sync.run();
+            while (!isClosed) {
+                boolean _ = wakeUp.tryAcquire(1, TimeUnit.SECONDS);
+                wakeUp.drainPermits();
+                List<Consumer<Boolean>> batch = new ArrayList<>();
+                requests.drainTo(batch);
+                if (batch.isEmpty()) {
+                    periodic.run();
+                } else {
+                    boolean isOnDisk = requested.getAsBoolean();
+                    owner.execute(() -> batch.forEach(done -> done.accept(isOnDisk)));
+                }
             }
         } catch (InterruptedException over) {
             Thread.currentThread().interrupt();
+        } catch (ServiceStoppedException ended) {
+            // Nothing is written without the owner thread, and closing the database syncs what is left.
         }
     }
 
     /** Stops the thread and waits until it has ended. */
     @Override
     public void close() {
-        stop.countDown();
-        UninterruptibleJoin.await(thread);
+        isClosed = true;
+        wakeUp.release();
+        if (thread != null) {
+            UninterruptibleJoin.await(thread);
+        }
     }
 }

@@ -5,6 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.commit.CommitLogStorage;
 import org.quorate.clusterfs.tree.StoreException;
@@ -12,7 +13,8 @@ import org.quorate.posix.file.DurableFile;
 
 /**
  * The file of the commit log, {@code changes/commit.log}. It is in the directory of the write-ahead log, so that it
- * moves along whenever a database and that directory are moved aside. It is confined to one thread.
+ * moves along whenever a database and that directory are moved aside. Except for {@link #sync}, it is confined to one
+ * thread.
  */
 public final class CommitLogFile implements CommitLogStorage, AutoCloseable {
     private final Path directory;
@@ -20,6 +22,7 @@ public final class CommitLogFile implements CommitLogStorage, AutoCloseable {
     private final DiskOperations disk = new DiskOperations();
     private @Nullable FileChannel channel;
     private long length;
+    private final AtomicBoolean isDirty = new AtomicBoolean(true);
 
     /** Locates the log that belongs to a database. Nothing is opened yet. */
     public CommitLogFile(Path database) {
@@ -70,11 +73,26 @@ public final class CommitLogFile implements CommitLogStorage, AutoCloseable {
         try {
             disk.write(open, record, length);
             length += record.length;
+            isDirty.set(true);
             if (isDurable) {
                 disk.force(open);
             }
         } catch (IOException e) {
             throw failure("write", e);
+        }
+    }
+
+    /** Syncs the file if it has changed, and returns whether it is on disk. One other thread may call it. */
+    public boolean sync() {
+        if (!isDirty.getAndSet(false) || !Files.exists(file)) {
+            return true;
+        }
+        try (FileChannel own = disk.open(file)) {
+            disk.force(own);
+            return true;
+        } catch (IOException e) {
+            isDirty.set(true);
+            return false;
         }
     }
 
