@@ -18,6 +18,7 @@ public record ServiceProblem(String code, String text, long sinceMs, long pid) {
     public static final String DATABASE_REPLACED = "database-replaced";
     public static final String DATABASE_BEHIND = "database-behind";
     public static final String CANNOT_WRITE = "cannot-write";
+    public static final String DISK_STALLED = "disk-stalled";
     public static final String CANNOT_MOUNT = "cannot-mount";
     public static final String CANNOT_LISTEN = "cannot-listen";
     public static final String STATUS_SERVICE_FAILED = "status-service-failed";

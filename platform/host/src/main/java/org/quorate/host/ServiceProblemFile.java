@@ -165,7 +165,8 @@ public final class ServiceProblemFile {
                 isChanged = false;
                 hasWritten = true;
                 oldest = problems.entrySet().stream()
-                        .filter(each -> each.getKey().equals(ServiceProblem.CANNOT_WRITE))
+                        .filter(each -> each.getKey().equals(ServiceProblem.CANNOT_WRITE)
+                                || each.getKey().equals(ServiceProblem.DISK_STALLED))
                         .findFirst()
                         .map(Map.Entry::copyOf)
                         .orElse(problems.firstEntry());

@@ -25,6 +25,10 @@ public enum EventCode {
     STALLED("stalled"),
     /** Totem has discarded membership messages after a pause of {@code amount} ms. */
     PAUSED("paused"),
+    /** An access to the file in {@code subject} has been waiting for its disk for {@code amount} ms. */
+    DISK_STALLED("disk-stalled"),
+    /** The disk of the file in {@code subject} responds again. The longest access took {@code amount} ms. */
+    DISK_RECOVERED("disk-recovered"),
     /** The daemon runs without a scheduling priority or without locked memory. */
     PRIVILEGE_MISSING("privilege-missing"),
     /** The watchdog service reports its configuration or a change of its resources. */
