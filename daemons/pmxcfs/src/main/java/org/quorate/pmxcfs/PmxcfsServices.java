@@ -296,6 +296,7 @@ final class PmxcfsServices implements AutoCloseable {
                 new ConflictFiles(
                         file,
                         () -> Integer.toUnsignedLong(WallClock.SYSTEM.now().clock())),
+                backgroundSync,
                 status,
                 node.address(),
                 sync,

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.Decoded;
 
@@ -14,8 +15,14 @@ import org.quorate.clusterfs.message.Decoded;
  * @param authority the grounds on which the group may write, in the sender's view
  * @param promised the highest term number in which the sender has agreed to take part
  * @param logged for each member, the sequence number of its last message that the sender has put into its log
+ * @param lastTerm null if the sender is an earlier release, which keeps neither this record nor a lineage
  */
-public record CommitHello(WriteAuthority authority, long promised, CommitLogState log, Map<CpgProcessId, Long> logged) {
+public record CommitHello(
+        WriteAuthority authority,
+        long promised,
+        CommitLogState log,
+        Map<CpgProcessId, Long> logged,
+        @Nullable LastTerm lastTerm) {
 
     /** Copies the map. */
     public CommitHello {
@@ -31,18 +38,30 @@ public record CommitHello(WriteAuthority authority, long promised, CommitLogStat
         new TreeMap<>(logged)
                 .forEach((member, count) ->
                         writer.u32(member.nodeId()).u32(member.pid()).u64(count));
+        if (lastTerm != null) {
+            writer.lineage(log.lineage()).lastTerm(lastTerm);
+        }
         return writer.toBytes();
     }
 
     public static Decoded<CommitHello> decode(byte[] bytes) {
-        return CommitLogCodec.decode(
-                "a hello",
-                bytes,
-                in -> new CommitHello(
-                        CommitLogCodec.constant(in, WriteAuthority.values()),
-                        in.getLong(),
-                        CommitLogCodec.state(in),
-                        logged(in)));
+        return CommitLogCodec.decode("a hello", bytes, in -> {
+            WriteAuthority authority = CommitLogCodec.constant(in, WriteAuthority.values());
+            long promised = in.getLong();
+            CommitLogState log = CommitLogCodec.state(in);
+            Map<CpgProcessId, Long> logged = logged(in);
+            return new CommitHello(
+                    authority,
+                    promised,
+                    log.withLineage(CommitLogCodec.lineage(in)),
+                    logged,
+                    in.hasRemaining() ? CommitLogCodec.lastTerm(in) : null);
+        });
+    }
+
+    /** Returns whether the sender has been in a quorate group ever since it had that group's tree. */
+    public boolean isCurrent() {
+        return lastTerm != null && lastTerm.standing() == LastTerm.Standing.CURRENT;
     }
 
     private static Map<CpgProcessId, Long> logged(ByteBuffer in) {

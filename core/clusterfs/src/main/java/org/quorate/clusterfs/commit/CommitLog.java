@@ -1,5 +1,7 @@
 package org.quorate.clusterfs.commit;
 
+import static org.quorate.clusterfs.commit.TreeFork.isPresentAndForced;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -36,6 +38,8 @@ public final class CommitLog {
     private long hash;
     private long confirmed;
     private @Nullable TreeFork fork;
+    private TreeLineage lineage = TreeLineage.UNKNOWN;
+    private LastTerm lastTerm = LastTerm.NONE;
 
     /** Whether the file ends with a whole record and agrees with this object, so that records can be appended. */
     private boolean isFileCurrent;
@@ -58,6 +62,7 @@ public final class CommitLog {
         CommitLog log = new CommitLog(tree, storage);
         CommitLogRecords records = new CommitLogRecords(storage.read());
         log.promised = records.promised();
+        log.lastTerm = records.lastTerm();
         log.set(records.stateFor(log.treeVersion()));
         return log;
     }
@@ -72,6 +77,7 @@ public final class CommitLog {
         hash = state.hash();
         confirmed = state.confirmed();
         fork = state.fork();
+        lineage = state.lineage();
         pending.clear();
         pendingBytes = 0;
         state.pending().forEach(this::add);
@@ -84,7 +90,17 @@ public final class CommitLog {
 
     public CommitLogState state() {
         List<ProposedChange> proposals = pending.stream().map(Pending::proposal).toList();
-        return new CommitLogState(term, applied, hash, confirmed, proposals, treeVersion(), fork);
+        return new CommitLogState(term, applied, hash, confirmed, proposals, treeVersion(), fork, lineage);
+    }
+
+    /** Forgets the tree's past, because another program has changed or replaced the database. Nothing is written yet. */
+    public void forgetLineage() {
+        lineage = TreeLineage.UNKNOWN;
+        isFileCurrent = false;
+    }
+
+    public LastTerm lastTerm() {
+        return lastTerm;
     }
 
     /** Returns the highest term number in which this node has agreed to take part. */
@@ -136,7 +152,12 @@ public final class CommitLog {
     /** Agrees to take part in a term, so that no later group with this node chooses the same number. */
     public void promise(long number) throws StoreException {
         promised = number;
-        write(CommitLogRecords.promised(number));
+        write(CommitLogRecords.promised(promised, lastTerm));
+    }
+
+    public void setLastTerm(LastTerm next) throws StoreException {
+        lastTerm = next;
+        write(CommitLogRecords.promised(promised, lastTerm));
     }
 
     public void append(ProposedChange proposedChange) throws StoreException {
@@ -159,6 +180,9 @@ public final class CommitLog {
         hash = first.hash();
         confirmed = Math.max(confirmed, ++applied);
         write(CommitLogRecords.applied(treeVersion()));
+        if (lineage.isLastCarried(term, applied)) {
+            adopt(state().withLineage(lineage.carriedUpTo(tree.root().version())));
+        }
     }
 
     /**
@@ -173,13 +197,10 @@ public final class CommitLog {
     /** Replaces the whole log with one that belongs to the current tree. */
     public void adopt(CommitLogState next) throws StoreException {
         // A forced fork decides which tree wins, so its beginning and its end must survive a power failure.
-        isFileCurrent &= Objects.equals(fork, next.fork()) || !(isForced(fork) || isForced(next.fork()));
+        isFileCurrent &=
+                Objects.equals(fork, next.fork()) || !(isPresentAndForced(fork) || isPresentAndForced(next.fork()));
         set(next);
-        write(CommitLogRecords.state(promised, next));
-    }
-
-    private static boolean isForced(@Nullable TreeFork fork) {
-        return fork != null && fork.isForced();
+        write(CommitLogRecords.state(promised, next, lastTerm));
     }
 
     public void setFork(@Nullable TreeFork next) throws StoreException {
@@ -189,16 +210,15 @@ public final class CommitLog {
     }
 
     /**
-     * Syncs the file if a change has been pending since the last call. The caller runs this about once a second.
+     * Has the file synced if a change has been pending since the last call. The caller runs this about once a second.
      * Changes that do not stall reach the tree's write-ahead log at once, and that log is synced separately.
      */
-    public void syncIfStalled() throws StoreException {
+    public void syncIfStalled(Runnable startSync) {
         long oldest = pending.isEmpty()
                 ? CommitLogState.UNKNOWN_HASH
                 : pending.getFirst().hash();
         if (!pending.isEmpty() && oldest == oldestAtLastCall && hashAt(end()) != syncedHash) {
-            ensureStored();
-            append(new byte[0], true);
+            startSync.run();
             syncedHash = hashAt(end());
         }
         oldestAtLastCall = oldest;
@@ -222,10 +242,16 @@ public final class CommitLog {
         }
     }
 
+    /** Returns when the file would survive a power failure. */
+    public void sync() throws StoreException {
+        ensureStored();
+        append(new byte[0], true);
+    }
+
     /** Rewrites the file if it has not been written yet, or if writing has failed. */
     public void ensureStored() throws StoreException {
         if (!isFileCurrent) {
-            storage.replace(CommitLogRecords.state(promised, state()));
+            storage.replace(CommitLogRecords.state(promised, state(), lastTerm));
             isFileCurrent = true;
             appendedBytes = 0;
         }
@@ -244,7 +270,7 @@ public final class CommitLog {
     private void append(byte[] record, boolean isDurable) throws StoreException {
         isFileCurrent = false;
         // After a power failure a forced fork is recognized only if the tree is at most one change ahead of the log.
-        storage.append(record, isDurable || isForced(fork));
+        storage.append(record, isDurable || isPresentAndForced(fork));
         isFileCurrent = true;
         appendedBytes += record.length;
     }

@@ -6,6 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.quorate.base.wire.Endian;
 import org.quorate.clusterfs.journal.TreeVersion;
@@ -62,8 +65,13 @@ final class CommitLogCodec {
             return this;
         }
 
+        private Writer term(CommitLogState.Term term) {
+            return u64(term.number()).u8(term.isOfMajority() ? 1 : 0);
+        }
+
+        /** Writes a log without its lineage, which must follow the fields that earlier releases read. */
         Writer state(CommitLogState state) {
-            u64(state.term().number()).u8(state.term().isOfMajority() ? 1 : 0);
+            term(state.term());
             u64(state.applied()).u64(state.hash()).u64(state.confirmed()).tree(state.tree());
             u32(state.pending().size());
             state.pending().forEach(this::proposal);
@@ -78,6 +86,33 @@ final class CommitLogCodec {
                 fork.inherited().forEach(this::u64);
                 u32(fork.confirmed());
             }
+            return this;
+        }
+
+        Writer lineage(TreeLineage lineage) {
+            u64(lineage.term()).u32(lineage.recoveries().size());
+            for (TreeLineage.Recovery recovery : lineage.recoveries()) {
+                u64(recovery.id()).term(recovery.term()).u64(recovery.base()).u32(recovery.carried());
+            }
+            return this;
+        }
+
+        Writer lastTerm(LastTerm last) {
+            LastTerm.Voters voters = last.voters();
+            u64(last.number())
+                    .nodes(last.members())
+                    .u64(last.version())
+                    .u32(voters.votes().size());
+            new TreeMap<>(voters.votes()).forEach((node, votes) -> u32(node).u32(votes));
+            return u32(voters.needed())
+                    .nodes(last.uninformed())
+                    .u64(last.daemon())
+                    .constant(last.standing());
+        }
+
+        private Writer nodes(Set<Integer> nodes) {
+            u32(nodes.size());
+            nodes.stream().sorted().forEach(this::u32);
             return this;
         }
 
@@ -115,7 +150,7 @@ final class CommitLogCodec {
     }
 
     static CommitLogState state(ByteBuffer in) {
-        CommitLogState.Term term = new CommitLogState.Term(in.getLong(), in.get() != 0);
+        CommitLogState.Term term = term(in);
         long applied = in.getLong();
         long hash = in.getLong();
         long confirmed = in.getLong();
@@ -137,7 +172,49 @@ final class CommitLogCodec {
                 && (fork.confirmed() < 0 || fork.confirmed() > fork.inherited().size())) {
             throw new IllegalArgumentException("the fork has confirmed more changes than it includes");
         }
-        return new CommitLogState(term, applied, hash, confirmed, pending, tree, fork);
+        return new CommitLogState(term, applied, hash, confirmed, pending, tree, fork, TreeLineage.UNKNOWN);
+    }
+
+    private static CommitLogState.Term term(ByteBuffer in) {
+        return new CommitLogState.Term(in.getLong(), in.get() != 0);
+    }
+
+    /** Reads a lineage, which an earlier release has not written. */
+    static TreeLineage lineage(ByteBuffer in) {
+        return in.hasRemaining()
+                ? new TreeLineage(
+                        in.getLong(),
+                        list(
+                                in,
+                                each -> new TreeLineage.Recovery(
+                                        each.getLong(), term(each), each.getLong(), each.getInt())))
+                : TreeLineage.UNKNOWN;
+    }
+
+    /** Reads a last term, which an earlier release has not written. */
+    static LastTerm lastTerm(ByteBuffer in) {
+        return in.hasRemaining()
+                ? new LastTerm(
+                        in.getLong(),
+                        nodes(in),
+                        in.getLong(),
+                        voters(in),
+                        nodes(in),
+                        in.getLong(),
+                        constant(in, LastTerm.Standing.values()))
+                : LastTerm.NONE;
+    }
+
+    private static Set<Integer> nodes(ByteBuffer in) {
+        return Set.copyOf(list(in, ByteBuffer::getInt));
+    }
+
+    private static LastTerm.Voters voters(ByteBuffer in) {
+        Map<Integer, Integer> votes = new TreeMap<>();
+        for (int left = count(in); left > 0; left--) {
+            votes.put(in.getInt(), in.getInt());
+        }
+        return new LastTerm.Voters(votes, in.getInt());
     }
 
     static <T extends Enum<T>> T constant(ByteBuffer in, T[] constants) {

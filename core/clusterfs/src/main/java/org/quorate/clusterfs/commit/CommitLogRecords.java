@@ -38,6 +38,7 @@ final class CommitLogRecords {
     private static final int APPLIED = 6;
 
     private long promised;
+    private LastTerm lastTerm = LastTerm.NONE;
     private @Nullable CommitLogState base;
     private @Nullable CommitLogState takeover;
     private final List<ProposedChange> changes = new ArrayList<>();
@@ -45,16 +46,17 @@ final class CommitLogRecords {
     private long confirmed;
     private TreeVersion tree = TreeVersion.NONE;
 
-    static byte[] state(long promised, CommitLogState state) {
-        return framed(body(STATE).u64(promised).state(state));
+    static byte[] state(long promised, CommitLogState state, LastTerm last) {
+        return framed(
+                body(STATE).u64(promised).state(state).lineage(state.lineage()).lastTerm(last));
     }
 
     static byte[] takeover(CommitLogState state) {
-        return framed(body(TAKEOVER).state(state));
+        return framed(body(TAKEOVER).state(state).lineage(state.lineage()));
     }
 
-    static byte[] promised(long term) {
-        return framed(body(PROMISED).u64(term));
+    static byte[] promised(long term, LastTerm last) {
+        return framed(body(PROMISED).u64(term).lastTerm(last));
     }
 
     static byte[] received(ProposedChange proposedChange) {
@@ -109,10 +111,14 @@ final class CommitLogRecords {
         switch (type) {
             case STATE -> {
                 promised = in.getLong();
-                begin(CommitLogCodec.state(in));
+                begin(CommitLogCodec.state(in).withLineage(CommitLogCodec.lineage(in)));
+                lastTerm = CommitLogCodec.lastTerm(in);
             }
-            case TAKEOVER -> takeover = CommitLogCodec.state(in);
-            case PROMISED -> promised = in.getLong();
+            case TAKEOVER -> takeover = CommitLogCodec.state(in).withLineage(CommitLogCodec.lineage(in));
+            case PROMISED -> {
+                promised = in.getLong();
+                lastTerm = CommitLogCodec.lastTerm(in);
+            }
             case RECEIVED -> changes.add(CommitLogCodec.proposal(in));
             case CONFIRMED -> confirmed = in.getLong();
             case APPLIED -> {
@@ -136,6 +142,10 @@ final class CommitLogRecords {
         tree = state.tree();
     }
 
+    LastTerm lastTerm() {
+        return lastTerm;
+    }
+
     long promised() {
         return promised;
     }
@@ -153,8 +163,8 @@ final class CommitLogRecords {
         if (takeover != null && takeover.tree().equals(stored)) {
             return takeover;
         }
-        CommitLogState all =
-                new CommitLogState(first.term(), first.applied(), first.hash(), confirmed, changes, tree, first.fork());
+        CommitLogState all = new CommitLogState(
+                first.term(), first.applied(), first.hash(), confirmed, changes, tree, first.fork(), first.lineage());
         if (tree.equals(stored)) {
             return all.skip(applied, stored);
         }
@@ -163,7 +173,7 @@ final class CommitLogRecords {
                 && stored.writer() == changes.get(applied).sender().nodeId();
         return isOneAhead
                 ? all.skip(applied + 1, stored)
-                : CommitLogState.unknown(stored, forkOf(first.fork(), stored));
+                : CommitLogState.unknown(stored, forkOf(first.fork(), stored)).withLineage(first.lineage());
     }
 
     /**

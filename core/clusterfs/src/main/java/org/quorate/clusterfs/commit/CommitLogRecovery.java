@@ -2,9 +2,11 @@ package org.quorate.clusterfs.commit;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.clusterfs.journal.TreeVersion;
 
@@ -32,23 +34,44 @@ public final class CommitLogRecovery {
     private final List<CommitLogState> logs;
     private final List<CommitLogState> withoutLog;
 
+    /** The trees whose last changes a majority has lost in a power failure, and has written others in place of. */
+    private final Set<TreeVersion> superseded = new HashSet<>();
+
     /**
      * Creates the recovery for one state exchange.
      *
      * @param logs the logs of the members that have one, in ascending order of member; at least one
      * @param others the trees of the members that have no commit log
+     * @param current the trees of the members that come from a quorate group, which no tree on a disk supersedes
      */
-    public CommitLogRecovery(List<CommitLogState> logs, Collection<TreeVersion> others) {
+    public CommitLogRecovery(List<CommitLogState> logs, Collection<TreeVersion> others, Set<TreeVersion> current) {
         this.logs = List.copyOf(logs);
         this.withoutLog =
                 others.stream().map(tree -> CommitLogState.unknown(tree, null)).toList();
+        logs.stream()
+                .filter(log -> !current.contains(log.tree()) && isSuperseded(log))
+                .forEach(log -> superseded.add(log.tree()));
+        if (logs.stream().allMatch(this::yields)) {
+            // The lineages contradict each other, so the versions decide.
+            superseded.clear();
+        }
+    }
+
+    private boolean isSuperseded(CommitLogState log) {
+        return logs.stream()
+                .filter(other -> !other.tree().equals(log.tree()) && !TreeFork.isPresentAndForced(other.fork()))
+                .anyMatch(other -> TreeLineage.supersedes(other, log));
     }
 
     /**
-     * Returns whether a member's tree must not lead, because it was changed without a quorum and lacks something that a quorum wrote. At
-     * least one member does not yield.
+     * Returns whether a member's tree must not lead, because it lacks something that a quorum wrote: it was changed without a
+     * quorum, or it is superseded. At least one member does not yield.
      */
     public boolean yields(CommitLogState log) {
+        return superseded.contains(log.tree()) || isForcedAndIncomplete(log);
+    }
+
+    private boolean isForcedAndIncomplete(CommitLogState log) {
         TreeFork fork = log.fork();
         return fork != null
                 && fork.isForced()
@@ -132,11 +155,16 @@ public final class CommitLogRecovery {
                 .mapToLong(CommitLogState.Term::number)
                 .max()
                 .orElse(0);
+        TreeLineage lineage = candidates.stream()
+                .map(CommitLogState::lineage)
+                .max(Comparator.comparingLong(TreeLineage::term))
+                .orElse(leader.lineage());
         return candidates.stream()
                 .filter(log -> !log.term().isOfMajority() || log.term().number() == latestMajority)
                 .max(MORE_COMPLETE)
                 .orElse(leader)
-                .withFork(leader.fork());
+                .withFork(leader.fork())
+                .withLineage(lineage);
     }
 
     /** Returns the part of a log that goes beyond the leader's tree, or empty if the log does not reach that tree. */

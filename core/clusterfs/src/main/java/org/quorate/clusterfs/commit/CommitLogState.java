@@ -27,7 +27,8 @@ public record CommitLogState(
         long confirmed,
         List<ProposedChange> pending,
         TreeVersion tree,
-        @Nullable TreeFork fork) {
+        @Nullable TreeFork fork,
+        TreeLineage lineage) {
 
     /** The placeholder for an unknown hash. Two logs that both have it are not considered equal. */
     public static final long UNKNOWN_HASH = 0;
@@ -50,16 +51,25 @@ public record CommitLogState(
 
     /** Returns the state of a tree whose history the log does not know. */
     public static CommitLogState unknown(TreeVersion tree, @Nullable TreeFork fork) {
-        return new CommitLogState(Term.NONE, 0, UNKNOWN_HASH, 0, List.of(), tree, fork);
+        return new CommitLogState(Term.NONE, 0, UNKNOWN_HASH, 0, List.of(), tree, fork, TreeLineage.UNKNOWN);
     }
 
     /** Returns the log with which a new term begins. Its pending changes have to be acknowledged again. */
     public CommitLogState inTerm(Term next) {
-        return new CommitLogState(next, 0, hash, 0, pending, tree, fork);
+        return new CommitLogState(next, 0, hash, 0, pending, tree, fork, lineage);
     }
 
     public CommitLogState withFork(@Nullable TreeFork next) {
-        return new CommitLogState(term, applied, hash, confirmed, pending, tree, next);
+        return new CommitLogState(term, applied, hash, confirmed, pending, tree, next, lineage);
+    }
+
+    public CommitLogState withLineage(TreeLineage next) {
+        return new CommitLogState(term, applied, hash, confirmed, pending, tree, fork, next);
+    }
+
+    /** Returns the version, unsigned, that the tree has if all pending changes succeed. */
+    public long reach() {
+        return tree.version() + pending.size();
     }
 
     /**
@@ -128,6 +138,7 @@ public record CommitLogState(
                 Math.max(confirmed, applied + count),
                 pending.subList(count, pending.size()),
                 result,
-                fork);
+                fork,
+                lineage);
     }
 }

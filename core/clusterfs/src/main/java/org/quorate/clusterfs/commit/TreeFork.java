@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.commit;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The last point from which a tree was changed without a majority of the nodes, so that other nodes may have continued
@@ -35,6 +36,10 @@ public record TreeFork(long id, Kind kind, long base, long term, List<Long> inhe
     /** Returns whether the tree has changes that no real quorum wrote and no majority has accepted. */
     public boolean isForced() {
         return kind == Kind.FORCED || kind == Kind.FORCED_THEN_QUORUM;
+    }
+
+    static boolean isPresentAndForced(@Nullable TreeFork fork) {
+        return fork != null && fork.isForced();
     }
 
     /** Returns the fork after a real quorum has changed the tree. */

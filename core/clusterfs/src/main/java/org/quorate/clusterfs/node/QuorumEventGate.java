@@ -2,6 +2,7 @@ package org.quorate.clusterfs.node;
 
 import java.util.ArrayDeque;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -113,9 +114,23 @@ final class QuorumEventGate {
         if (hasNoProvider()) {
             return latest;
         }
+        Verdict verdict = ofRing();
+        return verdict != null && latest.quorate() ? verdict : new Verdict(RingId.NONE, false, latest.rule());
+    }
+
+    /** Returns whether the ring of the group's current events has a verdict, and that verdict denies quorum. */
+    boolean isRingWithoutQuorum() {
+        Verdict verdict = ofRing();
+        return verdict != null && !verdict.quorate();
+    }
+
+    /** Returns the rule for the ring of the group's current events, even if quorum has been lost since. */
+    WriteQuorumRule ruleOfRing() {
+        return Objects.requireNonNullElse(ofRing(), latest).rule();
+    }
+
+    private @Nullable Verdict ofRing() {
         Verdict verdict = ring == null ? null : verdicts.get(ring.seq());
-        return verdict != null && verdict.ring().equals(ring) && latest.quorate()
-                ? verdict
-                : new Verdict(RingId.NONE, false, latest.rule());
+        return verdict != null && verdict.ring().equals(ring) ? verdict : null;
     }
 }

@@ -11,6 +11,7 @@ import org.quorate.base.RingId;
 import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
+import org.quorate.clusterfs.commit.BackgroundSync;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.commit.WriteAuthority;
 import org.quorate.clusterfs.log.Domain;
@@ -19,6 +20,7 @@ import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.message.TreeOperationCodec;
 import org.quorate.clusterfs.replication.ClockReading;
+import org.quorate.clusterfs.replication.CommittingMember;
 import org.quorate.clusterfs.replication.CpgGroupConnection;
 import org.quorate.clusterfs.replication.DeliveredMessage;
 import org.quorate.clusterfs.replication.GroupReplicator;
@@ -27,6 +29,7 @@ import org.quorate.clusterfs.replication.ReplicationProgress;
 import org.quorate.clusterfs.replication.ReplicationSettings;
 import org.quorate.clusterfs.replication.SyncMode;
 import org.quorate.clusterfs.replication.TreeReplication;
+import org.quorate.clusterfs.replication.VoteLayout;
 import org.quorate.clusterfs.replication.WriteQuorum;
 import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.clusterfs.status.NodeStatus;
@@ -44,6 +47,7 @@ public final class ReplicatedTreeWriter implements Writing {
     private final Tree tree;
     private final @Nullable CommitLog commits;
     private final ConflictArchive archive;
+    private final BackgroundSync disk;
     private final QuorumEventGate gate = new QuorumEventGate(this::quorumDecided);
     private final NodeStatus status;
     private final WriteAdmission admission;
@@ -57,6 +61,7 @@ public final class ReplicatedTreeWriter implements Writing {
     private final LogSink log;
 
     private @Nullable CpgProcessId self;
+    private @Nullable CommittingMember committing;
     private boolean quorate;
     private long seenVersion;
     private long lastChange;
@@ -75,6 +80,7 @@ public final class ReplicatedTreeWriter implements Writing {
             Tree tree,
             @Nullable CommitLog commits,
             ConflictArchive archive,
+            BackgroundSync disk,
             NodeStatus status,
             String address,
             TreeReplication.CorosyncConfListener confListener,
@@ -84,6 +90,7 @@ public final class ReplicatedTreeWriter implements Writing {
         this.tree = tree;
         this.commits = commits;
         this.archive = archive;
+        this.disk = disk;
         this.status = status;
         this.admission = new WriteAdmission(tree);
         this.settings = settings;
@@ -111,6 +118,16 @@ public final class ReplicatedTreeWriter implements Writing {
         @Override
         public boolean isInEveryQuorum(List<CpgProcessId> members) {
             return rule().isInEveryQuorum(members);
+        }
+
+        @Override
+        public boolean isRingWithoutQuorum() {
+            return gate.isRingWithoutQuorum();
+        }
+
+        @Override
+        public VoteLayout layout() {
+            return gate.ruleOfRing().layout();
         }
 
         private WriteQuorumRule rule() {
@@ -209,6 +226,34 @@ public final class ReplicatedTreeWriter implements Writing {
         }
     }
 
+    @Override
+    public void sync(Consumer<Result> caller) {
+        if (tree.hasFailed()) {
+            caller.accept(Result.refused(Errno.EIO));
+        } else if (committing == null || !quorate) {
+            caller.accept(Result.refused(Errno.EBUSY));
+        } else {
+            committing.sync(clock.get(), caller);
+        }
+    }
+
+    @Override
+    public boolean acceptStaleFiles() {
+        return committing != null && committing.acceptStaleFiles();
+    }
+
+    /** Ends this process's part in the commit protocol at a clean shutdown, before the groups are left. It waits for the disk. */
+    public void stop() {
+        CommittingMember stopping = committing;
+        committing = null;
+        connections.remove(PmxcfsGroup.DCDB);
+        replications.remove(PmxcfsGroup.DCDB);
+        if (stopping != null) {
+            stopping.stop();
+        }
+        gate.groupLost();
+    }
+
     /**
      * {@inheritDoc} This needs no quorum and no caller waits for it: a node that joins later receives all keys and the
      * log (spec 60 §5.1).
@@ -224,6 +269,9 @@ public final class ReplicatedTreeWriter implements Writing {
     @Override
     public void tick() {
         replications.values().forEach(groupReplicator -> groupReplicator.tick(clock.get()));
+        if (committing != null) {
+            committing.tick();
+        }
         appends.setTime(clock.get().elapsed());
         appends.tick();
         noteChange();
@@ -265,9 +313,16 @@ public final class ReplicatedTreeWriter implements Writing {
         replicatedTree.requireRelatedTree(kin);
     }
 
-    /** Reports that corosync is reachable, and which ID this process has in its groups. */
-    public void identified(CpgProcessId process) {
+    /**
+     * Reports that corosync is reachable, and which ID this process has in its groups.
+     *
+     * @param daemonInstance is equal for two connections exactly if they lead to the same corosync process
+     */
+    public void identified(CpgProcessId process, long daemonInstance) {
         if (process.equals(self)) {
+            if (committing != null) {
+                committing.connected(daemonInstance);
+            }
             replications.values().forEach(groupReplicator -> groupReplicator.connectionRestored(clock.get()));
             return;
         }
@@ -276,8 +331,10 @@ public final class ReplicatedTreeWriter implements Writing {
             ReplicatedState replicatedState = applications.get(group);
             if (replicatedState != null) {
                 GroupReplicator groupReplicator = group == PmxcfsGroup.DCDB && commits != null
-                        ? GroupReplicator.withCommitLog(
-                                process, replicatedTree, commits, archive, connection, log, settings)
+                        ? beginCommitting(
+                                new CommittingMember(
+                                        process, replicatedTree, commits, archive, disk, connection, log, settings),
+                                daemonInstance)
                         : new GroupReplicator(group, process, replicatedState, connection, log, settings);
                 GroupReplicator before = replications.put(group, groupReplicator);
                 if (before != null) {
@@ -286,6 +343,12 @@ public final class ReplicatedTreeWriter implements Writing {
                 groupReplicator.start(clock.get());
             }
         });
+    }
+
+    private GroupReplicator beginCommitting(CommittingMember member, long daemonInstance) {
+        committing = member;
+        member.connected(daemonInstance);
+        return member.replicator();
     }
 
     /**

@@ -1,11 +1,13 @@
 package org.quorate.clusterfs.node;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.clusterfs.commit.WriteAuthority;
 import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.replication.VoteLayout;
 import org.quorate.clusterfs.status.ClusterInformation;
 
 /**
@@ -14,8 +16,9 @@ import org.quorate.clusterfs.status.ClusterInformation;
  * @param needed the votes that the members need; 0 if any members will do
  * @param votes the votes by node ID; unlisted nodes have 1
  * @param count how corosync arrives at quorum
+ * @param ring the IDs of the nodes in the ring
  */
-public record WriteQuorumRule(int needed, Map<Integer, Integer> votes, Count count) {
+public record WriteQuorumRule(int needed, Map<Integer, Integer> votes, Count count, Set<Integer> ring) {
 
     /**
      * corosync's vote count.
@@ -32,7 +35,7 @@ public record WriteQuorumRule(int needed, Map<Integer, Integer> votes, Count cou
     }
 
     /** The rule when nothing is known about the nodes. */
-    public static final WriteQuorumRule ANY = new WriteQuorumRule(0, Map.of(), Count.UNKNOWN);
+    public static final WriteQuorumRule ANY = new WriteQuorumRule(0, Map.of(), Count.UNKNOWN, Set.of());
 
     private static final int DEFAULT = 1;
 
@@ -63,9 +66,10 @@ public record WriteQuorumRule(int needed, Map<Integer, Integer> votes, Count cou
      */
     public record Report(int flags, int quorum, int highestExpected, int totalVotes, int deviceVotes) {}
 
-    /** Copies the map. */
+    /** Copies the collections. */
     public WriteQuorumRule {
         votes = Map.copyOf(votes);
+        ring = Set.copyOf(ring);
     }
 
     /**
@@ -101,11 +105,25 @@ public record WriteQuorumRule(int needed, Map<Integer, Integer> votes, Count cou
                 cluster.nodes().stream()
                         .collect(Collectors.toMap(
                                 ClusterInformation.Node::nodeId, ClusterInformation.Node::votes, (a, b) -> b)),
-                Count.UNKNOWN);
+                Count.UNKNOWN,
+                Set.of());
     }
 
     WriteQuorumRule counted(Count next) {
-        return new WriteQuorumRule(needed, votes, next);
+        return new WriteQuorumRule(needed, votes, next, ring);
+    }
+
+    /** Returns the rule for the ring of these nodes. */
+    public WriteQuorumRule inRing(Collection<Integer> nodeIds) {
+        return new WriteQuorumRule(needed, votes, count, Set.copyOf(nodeIds));
+    }
+
+    VoteLayout layout() {
+        // A tie breaker and its like can give quorum to exactly half of the votes.
+        int quorum = count.needsMajority() ? count.expected() / 2 + 1 : (count.expected() + 1) / 2;
+        boolean hasDevice = count.device() > 0;
+        boolean isTwoNode = count.expected() == 2 && !count.needsMajority() && !hasDevice;
+        return new VoteLayout(votes, ring, quorum - count.device(), hasDevice, isTwoNode);
     }
 
     /** Returns the authority with which these members write in a quorate ring. */

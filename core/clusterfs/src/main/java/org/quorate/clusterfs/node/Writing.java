@@ -38,6 +38,22 @@ public interface Writing {
     void append(TreePath path, byte[] data, Consumer<Result> caller);
 
     /**
+     * Makes all changes that this node has applied survive a power failure: on the disks of a quorum if all members support
+     * that, and on this node's disk otherwise.
+     *
+     * @param caller receives EIO if the changes cannot be stored or were lost in a merge, and EBUSY without quorum or if
+     *     too few disks have them after 30 s
+     */
+    default void sync(Consumer<Result> caller) {
+        caller.accept(Result.OK);
+    }
+
+    /** Ends the wait for absent nodes that may have newer files, and returns whether writes were waiting for any. */
+    default boolean acceptStaleFiles() {
+        return false;
+    }
+
+    /**
      * Sends the other nodes a status change that this node has already applied.
      *
      * @param subtype the subtype of the message to the status group

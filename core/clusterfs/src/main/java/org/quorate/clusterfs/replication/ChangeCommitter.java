@@ -266,6 +266,22 @@ final class ChangeCommitter {
         return committed < log.end() ? acks.lacking(committed + 1) : List.of();
     }
 
+    /** Returns the members that hold up the oldest change; none if the others can commit it by confirming. */
+    List<CpgProcessId> blocking() {
+        if (committed == log.end()) {
+            return List.of();
+        }
+        if (isConfirming) {
+            return acks.notConfirming(committed + 1);
+        }
+        return acks.receivedByMajority() > committed ? List.of() : awaited();
+    }
+
+    /** Returns the members without which the last changes were committed. */
+    List<CpgProcessId> lagging() {
+        return acks.lacking(agreed);
+    }
+
     /** Answers all callers whose changes are pending. The changes stay in the log. */
     void answerAll(Errno reason) {
         List<Long> counts = List.copyOf(callers.values());

@@ -6,12 +6,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.commit.CommitHello;
 import org.quorate.clusterfs.commit.CommitLogRecovery;
 import org.quorate.clusterfs.commit.CommitLogState;
+import org.quorate.clusterfs.commit.LastTerm;
+import org.quorate.clusterfs.commit.StaleFilesRule;
 import org.quorate.clusterfs.commit.TreeFork;
+import org.quorate.clusterfs.commit.TreeLineage;
 import org.quorate.clusterfs.commit.WriteAuthority;
 import org.quorate.clusterfs.journal.TreeVersion;
 import org.quorate.clusterfs.message.CpgProcessId;
@@ -26,6 +31,8 @@ final class CommitHelloRound {
     private final long forkId;
     private final Map<CpgProcessId, CommitHello> hellos = new TreeMap<>();
     private final Map<CpgProcessId, TreeVersion> others = new HashMap<>();
+    private List<Integer> newerFilesOn = List.of();
+    private @Nullable CommitLogRecovery recovery;
 
     /**
      * Starts a round.
@@ -43,6 +50,9 @@ final class CommitHelloRound {
             return false;
         }
         hellos.put(sender, hello);
+        if (tracksTerms() && announced().compareTo(WriteAuthority.FORCED) > 0) {
+            newerFilesOn = staleFiles().awaited(reach(), announced() == WriteAuthority.MAJORITY);
+        }
         return isComplete();
     }
 
@@ -76,11 +86,51 @@ final class CommitHelloRound {
         return !others.isEmpty();
     }
 
+    /** Returns whether all members keep their last term and their tree's lineage, and answer requests to sync. */
+    boolean tracksTerms() {
+        return hellos.size() == members.size() && hellos.values().stream().allMatch(hello -> hello.lastTerm() != null);
+    }
+
+    private StaleFilesRule staleFiles() {
+        Map<Integer, LastTerm> present = new HashMap<>();
+        hellos.forEach((member, hello) ->
+                present.put(member.nodeId(), Objects.requireNonNullElse(hello.lastTerm(), LastTerm.NONE)));
+        return new StaleFilesRule(present);
+    }
+
+    /** See {@link StaleFilesRule#awaited}. */
+    List<Integer> newerFilesOn() {
+        return newerFilesOn;
+    }
+
+    /** See {@link StaleFilesRule#formerMembers}. */
+    Set<Integer> formerMembers() {
+        return staleFiles().formerMembers();
+    }
+
+    /** Returns the version that the best tree of a group that is not mixed reaches with the changes that are carried. */
+    long reach() {
+        return recovery().continuing(recovery().best().orElseThrow()).reach();
+    }
+
+    /** Returns the trees of the members that come from a quorate group. */
+    Set<TreeVersion> currentTrees() {
+        return hellos.values().stream()
+                .filter(CommitHello::isCurrent)
+                .map(hello -> hello.log().tree())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the grounds on which the group may write. */
+    WriteAuthority authority() {
+        return newerFilesOn.isEmpty() ? announced() : WriteAuthority.NONE;
+    }
+
     /**
      * Returns the strongest authority in the hellos, because members may learn of quorum at different times. A member
      * without quorum when a change is delivered leaves the group, as with pmxcfs.
      */
-    WriteAuthority authority() {
+    private WriteAuthority announced() {
         return hellos.values().stream()
                 .map(CommitHello::authority)
                 .max(Comparator.naturalOrder())
@@ -95,12 +145,24 @@ final class CommitHelloRound {
     }
 
     private CommitLogRecovery recovery() {
-        return new CommitLogRecovery(
-                hellos.values().stream().map(CommitHello::log).toList(), others.values());
+        if (recovery == null) {
+            recovery = new CommitLogRecovery(
+                    hellos.keySet().stream().map(this::logOf).toList(), others.values(), currentTrees());
+        }
+        return recovery;
     }
 
+    /** Returns a member's log. It has a lineage only if every member can take lineages into account. */
     private CommitLogState logOf(CpgProcessId member) {
-        return Objects.requireNonNull(hellos.get(member)).log();
+        CommitLogState log = Objects.requireNonNull(hellos.get(member)).log();
+        return tracksTerms() ? log : log.withLineage(TreeLineage.UNKNOWN);
+    }
+
+    /** Returns the lineage of the leader's tree, as it was before this exchange. */
+    TreeLineage lineageOf(CpgProcessId leader) {
+        return isMixed()
+                ? TreeLineage.UNKNOWN
+                : recovery().continuing(logOf(leader)).lineage();
     }
 
     /** Returns whether a member that sent a hello must not lead. */
@@ -132,10 +194,10 @@ final class CommitHelloRound {
     /** Returns the log whose pending changes a member applies before it sends its state; null if its tree is going to be replaced. */
     @Nullable
     CommitLogState carriedIntoMixedGroup(CpgProcessId member, TreeVersion tree) {
-        CommitLogRecovery recovery = recovery();
-        return recovery.best()
+        return recovery()
+                .best()
                 .filter(best -> best.tree().equals(tree))
-                .map(best -> recovery.continuing(best).withFork(forkOf(member)))
+                .map(best -> recovery().continuing(best).withFork(forkOf(member)))
                 .orElse(null);
     }
 
@@ -144,6 +206,23 @@ final class CommitHelloRound {
         CommitLogState log = recovery().continuing(logOf(leader));
         return authority() == WriteAuthority.NONE
                 ? log
-                : log.inTerm(term()).withFork(log.forkUnder(authority(), forkId));
+                : log.inTerm(term())
+                        .withFork(log.forkUnder(authority(), forkId))
+                        .withLineage(lineageInTerm(log));
+    }
+
+    private TreeLineage lineageInTerm(CommitLogState log) {
+        if (!tracksTerms()) {
+            return TreeLineage.UNKNOWN;
+        }
+        return currentTrees().contains(log.tree())
+                        && !log.lineage().recoveries().isEmpty()
+                ? log.lineage().continuedIn(term())
+                : log.lineage()
+                        .after(new TreeLineage.Recovery(
+                                forkId,
+                                term(),
+                                log.tree().version(),
+                                log.pending().size()));
     }
 }

@@ -4,15 +4,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
+import org.quorate.clusterfs.commit.BackgroundSync;
 import org.quorate.clusterfs.commit.CommitAck;
 import org.quorate.clusterfs.commit.CommitHello;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.commit.CommitLogState;
+import org.quorate.clusterfs.commit.LastTerm;
 import org.quorate.clusterfs.commit.ProposedChange;
+import org.quorate.clusterfs.commit.SyncPosition;
 import org.quorate.clusterfs.commit.TreeFork;
 import org.quorate.clusterfs.commit.WriteAuthority;
 import org.quorate.clusterfs.journal.TreeVersion;
@@ -32,12 +37,15 @@ import org.quorate.clusterfs.tree.Tree;
  */
 final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
+    /** After this many ticks, a member continues an exchange although its disk has not confirmed the promise. */
+    private static final int PROMISE_TICKS = 2;
+
     private enum Phase {
         /** This member is in an exchange, or out of the group. */
         EXCHANGE,
         /** A member does not acknowledge changes. */
         MIXED,
-        /** All members acknowledge changes, but the group had no authority to write when it formed. */
+        /** All members acknowledge changes, but the group had no authority to write, or may lack commits. */
         READ_ONLY,
         /** The group is in a term. */
         TERM
@@ -55,6 +63,10 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     private final CommitLog log;
     private final ConflictArchive archive;
     private final ChangeCommitter committer;
+    private final BackgroundSync disk;
+    private final LastTermTracker lastTerm;
+    private final QuorumSync fsync;
+    private final MemberProbes probes;
     private CommitHelloRound round = new CommitHelloRound(List.of(), 0);
     private Phase phase = Phase.EXCHANGE;
 
@@ -70,8 +82,21 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     /** The authority that the others know this member to have. */
     private WriteAuthority announced = WriteAuthority.NONE;
 
+    /** The members of its last term that this member has named in its hello. */
+    private Set<Integer> announcedMembers = Set.of();
+
+    /** The ticks for which this member still waits for its promise to reach the disk; 0 if it does not wait. */
+    private int promiseTicks;
+
+    /** The nodes that the log has last named as having newer files. */
+    private List<Integer> loggedWait = List.of();
+
     CommitLogDeliveryPolicy(
-            ReplicationStateMachine machine, TreeReplication files, CommitLog log, ConflictArchive archive) {
+            ReplicationStateMachine machine,
+            TreeReplication files,
+            CommitLog log,
+            ConflictArchive archive,
+            BackgroundSync disk) {
         this.machine = machine;
         this.files = files;
         this.tree = files.tree();
@@ -79,6 +104,19 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         this.log = log;
         this.archive = archive;
         this.committer = new ChangeCommitter(machine, files, log);
+        this.disk = disk;
+        this.lastTerm = new LastTermTracker(machine, quorum, log, this::startSync);
+        this.fsync = new QuorumSync(machine, quorum, log, disk);
+        this.probes = new MemberProbes(machine);
+    }
+
+    QuorumSync fsync() {
+        return fsync;
+    }
+
+    /** Starts a sync for which nobody waits. The store reports a failure itself. */
+    private void startSync() {
+        disk.start(_ -> {});
     }
 
     /**
@@ -88,9 +126,11 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     private void store(Storing work) {
         try {
             work.run();
+            fsync.syncIfRequested();
         } catch (StoreException e) {
             tree.failToStore(e);
             committer.answerAll(Errno.EIO);
+            fsync.answerAll(Errno.EIO);
             machine.leave();
         }
     }
@@ -108,6 +148,66 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         }
     }
 
+    // ---- joining and leaving
+
+    void connected(long daemonInstance) {
+        store(() -> lastTerm.connected(daemonInstance));
+    }
+
+    @Override
+    public void groupFormed(boolean isAdmission) {
+        if (isAdmission) {
+            probes.admitted();
+            store(lastTerm::endInterruptedMembership);
+        } else {
+            probes.probe(committer.lagging());
+        }
+    }
+
+    @Override
+    public void left(boolean isEvicted) {
+        if (isEvicted) {
+            machine.log(
+                    Level.WARNING,
+                    "this process was evicted from the group, because it did not answer while the others waited"
+                            + " for it (it was stopped, or its disk or memory held it up); joining again");
+        }
+        disconnected();
+        store(() -> lastTerm.left(isEvicted));
+    }
+
+    @Override
+    public void disconnected() {
+        promiseTicks = 0;
+        fsync.close();
+    }
+
+    void sayGoodbye() {
+        store(() -> {
+            lastTerm.left(false);
+            log.sync();
+            machine.sendExtension(DcdbExtensionMessage.GOODBYE, new byte[0]);
+        });
+    }
+
+    @Override
+    public List<Integer> newerFilesOn() {
+        return round.newerFilesOn();
+    }
+
+    boolean acceptStaleFiles() {
+        if (newerFilesOn().isEmpty()) {
+            return false;
+        }
+        machine.log(
+                Level.WARNING,
+                "an operator has ended the wait for %s; changes that only those nodes have may be lost"
+                        .formatted(WaitReason.nodes(newerFilesOn())));
+        lastTerm.override();
+        machine.restartExchange();
+        return true;
+    }
+
     // ---- the exchange
 
     /**
@@ -122,9 +222,15 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     @Override
     public void membersChanged() {
-        phase = Phase.EXCHANGE;
         isUnmixed = false;
-        round = new CommitHelloRound(List.of(), 0);
+        beginRound(List.of(), 0);
+    }
+
+    private void beginRound(List<CpgProcessId> members, long forkId) {
+        phase = Phase.EXCHANGE;
+        round = new CommitHelloRound(members, forkId);
+        promiseTicks = 0;
+        fsync.close();
     }
 
     @Override
@@ -138,13 +244,15 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     @Override
     public void exchangeBegins() {
-        phase = Phase.EXCHANGE;
-        round = new CommitHelloRound(machine.members().all(), machine.epoch().hashCode());
+        beginRound(machine.members().all(), machine.epoch().hashCode());
         announced = authority();
         areAllSynced = false;
         logged.keySet().retainAll(machine.members().all());
+        LastTerm last = lastTerm.announcement();
+        announcedMembers = last.members();
         machine.sendExtension(
-                DcdbExtensionMessage.HELLO, new CommitHello(announced, log.promised(), log.state(), logged).encode());
+                DcdbExtensionMessage.HELLO,
+                new CommitHello(announced, log.promised(), log.state(), logged, last).encode());
     }
 
     @Override
@@ -165,9 +273,22 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
                     machine.leave();
                 }
             }
+            case DcdbExtensionMessage.PROBE -> probes.probeReceived(sender, message);
+            case DcdbExtensionMessage.ALIVE -> lastTerm.aliveFrom(sender.nodeId());
+            case DcdbExtensionMessage.GOODBYE -> lastTerm.goodbyeFrom(sender.nodeId());
+            case DcdbExtensionMessage.FSYNC_REQUEST -> withPosition(sender, message, fsync::requestReceived);
+            case DcdbExtensionMessage.FSYNC_DONE ->
+                withPosition(sender, message, position -> fsync.reportReceived(sender, position));
             default -> {
                 // A later release sent this message, and expects this release to ignore it.
             }
+        }
+    }
+
+    private void withPosition(CpgProcessId sender, DcdbExtensionMessage message, LongConsumer handler) {
+        SyncPosition body = decoded(sender, SyncPosition.decode(message.body()));
+        if (body != null && phase == Phase.TERM) {
+            handler.accept(body.position());
         }
     }
 
@@ -191,9 +312,9 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     private void hellosComplete() throws StoreException {
         isUnmixed = !round.isMixed();
-        boolean yields = round.yields(machine.self());
         if (round.isMixed()) {
             if (round.authority() != WriteAuthority.NONE) {
+                lastTerm.forget();
                 // A writer may be ahead. If its tree replaced this one, the callers here would not learn their results.
                 committer.applyUpTo(log.applied() + round.behindBest(machine.self()));
             }
@@ -208,15 +329,44 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             machine.restartExchange();
             return;
         } else if (round.authority() != WriteAuthority.NONE) {
-            log.promise(round.term().number());
+            promise();
+            return;
         }
+        offerState();
+    }
+
+    /**
+     * Promises the new term, and offers this member's state. It waits for the disk first if a power failure could otherwise
+     * do harm: a minority must not forget the nodes that join it, and two recoveries must not get the same number.
+     */
+    private void promise() throws StoreException {
+        boolean isJoinedMinority = log.lastTerm().isOpen()
+                && !log.state().term().isOfMajority()
+                && !log.lastTerm().members().containsAll(machine.members().nodeIds());
+        lastTerm.promise(round);
+        if (!round.tracksTerms() || !(isJoinedMinority || round.currentTrees().isEmpty())) {
+            offerState();
+            return;
+        }
+        CommitHelloRound promisedIn = round;
+        promiseTicks = PROMISE_TICKS;
+        disk.start(_ -> {
+            if (round.equals(promisedIn) && promiseTicks > 0) {
+                offerState();
+            }
+        });
+    }
+
+    private void offerState() {
+        promiseTicks = 0;
         if (machine.mode().isOut()) {
             return;
         }
         if (machine.members().isAlone()) {
             machine.syncAlone();
         } else {
-            machine.sendState(yields ? tree.index().demoted().encode() : files.state());
+            machine.sendState(
+                    round.yields(machine.self()) ? tree.index().demoted().encode() : files.state());
         }
     }
 
@@ -248,9 +398,15 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     /** Saves this node's tree if it has changes that the leader's lacks. */
     private void keepIfDiverged() throws StoreException {
-        OptionalLong byForks = log.state().divergenceFrom(round.forkOf(leader()));
-        OptionalLong common = byForks.isPresent() && files.hasOwnEntries() ? byForks : files.divergence();
+        OptionalLong byLogs = log.state().divergenceFrom(round.forkOf(leader()));
+        if (byLogs.isEmpty()) {
+            byLogs = log.state()
+                    .lineage()
+                    .divergenceFrom(round.lineageOf(leader()), tree.root().version());
+        }
+        OptionalLong common = byLogs.isPresent() && files.hasOwnEntries() ? byLogs : files.divergence();
         if (common.isPresent()) {
+            fsync.answerAll(Errno.EIO);
             String file = archive.keep(tree, common.getAsLong());
             machine.log(
                     EventData.of(EventCode.CHANGES_LOST).withSubject(file),
@@ -275,6 +431,10 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
                 log.adopt(round.logAfter(leader()));
                 phase = round.authority() == WriteAuthority.NONE ? Phase.READ_ONLY : Phase.TERM;
             }
+            if (phase == Phase.TERM) {
+                lastTerm.adopted(tree.root().version());
+            }
+            startSync();
             committer.begin(round.authority());
         });
     }
@@ -287,11 +447,13 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     public void allSynced() {
         areAllSynced = true;
         if (phase == Phase.TERM) {
+            fsync.open(round.tracksTerms());
             store(committer::open);
         } else if (phase == Phase.MIXED) {
             // A member without a log now has the tree, and will offer it without the fork. This node must not yield to
             // an older copy of its own tree.
             store(() -> log.setFork(null));
+            fsync.open(false);
         }
         restartIfAuthorityChanged();
     }
@@ -327,6 +489,9 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     private void applyMixed(SyncMessageQueue.Held message) throws StoreException {
         if (log.ack().hash() != CommitLogState.UNKNOWN_HASH && quorum.isQuorate()) {
             forgetLog(log.fork());
+        }
+        if (quorum.isQuorate()) {
+            lastTerm.forget();
         }
         machine.applyNow(message);
     }
@@ -367,10 +532,12 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     @Override
     public void giveUp() {
         committer.answerAll(Errno.EBUSY);
+        fsync.answerAll(Errno.EBUSY);
     }
 
     @Override
     public void quorumChanged() {
+        store(lastTerm::quorumChanged);
         if (phase == Phase.TERM && !machine.mode().isOut()) {
             committer.repeatAck();
         }
@@ -379,13 +546,16 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     /**
      * Starts a new exchange if the authority has changed. A term keeps the authority with which it began, so a group
-     * that gains quorum, or another kind of quorum, needs a new term.
+     * that gains quorum, or another kind of quorum, needs a new term. So does a group that waits for a node which has
+     * been removed from the cluster.
      */
     private void restartIfAuthorityChanged() {
         WriteAuthority now = authority();
+        boolean isAwaitedRemoved =
+                !newerFilesOn().isEmpty() && !lastTerm.announcement().members().equals(announcedMembers);
         if (now == WriteAuthority.NONE) {
             announced = now;
-        } else if (now != announced && (phase == Phase.TERM || phase == Phase.READ_ONLY)) {
+        } else if ((now != announced || isAwaitedRemoved) && (phase == Phase.TERM || phase == Phase.READ_ONLY)) {
             announced = now;
             machine.restartExchange();
         }
@@ -393,11 +563,44 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     @Override
     public void tick() {
-        if (!machine.mode().isOut()) {
-            store(log::syncIfStalled);
+        if (machine.mode().isOut()) {
+            return;
+        }
+        log.syncIfStalled(this::startSync);
+        probes.probe(blocking());
+        logWait();
+        if (promiseTicks > 0 && --promiseTicks == 0) {
+            offerState();
         }
         if (phase == Phase.TERM && !machine.mode().isOut()) {
             store(committer::tick);
+        }
+    }
+
+    /** Returns the members without which the group cannot go on at this moment. */
+    private List<CpgProcessId> blocking() {
+        GroupMemberTable members = machine.members();
+        if (machine.mode() == SyncMode.START) {
+            return List.of();
+        }
+        if (machine.mode() == SyncMode.START_SYNC) {
+            return members.silent();
+        }
+        if (!members.areAllSynced()) {
+            return files.leader().stream().toList();
+        }
+        return phase == Phase.TERM ? committer.blocking() : List.of();
+    }
+
+    private void logWait() {
+        if (phase != Phase.EXCHANGE && !loggedWait.equals(newerFilesOn())) {
+            loggedWait = newerFilesOn();
+            if (!loggedWait.isEmpty()) {
+                machine.log(
+                        Level.WARNING, "writes wait: " + machine.waitReason().text());
+            } else if (phase != Phase.READ_ONLY) {
+                machine.log(Level.NOTICE, "writes no longer wait for newer files");
+            }
         }
     }
 }

@@ -32,6 +32,24 @@ interface DeliveryPolicy {
 
     default void membersChanged() {}
 
+    /**
+     * Is called after a membership change that leaves this process in the group.
+     *
+     * @param isAdmission whether it has just joined
+     */
+    default void groupFormed(boolean isAdmission) {}
+
+    /** Is called when this process is out of the group although corosync runs. */
+    default void left(boolean isEvicted) {}
+
+    /** Is called when the membership has ended for any reason. */
+    default void disconnected() {}
+
+    /** Returns the absent nodes for which writes wait, because they may have newer files. */
+    default List<Integer> newerFilesOn() {
+        return List.of();
+    }
+
     /** Returns whether all members are known to begin a new exchange whenever one of them asks for it. */
     default boolean mayRestartExchange() {
         return false;
@@ -94,6 +112,6 @@ interface DeliveryPolicy {
     /** Is called when the ring or its quorum may have changed. */
     default void quorumChanged() {}
 
-    /** Is called about once a second. */
+    /** Is called about once a second while this process is in the group or is joining it. */
     default void tick() {}
 }

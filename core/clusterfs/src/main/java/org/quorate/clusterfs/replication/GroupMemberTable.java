@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.message.CpgProcessId;
 
@@ -30,6 +31,10 @@ final class GroupMemberTable {
     /** Returns all members in ascending order. */
     List<CpgProcessId> all() {
         return List.copyOf(members.keySet());
+    }
+
+    Set<Integer> nodeIds() {
+        return members.keySet().stream().map(CpgProcessId::nodeId).collect(Collectors.toSet());
     }
 
     boolean isAlone() {

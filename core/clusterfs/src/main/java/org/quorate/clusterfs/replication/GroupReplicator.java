@@ -4,13 +4,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.quorate.base.log.Level;
-import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.log.ReplicationEvent;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.message.PmxcfsMessage;
-import org.quorate.clusterfs.tree.ConflictArchive;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Result;
 
@@ -59,31 +57,7 @@ public final class GroupReplicator {
                 machine -> DeliveryPolicy.agreed(machine, replicatedState));
     }
 
-    /**
-     * Creates a member of the DCDB group that applies a change only when it is committed, if all other members do the
-     * same.
-     *
-     * @param archive saves this node's tree if it loses a merge
-     */
-    public static GroupReplicator withCommitLog(
-            CpgProcessId self,
-            TreeReplication files,
-            CommitLog commits,
-            ConflictArchive archive,
-            CpgGroupConnection connection,
-            LogSink log,
-            ReplicationSettings settings) {
-        return new GroupReplicator(
-                PmxcfsGroup.DCDB,
-                self,
-                files,
-                connection,
-                log,
-                settings,
-                machine -> new CommitLogDeliveryPolicy(machine, files, commits, archive));
-    }
-
-    private GroupReplicator(
+    GroupReplicator(
             PmxcfsGroup group,
             CpgProcessId self,
             ReplicatedState replicatedState,
@@ -103,7 +77,11 @@ public final class GroupReplicator {
         return machine.policy().mayJoin() && replicatedState.mayJoin();
     }
 
-    private void setTime(ClockReading time) {
+    DeliveryPolicy policy() {
+        return machine.policy();
+    }
+
+    void setTime(ClockReading time) {
         clockReading = time;
         machine.setTime(time);
     }
@@ -137,6 +115,7 @@ public final class GroupReplicator {
 
     private void endConnection() {
         joined = false;
+        machine.policy().disconnected();
         calls.abortSent();
         replicatedState.dropExchange();
     }
@@ -206,7 +185,7 @@ public final class GroupReplicator {
         }
         int expired = calls.expire(clockReading.elapsed() - settings.answerWithin());
         if (expired > 0) {
-            WaitReason waitReason = WaitReason.by(machine, replicatedState);
+            WaitReason waitReason = machine.waitReason();
             machine.log(
                     new ReplicationEvent.CallersTimedOut(waitReason.nodeIds()),
                     Level.WARNING,
@@ -258,10 +237,18 @@ public final class GroupReplicator {
     public void configurationChanged(List<CpgProcessId> present, boolean somebodyJoined, ClockReading time) {
         setTime(time);
         lastConfiguration = time.elapsed();
+        boolean isEvicted = isMember() && machine.mode() != SyncMode.START && !present.contains(machine.self());
         machine.configurationChanged(present, somebodyJoined);
+        if (isEvicted) {
+            // A process delivers each of its messages that any member delivers, and does so before its own leave.
+            calls.holdUndelivered();
+            machine.policy().left(true);
+        }
         if (machine.mode().isOut() && !present.contains(machine.self())) {
             endConnection();
-            if (machine.mode() == SyncMode.LEAVE && machine.verifier().takeImmediateRejoin() && mayJoin()) {
+            if (machine.mode() == SyncMode.LEAVE
+                    && (isEvicted || machine.verifier().takeImmediateRejoin())
+                    && mayJoin()) {
                 tryToJoin();
             }
         }
@@ -288,6 +275,7 @@ public final class GroupReplicator {
     private void leaveIfOut() {
         if (machine.mode().isOut() && joined && !leaving) {
             leaving = true;
+            machine.policy().left(false);
             connection.leave();
         }
         if (machine.mode().isFinal()) {
@@ -316,13 +304,14 @@ public final class GroupReplicator {
         // A busy member is often unable to send at the moment of a tick, but its tree keeps changing.
         long blockedSince = isReady() ? now : Math.max(lastReady, lastChange);
         long stalled = now - Math.min(blockedSince, calls.oldestSince(now));
-        WaitReason reason = stalled > 0 ? WaitReason.by(machine, replicatedState) : new WaitReason("", List.of());
+        WaitReason reason = stalled > 0 ? machine.waitReason() : new WaitReason("", List.of());
         return new ReplicationProgress(
                 machine.mode(),
                 stalled,
                 reason.text(),
                 reason.nodeIds(),
-                now - Math.max(lastChange, lastConfiguration));
+                now - Math.max(lastChange, lastConfiguration),
+                isMember() ? machine.policy().newerFilesOn() : List.of());
     }
 
     /** Returns this member's synchronization mode. */
@@ -339,6 +328,11 @@ public final class GroupReplicator {
         @Override
         public void applied(long count, Result result) {
             calls.answer(count, result);
+        }
+
+        @Override
+        public void delivered(long count) {
+            calls.delivered(count);
         }
 
         @Override

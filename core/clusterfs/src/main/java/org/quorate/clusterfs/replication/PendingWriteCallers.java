@@ -20,6 +20,7 @@ final class PendingWriteCallers {
     private final TreeMap<Long, Call> sent = new TreeMap<>();
     private final Queue<Call> unsent = new ArrayDeque<>();
     private long count;
+    private long lastDelivered;
 
     /** Returns the sequence number of the next message. */
     long nextCount() {
@@ -28,6 +29,19 @@ final class PendingWriteCallers {
 
     void sent(long number, Call call) {
         sent.put(number, call);
+    }
+
+    void delivered(long number) {
+        lastDelivered = Math.max(lastDelivered, number);
+    }
+
+    /** Holds back the calls whose messages have not been delivered. The caller knows that they never will be. */
+    void holdUndelivered() {
+        List<Call> later = takeUnsent();
+        Collection<Call> undelivered = sent.tailMap(lastDelivered, false).values();
+        unsent.addAll(undelivered);
+        undelivered.clear();
+        unsent.addAll(later);
     }
 
     void hold(Call call) {

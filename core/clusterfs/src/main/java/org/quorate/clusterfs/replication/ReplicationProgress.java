@@ -9,6 +9,12 @@ import java.util.List;
  * @param reason what they wait for; empty if they need not wait
  * @param awaited the unsigned IDs of the nodes that the reason names
  * @param unchangedSeconds for how long neither the tree nor the members of the group have changed
+ * @param newerFilesOn the unsigned IDs of the absent nodes for which writes wait, because they may have newer files
  */
 public record ReplicationProgress(
-        SyncMode mode, long stalledSeconds, String reason, List<Integer> awaited, long unchangedSeconds) {}
+        SyncMode mode,
+        long stalledSeconds,
+        String reason,
+        List<Integer> awaited,
+        long unchangedSeconds,
+        List<Integer> newerFilesOn) {}

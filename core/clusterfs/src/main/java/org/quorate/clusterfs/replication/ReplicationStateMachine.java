@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.quorate.base.log.EventData;
@@ -27,6 +28,9 @@ final class ReplicationStateMachine {
     interface Owner {
         /** Reports that one of this member's messages was applied or abandoned. */
         void applied(long count, Result result);
+
+        /** Reports that the group has delivered one of this member's messages. */
+        void delivered(long count);
 
         /** Reports that held-back messages may be sent now. */
         void maySend();
@@ -95,6 +99,15 @@ final class ReplicationStateMachine {
         clockReading = time;
     }
 
+    /** Returns the seconds of the monotonic clock at the current input. */
+    long elapsed() {
+        return clockReading.elapsed();
+    }
+
+    WaitReason waitReason() {
+        return WaitReason.by(this, replicatedState);
+    }
+
     ChecksumVerifier verifier() {
         return verifier;
     }
@@ -160,7 +173,9 @@ final class ReplicationStateMachine {
         replicatedState.dropExchange();
         members.reset(present);
         if (isMember) {
+            boolean isAdmission = mode == SyncMode.START;
             begin(present, somebodyJoined);
+            policy.groupFormed(isAdmission);
             replicatedState.membersChanged(present, view);
         } else if (mode != SyncMode.START) {
             log(Level.NOTICE, "we (%s) left the process group".formatted(self));
@@ -217,6 +232,11 @@ final class ReplicationStateMachine {
 
     void sendExtension(int type, byte[] body) {
         send(new DcdbExtensionMessage(type, epoch, body).encode(clockReading.clock()));
+    }
+
+    /** Sends a message that is encoded with this member's clock. */
+    void send(IntFunction<byte[]> encoder) {
+        send(encoder.apply(clockReading.clock()));
     }
 
     private void send(byte[] message) {
@@ -284,12 +304,15 @@ final class ReplicationStateMachine {
     }
 
     private void receiveExtension(CpgProcessId sender, DcdbExtensionMessage message) {
-        if (message.epoch().equals(epoch)) {
+        if (message.isOfAnyExchange() || message.epoch().equals(epoch)) {
             policy.extensionReceived(sender, message);
         }
     }
 
     private void receiveNormal(SyncMessageQueue.Held message) {
+        if (message.sender().equals(self)) {
+            owner.delivered(message.message().count());
+        }
         if (mode == SyncMode.SYNCED) {
             policy.deliver(message);
         } else if (!members.contains(message.sender())) {

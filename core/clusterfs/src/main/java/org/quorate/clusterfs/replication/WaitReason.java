@@ -29,6 +29,9 @@ record WaitReason(String text, List<Integer> nodeIds) {
                                 List.of(members.all().getFirst()));
             case UPDATE -> updates(machine, replicatedState.leader(), List.of(machine.self()));
             case SYNCED -> {
+                if (!machine.policy().newerFilesOn().isEmpty()) {
+                    yield newerFilesOn(machine.policy().newerFilesOn());
+                }
                 if (!awaited.isEmpty() && !awaited.contains(machine.self())) {
                     yield naming("no acknowledgement received from %s" + RESTART, awaited);
                 }
@@ -41,6 +44,13 @@ record WaitReason(String text, List<Integer> nodeIds) {
             }
             case LEAVE, VERSION_ERROR, ERROR -> new WaitReason("this node is not in the process group", List.of());
         };
+    }
+
+    private static WaitReason newerFilesOn(List<Integer> nodes) {
+        return new WaitReason(
+                nodes(nodes) + " may have newer files; start pmxcfs there (if that is impossible,"
+                        + " 'quorate fs accept-stale' continues with the files of this node)",
+                nodes);
     }
 
     private static WaitReason updates(

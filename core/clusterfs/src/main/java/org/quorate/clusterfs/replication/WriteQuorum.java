@@ -42,4 +42,13 @@ public interface WriteQuorum {
     default List<Integer> absent(List<CpgProcessId> members) {
         return List.of();
     }
+
+    /** Returns whether corosync has denied quorum to the ring in which the group's current events happen. */
+    default boolean isRingWithoutQuorum() {
+        return !isQuorate();
+    }
+
+    default VoteLayout layout() {
+        return VoteLayout.UNKNOWN;
+    }
 }

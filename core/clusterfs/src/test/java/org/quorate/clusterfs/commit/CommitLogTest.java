@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.journal.TreeVersion;
@@ -190,8 +191,18 @@ class CommitLogTest {
         CommitHello hello = new CommitHello(
                 WriteAuthority.FORCED,
                 9,
-                log.state().withFork(log.state().forkUnder(WriteAuthority.FORCED, 1)),
-                Map.of(new CpgProcessId(2, 1002), 2L));
+                log.state()
+                        .withFork(log.state().forkUnder(WriteAuthority.FORCED, 1))
+                        .withLineage(TreeLineage.UNKNOWN.after(new TreeLineage.Recovery(3, TERM, 1, 2))),
+                Map.of(new CpgProcessId(2, 1002), 2L),
+                new LastTerm(
+                        9,
+                        Set.of(1, 2),
+                        5,
+                        new LastTerm.Voters(Map.of(1, 1, 2, 1), 2),
+                        Set.of(3),
+                        4,
+                        LastTerm.Standing.CURRENT));
         assertThat(CommitHello.decode(hello.encode()).orThrow().encode()).isEqualTo(hello.encode());
         byte[] file = storage.read();
         Random random = new Random(1);
@@ -201,7 +212,7 @@ class CommitLogTest {
             if (CommitHello.decode(damaged(hello.encode(), random))
                     instanceof Decoded.Value<CommitHello>(CommitHello decoded)) {
                 CommitLogState state = decoded.log();
-                assertThat(new CommitLogRecovery(List.of(state, log.state()), List.of())
+                assertThat(new CommitLogRecovery(List.of(state, log.state()), List.of(), Set.of())
                                 .continuing(state)
                                 .tree())
                         .isEqualTo(state.tree());

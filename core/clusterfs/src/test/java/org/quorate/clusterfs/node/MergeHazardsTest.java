@@ -196,6 +196,8 @@ class MergeHazardsTest {
         a.writeLocally();
         b.writeLocally("l1", "l2", "l3");
         group.formCounted(new Count(3, 2, 1, true), a);
+        group.deliverAll();
+        assertThat(a.writing.acceptStaleFiles()).isTrue();
         write(a, "guest");
 
         group.formCounted(new Count(3, 3, 1, true), a, b);

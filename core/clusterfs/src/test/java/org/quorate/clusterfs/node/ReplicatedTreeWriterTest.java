@@ -58,6 +58,7 @@ class ReplicatedTreeWriterTest {
                 tree,
                 CommitLog.open(tree, CommitLogStorage.NONE),
                 (losing, common) -> "nowhere",
+                done -> done.accept(true),
                 status,
                 "10.0.0.1",
                 reload -> {},
@@ -79,7 +80,7 @@ class ReplicatedTreeWriterTest {
             }
         });
         node.clusterChanged(CLUSTER);
-        node.identified(SELF);
+        node.identified(SELF, 1);
     }
 
     private void write() {
@@ -170,7 +171,7 @@ class ReplicatedTreeWriterTest {
         node.connectionLost(PmxcfsGroup.DCDB);
         sent.clear();
         int joined = joins;
-        node.identified(SELF);
+        node.identified(SELF, 1);
         assertThat(joins).as("joins at once").isEqualTo(joined + 1);
         node.quorumChanged(RING, true, WriteQuorumRule.ofRing(CLUSTER));
         write();
@@ -208,7 +209,7 @@ class ReplicatedTreeWriterTest {
         node.quorumChanged(RING, true, WriteQuorumRule.ofRing(CLUSTER));
         node.membersChanged(PmxcfsGroup.DCDB, List.of(SELF, OTHER), true);
         write();
-        node.identified(new CpgProcessId(3, SELF.pid()));
+        node.identified(new CpgProcessId(3, SELF.pid()), 1);
 
         assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
     }

@@ -4,11 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.clusterfs.node.SteppedFakeGroup.files;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,44 +20,7 @@ import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.TreePath;
 
 /** The guarantees of docs/operating/guarantees.md for the file system, each at the moment at which it is hardest to keep. */
-class SafeDeliveryTest {
-    private final List<Result> results = new ArrayList<>();
-    private SteppedFakeGroup group;
-    private Member a;
-    private Member b;
-    private Member c;
-
-    @BeforeEach
-    void threeNodes() throws Exception {
-        group = new SteppedFakeGroup(3);
-        a = group.member(1);
-        b = group.member(2);
-        c = group.member(3);
-        write(a, "old", "older");
-        results.clear();
-    }
-
-    private void create(Member member, String name) {
-        member.writing.change(new Operation.Create(TreePath.of(name)), results::add);
-    }
-
-    private void write(Member member, String... names) {
-        List.of(names).forEach(name -> create(member, name));
-        group.deliverAll();
-    }
-
-    private void form(boolean quorate, Node... ring) {
-        group.form(quorate, ring);
-        group.deliverAll();
-    }
-
-    private void tick(int seconds) {
-        for (int i = 0; i < seconds; i++) {
-            group.tick();
-            group.deliverAll();
-        }
-    }
-
+class SafeDeliveryTest extends SteppedGroupTestBase {
     // ---- quorum
 
     @ParameterizedTest(name = "mixed: {0}")
@@ -159,7 +120,7 @@ class SafeDeliveryTest {
         write(a, "first");
         assertThat(results).isEmpty();
 
-        tick(1);
+        group.pass(1);
         write(b, "second");
         assertThat(results).containsExactly(Result.OK, Result.OK);
 
@@ -173,7 +134,7 @@ class SafeDeliveryTest {
         b.stop();
         c.stop();
         write(a, "new");
-        tick(31);
+        group.pass(31);
 
         assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
         assertThat(files(a)).isEmpty();
@@ -251,7 +212,7 @@ class SafeDeliveryTest {
     void aWriterThatCommitsFirstStillConfirmsToTheOthers() {
         c.stop();
         write(a, "first");
-        tick(1);
+        group.pass(1);
         create(a, "second");
         group.deliverNext();
         a.collectBatch();
@@ -265,7 +226,7 @@ class SafeDeliveryTest {
 
     @Test
     void aWriterThatIsAheadIsNotTakenForDiverged() {
-        tick((int) ReplicationSettings.DEFAULT.verifyEvery() - 1);
+        group.pass((int) ReplicationSettings.DEFAULT.verifyEvery() - 1);
         create(c, "new");
         c.stop();
         group.deliverNext();
@@ -287,7 +248,7 @@ class SafeDeliveryTest {
         c.stop();
         for (int i = 0; i < 8; i++) {
             a.writing.append(log, "one\n".getBytes(US_ASCII), results::add);
-            tick(1);
+            group.pass(1);
         }
         c.resume();
         group.deliverAll();

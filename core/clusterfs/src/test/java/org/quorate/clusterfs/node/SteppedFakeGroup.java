@@ -7,14 +7,19 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.base.RingId;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.commit.CommitLogStorage;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.DcdbExtensionMessage;
 import org.quorate.clusterfs.message.PmxcfsGroup;
+import org.quorate.clusterfs.message.PmxcfsMessage;
 import org.quorate.clusterfs.replication.ClockReading;
 import org.quorate.clusterfs.replication.CpgGroupConnection;
 import org.quorate.clusterfs.replication.DeliveredMessage;
@@ -101,6 +106,13 @@ final class SteppedFakeGroup {
         private final MemoryLogFile logFile = new MemoryLogFile();
         private final List<DeliveredMessage> batch = new ArrayList<>();
         private boolean isCollecting;
+        private final List<Consumer<Boolean>> hangingSyncs = new ArrayList<>();
+        private boolean isDiskHanging;
+        private long daemon;
+
+        /** The version of the tree at the last sync. */
+        long syncedVersion;
+
         ReplicatedTreeWriter writing;
 
         Member(int node) throws StoreException {
@@ -108,8 +120,34 @@ final class SteppedFakeGroup {
             writing = start();
         }
 
-        /** Kills the process and starts another, which is in no group yet. */
+        private void sync(Consumer<Boolean> done) {
+            if (isDiskHanging) {
+                hangingSyncs.add(done);
+            } else {
+                syncedVersion = tree.root().version();
+                done.accept(true);
+            }
+        }
+
+        /** Makes syncs wait for {@link #thawDisk}. Plain writes still work. */
+        void hangDisk() {
+            isDiskHanging = true;
+        }
+
+        void thawDisk() {
+            isDiskHanging = false;
+            List.copyOf(hangingSyncs).forEach(this::sync);
+            hangingSyncs.clear();
+        }
+
+        /** Kills the process together with its corosync, and starts another, which is in no group yet. */
         void restart() throws StoreException {
+            daemon++;
+            restartPmxcfs();
+        }
+
+        /** Works like {@link #restart}, but corosync keeps running. */
+        void restartPmxcfs() throws StoreException {
             sent.removeIf(message -> message.sender().equals(this));
             super.unread.clear();
             super.isStopped = false;
@@ -151,6 +189,7 @@ final class SteppedFakeGroup {
                     tree,
                     CommitLog.open(tree, logFile),
                     (losing, common) -> "copy " + kept.add(common),
+                    this::sync,
                     new NodeStatus("node" + id.nodeId(), STARTED, id.pid(), LogSink.NONE),
                     "192.0.2." + id.nodeId(),
                     reload -> {},
@@ -158,7 +197,7 @@ final class SteppedFakeGroup {
                     SteppedFakeGroup.this::now,
                     log);
             started.connectedBy(PmxcfsGroup.DCDB, this);
-            started.identified(id);
+            started.identified(id, daemon);
             return started;
         }
 
@@ -351,16 +390,64 @@ final class SteppedFakeGroup {
     }
 
     void decide(RingId id, boolean quorate, int expected, Node... ring) {
-        WriteQuorumRule rule =
-                WriteQuorumRule.ofRing(cluster).counted(new WriteQuorumRule.Count(expected, ring.length, 0, true));
-        List.of(ring).forEach(node -> node.give(() -> node.decide(id, quorate, rule)));
+        decide(id, quorate, new WriteQuorumRule.Count(expected, ring.length, 0, true), nodeIds(ring), ring);
+    }
+
+    private void decide(RingId id, boolean quorate, WriteQuorumRule.Count count, List<Integer> ring, Node... members) {
+        WriteQuorumRule rule = WriteQuorumRule.ofRing(cluster).counted(count).inRing(ring);
+        List.of(members).forEach(node -> node.give(() -> node.decide(id, quorate, rule)));
+    }
+
+    private static List<Integer> nodeIds(Node... ring) {
+        return Stream.of(ring).map(node -> node.id.nodeId()).toList();
     }
 
     /** Forms a quorate ring of these nodes with the given vote count. */
     void formCounted(WriteQuorumRule.Count count, Node... ring) {
-        RingId id = formUndecided(ring);
-        WriteQuorumRule rule = WriteQuorumRule.ofRing(cluster).counted(count);
-        List.of(ring).forEach(node -> node.give(() -> node.decide(id, true, rule)));
+        decide(formUndecided(ring), true, count, nodeIds(ring), ring);
+    }
+
+    /** Forms a group of these processes in a quorate ring, whose other nodes run only corosync, and lets it come to rest. */
+    void formIn(List<Integer> ring, Node... members) {
+        decide(
+                formUndecided(members),
+                true,
+                new WriteQuorumRule.Count(cluster.nodes().size(), ring.size(), 0, true),
+                ring,
+                members);
+        deliverAll();
+    }
+
+    /** Tells a process that its daemon has taken it out of the group. The test forms the next group. */
+    void evict(Member member) {
+        List<CpgProcessId> rest = nodes.stream()
+                .map(node -> node.id)
+                .filter(id -> !id.equals(member.id))
+                .toList();
+        sent.removeIf(message -> message.sender().equals(member));
+        ((Node) member).give(() -> member.writing.membersChanged(PmxcfsGroup.DCDB, rest, false));
+    }
+
+    /** Returns whether an undelivered probe names this process. */
+    boolean isProbed(Node node) {
+        return sent.stream()
+                .anyMatch(each -> extensionOf(each, DcdbExtensionMessage.PROBE)
+                        .filter(probe -> probe.probes(node.id))
+                        .isPresent());
+    }
+
+    /** Returns whether this process has sent a sign of life that is not delivered yet. */
+    boolean hasAnswered(Node node) {
+        return sent.stream()
+                .anyMatch(each -> each.sender().equals(node)
+                        && extensionOf(each, DcdbExtensionMessage.ALIVE).isPresent());
+    }
+
+    private static Optional<DcdbExtensionMessage> extensionOf(Sent sent, int type) {
+        return PmxcfsMessage.decode(sent.message()).orThrow() instanceof PmxcfsMessage.Exchange message
+                        && message.type() == type
+                ? Optional.of(DcdbExtensionMessage.of(message))
+                : Optional.empty();
     }
 
     Member member(int node) {
@@ -404,6 +491,14 @@ final class SteppedFakeGroup {
             }
         }
         return count;
+    }
+
+    /** Lets some seconds pass, in which all messages are delivered. */
+    void pass(int duration) {
+        for (int i = 0; i < duration; i++) {
+            tick();
+            deliverAll();
+        }
     }
 
     void tick() {

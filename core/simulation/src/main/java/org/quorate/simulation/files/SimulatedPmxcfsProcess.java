@@ -117,6 +117,7 @@ public final class SimulatedPmxcfsProcess {
                 tree,
                 commitLog,
                 (losing, common) -> "a copy of version " + losing.root().version(),
+                done -> done.accept(true),
                 new NodeStatus("node" + node.nodeId(), machine.wallClock(), pid, all.logOf(node.nodeId())),
                 "10.77.0." + node.nodeId(),
                 reload -> {},
@@ -316,7 +317,7 @@ public final class SimulatedPmxcfsProcess {
             heardQuorate = isEngineQuorate;
             heardRing = engineRing;
             readVotes();
-            writing.identified(new CpgProcessId(node.nodeId(), pid));
+            writing.identified(new CpgProcessId(node.nodeId(), pid), 0);
             later(VOTES_EVERY_NANOS, this::readVotesNowAndThen);
         }
         later(SECOND, this::lookForEngine);

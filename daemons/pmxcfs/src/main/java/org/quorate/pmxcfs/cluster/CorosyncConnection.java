@@ -182,7 +182,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
             readConfiguration();
             made.watchQuorum(now -> commands.add(() -> quorumChanged(made, now)));
             showState();
-            owner.accept(() -> writing.identified(self));
+            owner.accept(() -> writing.identified(self, 0));
         } catch (ClusterException failure) {
             logUnreachable(String.valueOf(failure.getMessage()));
             disconnect();

@@ -107,6 +107,7 @@ class CorosyncConnectionTest {
                 Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, 0, 0)),
                 null,
                 (_, _) -> "",
+                done -> done.accept(true),
                 new NodeStatus("a", 0, 1, LogSink.NONE),
                 "a",
                 _ -> {},

@@ -1,0 +1,81 @@
+package org.quorate.clusterfs.replication;
+
+import java.util.function.Consumer;
+import org.quorate.clusterfs.commit.BackgroundSync;
+import org.quorate.clusterfs.commit.CommitLog;
+import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.PmxcfsGroup;
+import org.quorate.clusterfs.tree.ConflictArchive;
+import org.quorate.clusterfs.tree.Result;
+
+/**
+ * A member of the DCDB group that applies a change only when it is committed, if all other members do the same. It
+ * takes the inputs that only the commit protocol has; all others go to its {@link #replicator}.
+ */
+public final class CommittingMember {
+    private final GroupReplicator replicator;
+    private final CommitLogDeliveryPolicy policy;
+    private final ReplicationSettings settings;
+
+    /**
+     * Creates a member that has not joined its group yet.
+     *
+     * @param archive saves this node's tree if it loses a merge
+     */
+    public CommittingMember(
+            CpgProcessId self,
+            TreeReplication files,
+            CommitLog commits,
+            ConflictArchive archive,
+            BackgroundSync disk,
+            CpgGroupConnection connection,
+            LogSink log,
+            ReplicationSettings settings) {
+        this.replicator = new GroupReplicator(
+                PmxcfsGroup.DCDB,
+                self,
+                files,
+                connection,
+                log,
+                settings,
+                machine -> new CommitLogDeliveryPolicy(machine, files, commits, archive, disk));
+        this.policy = (CommitLogDeliveryPolicy) replicator.policy();
+        this.settings = settings;
+    }
+
+    public GroupReplicator replicator() {
+        return replicator;
+    }
+
+    /** Reports a new connection to corosync, before the group is joined through it. */
+    public void connected(long daemonInstance) {
+        policy.connected(daemonInstance);
+    }
+
+    /** Answers the caller when the changes that this node has applied are on enough disks. */
+    public void sync(ClockReading time, Consumer<Result> caller) {
+        replicator.setTime(time);
+        policy.fsync().sync(caller);
+    }
+
+    /** Runs the timeouts of {@link #sync}, also outside of the group. It is called after each tick of the replicator. */
+    public void tick() {
+        policy.fsync().tick(settings.answerWithin());
+    }
+
+    /** Ends the wait for nodes that may have newer files, and returns whether there was one. */
+    public boolean acceptStaleFiles() {
+        return replicator.isMember() && policy.acceptStaleFiles();
+    }
+
+    /** Records on disk that the process ends, and tells the others. No input may follow. */
+    public void stop() {
+        if (replicator.isMember()) {
+            policy.sayGoodbye();
+        }
+        policy.disconnected();
+        policy.giveUp();
+        replicator.end();
+    }
+}

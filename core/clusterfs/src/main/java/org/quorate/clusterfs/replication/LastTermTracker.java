@@ -1,0 +1,154 @@
+package org.quorate.clusterfs.replication;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.quorate.clusterfs.commit.CommitLog;
+import org.quorate.clusterfs.commit.LastTerm;
+import org.quorate.clusterfs.commit.LastTerm.Standing;
+import org.quorate.clusterfs.tree.StoreException;
+
+/** Keeps this node's {@link LastTerm} up to date as the process joins and leaves groups, and as quorum comes and goes. */
+final class LastTermTracker {
+    /**
+     * For how many seconds after the loss of quorum a QDevice's vote counts as part of the same failover. The vote can
+     * take the device's sync timeout and a handover to arrive, and the survivor must not wait for the dead node then.
+     */
+    private static final long DEVICE_VOTES_WITHIN = 60;
+
+    private final ReplicationStateMachine machine;
+    private final WriteQuorum quorum;
+    private final CommitLog log;
+    private final Runnable startSync;
+
+    /** The nodes whose last process has said goodbye. */
+    private final Set<Integer> informed = new HashSet<>();
+
+    private long daemon;
+    private long failoverUntil = Long.MIN_VALUE;
+    private boolean isOverridden;
+
+    /**
+     * Creates the tracker.
+     *
+     * @param startSync has the commit log synced in the background
+     */
+    LastTermTracker(ReplicationStateMachine machine, WriteQuorum quorum, CommitLog log, Runnable startSync) {
+        this.machine = machine;
+        this.quorum = quorum;
+        this.log = log;
+        this.startSync = startSync;
+    }
+
+    /** Returns the record for this member's hello. */
+    LastTerm announcement() {
+        VoteLayout layout = quorum.layout();
+        LastTerm last = log.lastTerm().among(layout.votes().keySet());
+        Set<Integer> present = machine.members().nodeIds();
+        boolean isCutOff = last.standing() == Standing.LEFT_WITH_VOTE
+                && last.members().stream().filter(layout.ring()::contains).allMatch(present::contains);
+        // With two_node, a node that starts alone has quorum only if the operator has dispensed with the other one.
+        boolean mayGoOn = layout.isTwoNode() || (layout.hasDevice() && machine.elapsed() <= failoverUntil);
+        return isOverridden || (isCutOff && mayGoOn) ? last.with(Standing.EXEMPT) : last;
+    }
+
+    /** Lets the next term begin without the nodes that may have newer files. */
+    void override() {
+        isOverridden = true;
+    }
+
+    void promise(CommitHelloRound round) throws StoreException {
+        isOverridden = false;
+        failoverUntil = Long.MIN_VALUE;
+        Set<Integer> uninformed = new HashSet<>(round.formerMembers());
+        uninformed.removeAll(informed);
+        long number = round.term().number();
+        log.promise(number);
+        log.setLastTerm(
+                round.tracksTerms()
+                        ? new LastTerm(
+                                number,
+                                machine.members().nodeIds(),
+                                round.reach(),
+                                quorum.layout().voters(),
+                                uninformed,
+                                daemon,
+                                standingInNewTerm())
+                        : LastTerm.NONE);
+    }
+
+    private Standing standingInNewTerm() {
+        if (quorum.isRingWithoutQuorum()) {
+            return Standing.LEFT_WITH_VOTE;
+        }
+        return log.lastTerm().standing() == Standing.CURRENT ? Standing.CURRENT : Standing.JOINING;
+    }
+
+    /** Records that this member has the tree of the term that it promised. */
+    void adopted(long version) throws StoreException {
+        if (log.lastTerm().isOpen()) {
+            set(log.lastTerm().adoptedAt(version));
+        }
+    }
+
+    /** Forgets the last term, because a mixed group writes without terms. */
+    void forget() throws StoreException {
+        set(LastTerm.NONE);
+    }
+
+    void quorumChanged() throws StoreException {
+        if (quorum.isRingWithoutQuorum()) {
+            leftWithoutQuorum();
+        } else if (quorum.isQuorate() && log.lastTerm().isOpen()) {
+            set(log.lastTerm().with(quorum.layout().voters()));
+        }
+    }
+
+    /** Records that the process has left the group while corosync runs. */
+    void left(boolean isEvicted) throws StoreException {
+        if (isEvicted || quorum.isQuorate()) {
+            end(Standing.LEFT_VOTE_BEHIND);
+        } else {
+            leftWithoutQuorum();
+        }
+    }
+
+    private void leftWithoutQuorum() throws StoreException {
+        if (log.lastTerm().standing() == Standing.CURRENT) {
+            failoverUntil = machine.elapsed() + DEVICE_VOTES_WITHIN;
+        }
+        end(Standing.LEFT_WITH_VOTE);
+    }
+
+    /** Records a new connection to corosync. */
+    void connected(long daemonInstance) throws StoreException {
+        daemon = daemonInstance;
+        endInterruptedMembership();
+    }
+
+    /** Ends a membership whose end the process did not see. If corosync has outlived it, the node's vote stayed. */
+    void endInterruptedMembership() throws StoreException {
+        informed.clear();
+        end(log.lastTerm().daemon() == daemon ? Standing.LEFT_VOTE_BEHIND : Standing.LEFT_WITH_VOTE);
+    }
+
+    void goodbyeFrom(int nodeId) {
+        informed.add(nodeId);
+    }
+
+    void aliveFrom(int nodeId) {
+        informed.remove(nodeId);
+    }
+
+    private void end(Standing standing) throws StoreException {
+        if (log.lastTerm().isOpen()) {
+            set(log.lastTerm().with(standing));
+        }
+    }
+
+    private void set(LastTerm next) throws StoreException {
+        if (!next.equals(log.lastTerm())) {
+            log.setLastTerm(next);
+            startSync.run();
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package org.quorate.clusterfs.replication;
+
+import java.util.List;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.DcdbExtensionMessage;
+
+/**
+ * Probes the members that hold up the group, and answers the probes of others. The daemon of a member that does not
+ * answer evicts it.
+ *
+ * <p>The waiting members must not exclude it themselves. To them, a member that misses packets looks like a sick one,
+ * and that member could later write in a quorum without knowing that it has missed commits.
+ */
+final class MemberProbes {
+    private final ReplicationStateMachine machine;
+
+    /** Whether a probe is in flight. More of them would pile up while the ring stands still. */
+    private boolean isProbeUnderWay;
+
+    MemberProbes(ReplicationStateMachine machine) {
+        this.machine = machine;
+    }
+
+    /** Tells the daemon that this process answers probes, and so may be evicted. */
+    void admitted() {
+        isProbeUnderWay = false;
+        answer();
+    }
+
+    void probe(List<CpgProcessId> awaited) {
+        List<CpgProcessId> others = awaited.stream()
+                .filter(member ->
+                        !member.equals(machine.self()) && machine.members().contains(member))
+                .toList();
+        if (!others.isEmpty() && !isProbeUnderWay) {
+            isProbeUnderWay = true;
+            machine.send(time -> DcdbExtensionMessage.probe(others, time));
+        }
+    }
+
+    void probeReceived(CpgProcessId sender, DcdbExtensionMessage probe) {
+        isProbeUnderWay &= !sender.equals(machine.self());
+        if (probe.probes(machine.self())) {
+            answer();
+        }
+    }
+
+    private void answer() {
+        machine.send(DcdbExtensionMessage::alive);
+    }
+}

@@ -1,0 +1,242 @@
+package org.quorate.clusterfs.replication;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.quorate.base.log.Level;
+import org.quorate.clusterfs.commit.BackgroundSync;
+import org.quorate.clusterfs.commit.CommitLog;
+import org.quorate.clusterfs.commit.SyncPosition;
+import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.DcdbExtensionMessage;
+import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.tree.Result;
+
+/**
+ * Carries out fsync: it asks the members to sync the changes up to a position, and answers the caller when every group
+ * that may write after a power failure includes one of the disks that have them.
+ */
+final class QuorumSync {
+    /** After this many ticks, a caller stops waiting for the disks that safety does not require. */
+    private static final int LATE_AFTER_TICKS = 2;
+
+    /** The position before that of the tree with which a term begins. */
+    private static final long NOTHING = -1;
+
+    private static final class Caller {
+        private final long since;
+        private final Consumer<Result> answer;
+        private long position;
+        private int ticks;
+
+        Caller(long position, long since, Consumer<Result> answer) {
+            this.position = position;
+            this.since = since;
+            this.answer = answer;
+        }
+    }
+
+    private final ReplicationStateMachine machine;
+    private final WriteQuorum quorum;
+    private final CommitLog log;
+    private final BackgroundSync disk;
+    private final List<Caller> callers = new ArrayList<>();
+
+    /** The position up to which each member has reported its disk to have the current term's changes. */
+    private final Map<CpgProcessId, Long> synced = new HashMap<>();
+
+    /** The positions that this member has been asked to sync, and has not synced yet. */
+    private final NavigableSet<Long> requested = new TreeSet<>();
+
+    /** The members that have kept a caller waiting, and have not reported since. Later callers do not wait for them. */
+    private final Set<CpgProcessId> late = new HashSet<>();
+
+    /** Counts the exchanges, so that the end of a sync is not reported in a later term. */
+    private long generation;
+
+    private boolean isOpen;
+    private boolean isSyncing;
+
+    /** Whether some member does not answer requests, so that only this node's disk is awaited. */
+    private boolean isLocal;
+
+    QuorumSync(ReplicationStateMachine machine, WriteQuorum quorum, CommitLog log, BackgroundSync disk) {
+        this.machine = machine;
+        this.quorum = quorum;
+        this.log = log;
+        this.disk = disk;
+    }
+
+    /** Holds the callers back, because an exchange begins or the group is left. */
+    void close() {
+        isOpen = false;
+        generation++;
+        synced.clear();
+        requested.clear();
+    }
+
+    /** Resumes when all members have the leader's tree, which has all that the waiting callers have seen. */
+    void open(boolean doAllAnswer) {
+        if (isOpen) {
+            return;
+        }
+        isOpen = true;
+        isLocal = !doAllAnswer;
+        late.retainAll(machine.members().all());
+        callers.forEach(caller -> caller.position = log.applied());
+        request();
+    }
+
+    void sync(Consumer<Result> answer) {
+        callers.add(new Caller(log.applied(), machine.elapsed(), answer));
+        answerDurable();
+        request();
+    }
+
+    private void request() {
+        if (!isOpen || callers.isEmpty()) {
+            return;
+        }
+        if (isLocal) {
+            List<Caller> covered = List.copyOf(callers);
+            disk.start(isSynced -> answer(covered::contains, isSynced ? Result.OK : Result.refused(Errno.EIO)));
+        } else {
+            send(DcdbExtensionMessage.FSYNC_REQUEST, callers.getLast().position);
+        }
+    }
+
+    private void send(int type, long position) {
+        machine.sendExtension(type, new SyncPosition(position).encode());
+    }
+
+    void requestReceived(long position) {
+        long reported = synced.getOrDefault(machine.self(), NOTHING);
+        if (position <= reported) {
+            // The requester may have missed the report in a ring change.
+            send(DcdbExtensionMessage.FSYNC_DONE, reported);
+        } else {
+            requested.add(position);
+            syncIfRequested();
+        }
+    }
+
+    /** Syncs this member's disk once it has applied the changes that a member has asked for. */
+    void syncIfRequested() {
+        if (!isOpen || isSyncing || requested.isEmpty() || requested.first() > log.applied()) {
+            return;
+        }
+        long position = log.applied();
+        long startedIn = generation;
+        isSyncing = true;
+        disk.start(isSynced -> {
+            isSyncing = false;
+            if (startedIn == generation) {
+                report(position, isSynced);
+            }
+            syncIfRequested();
+        });
+    }
+
+    private void report(long position, boolean isSynced) {
+        requested.headSet(position, true).clear();
+        if (isSynced) {
+            send(DcdbExtensionMessage.FSYNC_DONE, position);
+        } else {
+            answerAll(Errno.EIO);
+        }
+    }
+
+    void reportReceived(CpgProcessId sender, long position) {
+        synced.merge(sender, position, Math::max);
+        late.remove(sender);
+        answerDurable();
+    }
+
+    private void answerDurable() {
+        if (isOpen && quorum.isQuorate()) {
+            answer(this::isDurable, Result.OK);
+        }
+    }
+
+    private List<CpgProcessId> lacking(Caller caller) {
+        return machine.members().all().stream()
+                .filter(member -> synced.getOrDefault(member, NOTHING) < caller.position)
+                .toList();
+    }
+
+    /** Returns the nodes that vote in the ring, but could write after a power failure as if they had missed nothing. */
+    private List<Integer> awaitedNodes(Caller caller) {
+        Set<Integer> nodes = new TreeSet<>(Integer::compareUnsigned);
+        nodes.addAll(log.lastTerm().uninformed());
+        nodes.retainAll(quorum.layout().ring());
+        lacking(caller).forEach(member -> nodes.add(member.nodeId()));
+        return List.copyOf(nodes);
+    }
+
+    private boolean isDurable(Caller caller) {
+        List<CpgProcessId> lacking = lacking(caller);
+        List<CpgProcessId> having = new ArrayList<>(machine.members().all());
+        having.removeAll(lacking);
+        List<Integer> awaited = awaitedNodes(caller);
+        if (awaited.isEmpty() || quorum.isInEveryQuorum(having)) {
+            return true;
+        }
+        // After a power failure, only a majority writes without all members of its last term. It waits for them, too,
+        // if it needs a node that voted without being a member.
+        Set<Integer> safe = new HashSet<>(quorum.layout().ring());
+        awaited.forEach(safe::remove);
+        return !having.isEmpty()
+                && (caller.ticks >= LATE_AFTER_TICKS || late.containsAll(lacking))
+                && quorum.layout().isInEveryMajority(safe);
+    }
+
+    /**
+     * Repeats the request, which a ring change may have lost, and answers the callers that have waited long enough.
+     *
+     * @param answerWithin the longest time that a caller waits, in seconds
+     */
+    void tick(long answerWithin) {
+        for (Caller caller : callers) {
+            if (++caller.ticks >= LATE_AFTER_TICKS && isOpen) {
+                late.addAll(lacking(caller));
+            }
+        }
+        answerDurable();
+        Predicate<Caller> isExpired = caller -> machine.elapsed() - caller.since >= answerWithin;
+        if (!callers.isEmpty() && isExpired.test(callers.getFirst())) {
+            machine.log(
+                    Level.WARNING,
+                    "returned EBUSY to fsync after waiting %d s: %s"
+                            .formatted(answerWithin, reason(callers.getFirst())));
+            answer(isExpired, Result.refused(Errno.EBUSY));
+        }
+        if (!isLocal) {
+            request();
+        }
+    }
+
+    private String reason(Caller caller) {
+        if (!isOpen) {
+            return machine.waitReason().text();
+        }
+        return "the changes have not reached the disk of %s; check the disk and pmxcfs there"
+                .formatted(isLocal ? "this node" : WaitReason.nodes(awaitedNodes(caller)));
+    }
+
+    void answerAll(Errno reason) {
+        answer(_ -> true, Result.refused(reason));
+    }
+
+    private void answer(Predicate<Caller> which, Result result) {
+        List<Caller> answered = new ArrayList<>();
+        callers.removeIf(caller -> which.test(caller) && answered.add(caller));
+        answered.forEach(caller -> caller.answer.accept(result));
+    }
+}

@@ -1,0 +1,33 @@
+package org.quorate.clusterfs.replication;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.clusterfs.commit.LastTerm;
+
+/**
+ * Where the votes of the cluster are.
+ *
+ * @param votes the votes of the configured nodes, by node ID; empty without a node list
+ * @param ring the IDs of the nodes in the group's ring
+ * @param needed the fewest votes of nodes with which a partition can be quorate
+ */
+public record VoteLayout(
+        Map<Integer, Integer> votes, Set<Integer> ring, int needed, boolean hasDevice, boolean isTwoNode) {
+    /** The layout when nothing is known about the nodes. */
+    public static final VoteLayout UNKNOWN = new VoteLayout(Map.of(), Set.of(), 0, false, false);
+
+    LastTerm.Voters voters() {
+        return new LastTerm.Voters(
+                ring.stream().collect(Collectors.toMap(node -> node, node -> votes.getOrDefault(node, 0))), needed);
+    }
+
+    /** Returns whether every majority of the nodes' votes includes one of these nodes. */
+    boolean isInEveryMajority(Set<Integer> nodes) {
+        return !votes.isEmpty() && 2 * votesOf(nodes) >= votesOf(votes.keySet());
+    }
+
+    private long votesOf(Set<Integer> nodes) {
+        return nodes.stream().mapToLong(node -> votes.getOrDefault(node, 0)).sum();
+    }
+}

@@ -1,0 +1,68 @@
+package org.quorate.clusterfs.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.clusterfs.node.SteppedFakeGroup.files;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.tree.Result;
+
+/** Tests who is probed, and what an evicted member does. The eviction itself is the daemon's. */
+class SickMemberTest extends SteppedGroupTestBase {
+    @Test
+    void aMemberThatTheMajorityDoesNotNeedIsProbedOnlyWhenTheMembersChange() {
+        b.stop();
+        write(a, "new");
+        group.tick();
+        assertThat(group.isProbed(b)).isFalse();
+        group.deliverAll();
+        group.leave(c);
+        assertThat(group.isProbed(b)).isTrue();
+    }
+
+    @Test
+    void aMemberThatHoldsUpAChangeIsProbedAndAnswers() {
+        form(true, a, b);
+        b.stop();
+        write(a, "new");
+        group.tick();
+        assertThat(group.isProbed(b)).isTrue();
+        group.deliverAll();
+        b.resume();
+        assertThat(group.hasAnswered(b)).isTrue();
+    }
+
+    @Test
+    void theMemberThatShouldBeginTheExchangeIsProbed() {
+        a.stop();
+        form(true, a, b);
+        group.tick();
+        assertThat(group.isProbed(a)).isTrue();
+    }
+
+    @Test
+    void nothingIsCommittedWithoutAMemberUntilItsOwnDaemonEvictsIt() {
+        form(true, a, b);
+        b.stop();
+        write(a, "new");
+        group.pass(10);
+        assertThat(results).isEmpty();
+        group.evict(b);
+        group.formIn(List.of(1, 2), a);
+        assertThat(results).containsExactly(Result.OK);
+    }
+
+    @Test
+    void anEvictedMemberRepeatsOnlyTheChangesThatNobodyHasReceived() {
+        create(b, "delivered");
+        group.deliverNext();
+        create(b, "refused");
+        group.evict(b);
+        group.formIn(ALL, a, c);
+        group.formIn(ALL, a, b, c);
+        assertThat(results).containsExactly(Result.refused(Errno.EBUSY), Result.OK);
+        assertThat(files(a, b, c)).containsExactly("delivered", "refused");
+        assertThat(b.kept).isEmpty();
+    }
+}

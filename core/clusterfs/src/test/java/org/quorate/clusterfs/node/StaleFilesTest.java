@@ -1,0 +1,181 @@
+package org.quorate.clusterfs.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.clusterfs.node.SteppedFakeGroup.files;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.clusterfs.message.PmxcfsGroup;
+import org.quorate.clusterfs.node.SteppedFakeGroup.Member;
+import org.quorate.clusterfs.node.WriteQuorumRule.Count;
+import org.quorate.clusterfs.tree.Result;
+import org.quorate.clusterfs.tree.StoreException;
+
+/** Tests when a quorate group waits for nodes that may have newer files. */
+class StaleFilesTest extends SteppedGroupTestBase {
+    private static List<Integer> awaitedBy(Member member) {
+        return member.writing.progress().orElseThrow().newerFilesOn();
+    }
+
+    private void assertWrites(Member member) {
+        results.clear();
+        write(member, "probe");
+        assertThat(results).containsExactly(Result.OK);
+    }
+
+    private void restartInTheWrongOrder() throws StoreException {
+        b.restartPmxcfs();
+        c.restartPmxcfs();
+        group.formIn(ALL, a);
+        write(a, "newest");
+        a.restartPmxcfs();
+        group.formIn(ALL, b, c);
+        results.clear();
+    }
+
+    @Test
+    void aMajorityThatMissedCommitsWaitsAndSaysForWhom() throws Exception {
+        restartInTheWrongOrder();
+        write(b, "later", "later2");
+        group.pass(5);
+        assertThat(results).isEmpty();
+        assertThat(b.lines)
+                .filteredOn(line -> line.startsWith("writes wait: node 1 may have newer files"))
+                .hasSize(1);
+        group.formIn(ALL, a, b, c);
+        assertThat(files(a, b, c)).containsExactly("later", "later2", "newest");
+    }
+
+    @Test
+    void theOverrideLastsAndTheLoserKeepsACopy() throws Exception {
+        assertThat(a.writing.acceptStaleFiles()).isFalse();
+        restartInTheWrongOrder();
+        assertThat(c.writing.acceptStaleFiles()).isTrue();
+        group.deliverAll();
+        b.restartPmxcfs();
+        c.restartPmxcfs();
+        group.formIn(ALL, b, c);
+        assertWrites(b);
+        group.formIn(ALL, a, b, c);
+        assertThat(files(a, b, c)).containsExactly("probe");
+        assertThat(a.kept).hasSize(1);
+    }
+
+    @Test
+    void theLastMemberNeedsNobody() throws Exception {
+        restartInTheWrongOrder();
+        group.formIn(ALL, a);
+        assertWrites(a);
+    }
+
+    @Test
+    void aCleanStopIsRememberedAcrossAReboot() throws Exception {
+        form(true, a, b);
+        shutDown(b);
+        b.restart();
+        c.restart();
+        form(true, b, c);
+        assertThat(awaitedBy(c)).containsExactly(1);
+    }
+
+    @Test
+    void aMajorityWritesAfterAPowerFailureButOneOfItsMembersDoesNot() throws Exception {
+        b.restart();
+        c.restart();
+        group.formIn(List.of(2, 3), b);
+        assertThat(awaitedBy(b)).containsExactly(1, 3);
+        form(true, b, c);
+        assertWrites(b);
+    }
+
+    @Test
+    void theVoteOfANodeWithoutPmxcfsMayHaveKeptTheAbsentNodeQuorate() throws Exception {
+        shutDown(c);
+        group.formIn(ALL, a, b);
+        b.restart();
+        form(true, b, c);
+        assertThat(awaitedBy(b)).containsExactly(1);
+    }
+
+    @Test
+    void aNodeThatWasOffCannotHaveKeptTheAbsentNodeQuorate() throws Exception {
+        shutDown(c);
+        form(true, a, b);
+        b.restart();
+        form(true, b, c);
+        assertWrites(b);
+    }
+
+    @Test
+    void aMemberThatPromisedButNeverGotTheTreeStillWaits() throws Exception {
+        restartInTheWrongOrder();
+        group.form(true, a, b);
+        b.lines.clear();
+        while (!b.lines.contains("waiting for updates from leader")) {
+            assertThat(group.deliverNext()).isTrue();
+        }
+        group.dropUndelivered();
+        form(true, b, c);
+        assertThat(awaitedBy(b)).containsExactly(1);
+    }
+
+    @ParameterizedTest(name = "after {0} s")
+    @ValueSource(ints = {0, 55})
+    void theSurvivorWritesWhenTheQdeviceVotesForIt(int seconds) throws Exception {
+        begin(2);
+        formWithDevice(a, b);
+        create(b, "interrupted");
+        form(false, b);
+        group.pass(seconds);
+        b.writing.connectionLost(PmxcfsGroup.DCDB);
+        b.writing.identified(b.id, 0);
+        formWithDevice(b);
+        assertWrites(b);
+    }
+
+    @Test
+    void aNodeThatWasLongWithoutTheQdevicesVoteWaits() throws Exception {
+        begin(2);
+        formWithDevice(a, b);
+        form(false, b);
+        group.pass(61);
+        formWithDevice(b);
+        assertThat(awaitedBy(b)).containsExactly(1);
+    }
+
+    @Test
+    void withTwoNodeANodeMayBootAloneButNotRestartPmxcfsAlone() throws Exception {
+        begin(2);
+        a.restart();
+        b.restartPmxcfs();
+        group.formCounted(new Count(2, 1, 0, false), a);
+        group.formCounted(new Count(2, 1, 0, false), b);
+        group.deliverAll();
+        assertWrites(a);
+        assertThat(awaitedBy(b)).containsExactly(1);
+    }
+
+    @Test
+    void loweredVotesAndMixedGroupsWaitForNobody() throws Exception {
+        restartInTheWrongOrder();
+        group.formForced(b);
+        group.deliverAll();
+        assertWrites(b);
+        form(true, c, group.joinOriginalTo(4, c));
+        assertWrites(c);
+    }
+
+    @Test
+    void aHangingDiskDelaysARecoveryByTwoTicks() throws Exception {
+        b.restart();
+        c.restart();
+        c.hangDisk();
+        form(true, b, c);
+        write(b, "new");
+        assertThat(results).isEmpty();
+        group.pass(2);
+        assertThat(results).containsExactly(Result.OK);
+    }
+}
