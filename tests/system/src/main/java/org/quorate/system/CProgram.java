@@ -19,6 +19,7 @@ enum CProgram {
     STATUS_CLIENT("status-client", "-lqb"),
     CROWD("crowd", "-lcpg", "-lcmap", "-lcfg", "-lquorum", "-lvotequorum"),
     DATAGRAMS("datagrams"),
+    LOOP_DISK("loop-disk"),
     WATCHDOG("watchdog");
 
     private final String name;

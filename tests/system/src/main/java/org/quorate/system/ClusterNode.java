@@ -19,6 +19,7 @@ public abstract sealed class ClusterNode permits CorosyncTestNode, QuorateNode {
     private final TestNetworkNamespace namespace;
     private final Path directory;
     private @Nullable Process process;
+    private @Nullable LoopDisk disk;
     private long synchronizationsBeforeStart;
 
     ClusterNode(int id, TestNetworkNamespace namespace, Path directory) {
@@ -108,6 +109,38 @@ public abstract sealed class ClusterNode permits CorosyncTestNode, QuorateNode {
 
     public final Path directory() {
         return directory;
+    }
+
+    /**
+     * Puts the state directories of the daemon and of Quorate's pmxcfs on a new disk, which is closed with the cluster.
+     * Call it before the first start. The logs and the configuration stay where the test can always read them.
+     */
+    public final LoopDisk attachDisk() {
+        LoopDisk attached = LoopDisk.create();
+        disk = attached;
+        try {
+            Path state = directory.resolve("state");
+            Files.delete(state);
+            Files.createSymbolicLink(
+                    state, Files.createDirectory(attached.root().resolve("state")));
+            Files.createDirectories(pmxcfsState());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        ExternalCommand.of("sync", "--file-system", attached.root().toString()).output();
+        return attached;
+    }
+
+    /** Returns the disk that {@link #attachDisk} has attached. */
+    public final LoopDisk disk() {
+        if (disk == null) {
+            throw new IllegalStateException(this + " has no disk of its own");
+        }
+        return disk;
+    }
+
+    final Path pmxcfsState() {
+        return (disk == null ? directory : disk.root()).resolve("pmxcfs/state");
     }
 
     final TestNetworkNamespace namespace() {
@@ -276,6 +309,10 @@ public abstract sealed class ClusterNode permits CorosyncTestNode, QuorateNode {
     }
 
     final void endBestEffort() {
+        // A process that waits for the disk cannot be killed.
+        if (disk != null) {
+            disk.close();
+        }
         if (process != null) {
             process.destroyForcibly();
             try {

@@ -140,7 +140,7 @@ public final class PmxcfsNode implements AutoCloseable {
             "--mount",
             directory.resolve("mnt").toString(),
             "--state-dir",
-            directory.resolve("state").toString(),
+            node.pmxcfsState().toString(),
             "--run-dir",
             directory.resolve("run").toString(),
             "--pid-file",
@@ -198,7 +198,7 @@ public final class PmxcfsNode implements AutoCloseable {
 
     /** Returns the path of the database, which may be opened once the process has exited. */
     public Path database() {
-        return directory.resolve("state").resolve("config.db");
+        return node.pmxcfsState().resolve("config.db");
     }
 
     /** Stops the process if it is running, and deletes the database with everything else that pmxcfs has stored. */
@@ -206,11 +206,7 @@ public final class PmxcfsNode implements AutoCloseable {
         if (process != null && process.isAlive()) {
             int _ = stop();
         }
-        ExternalCommand.of(
-                        "rm",
-                        "-rf",
-                        "--one-file-system",
-                        directory.resolve("state").toString())
+        ExternalCommand.of("rm", "-rf", "--one-file-system", node.pmxcfsState().toString())
                 .output();
     }
 
@@ -234,6 +230,10 @@ public final class PmxcfsNode implements AutoCloseable {
         } catch (IOException e) {
             return e.toString();
         }
+    }
+
+    public long pid() {
+        return running().pid();
     }
 
     /** Returns the resource usage of the process. */
