@@ -3,9 +3,12 @@ package org.quorate.clusterfs.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,6 +114,41 @@ class CommitLogTest {
             log.markApplied();
             assertRestartsAs(log.ack(), log.applied());
         }
+    }
+
+    /** The release 5ef074ef wrote both files after the same steps. */
+    @Test
+    void theFileAndTheHelloOfVersion1AreRead() throws Exception {
+        receive("a", "b");
+        log.confirm(2);
+        applyFirst();
+        log.markApplied();
+        storage.replace(resource("commit-log-version-1"));
+        byte[] hello = resource("hello-version-1");
+
+        assertRestartsAs(log.ack(), 1);
+        assertThat(restarted().lastTerm()).isEqualTo(LastTerm.NONE);
+        assertThat(CommitHello.decode(hello).orThrow().lastTerm()).isNull();
+        assertThat(new CommitHello(WriteAuthority.MAJORITY, 7, log.state(), Map.of(), LastTerm.NONE).encode())
+                .startsWith(hello);
+    }
+
+    private static byte[] resource(String name) throws IOException {
+        try (InputStream in = Objects.requireNonNull(CommitLogTest.class.getResourceAsStream(name))) {
+            return in.readAllBytes();
+        }
+    }
+
+    @Test
+    void theBaseOfARecoveryCountsOnlyTheCarriedChangesThatSucceeded() throws StoreException {
+        receive("a", "a");
+        log.adopt(log.state().withLineage(TreeLineage.UNKNOWN.after(new TreeLineage.Recovery(3, TERM, 1, 2))));
+        for (int i = 0; i < 2; i++) {
+            applyFirst();
+            log.markApplied();
+        }
+
+        assertThat(restarted().state().lineage().recoveries()).containsExactly(new TreeLineage.Recovery(3, TERM, 2, 0));
     }
 
     @Test
