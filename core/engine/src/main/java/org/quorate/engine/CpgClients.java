@@ -87,6 +87,7 @@ final class CpgClients {
         int piece = Math.min(length, CpgService.MAX_WHOLE_MESSAGE);
         StatusCode permission = gate.permission(ServiceId.CPG, MULTICAST, piece);
         if (permission != StatusCode.OK) {
+            service.onSendAttempt(connection);
             return permission;
         }
         return length > piece

@@ -1,12 +1,16 @@
 package org.quorate.services;
 
 import org.quorate.base.StatusCode;
+import org.quorate.services.framework.ClientFlowControl;
 import org.quorate.services.framework.ServiceId;
 import org.quorate.services.framework.ServiceMessageSender;
 import org.quorate.totem.OrderedSender;
 
 /** Decides whether a client request may run now. No other class makes this decision (spec 30 §1.8). */
-public final class ClientRequestGate {
+public final class ClientRequestGate implements ClientFlowControl {
+    /** Once flow control has stopped the clients, it is certain to have ended only with this much of the queue free. */
+    private static final int UNCONGESTED_FREE_PERCENT = 70;
+
     private final OrderedSender sender;
     private final ServiceMessageSender channel;
     private boolean inSync = true;
@@ -40,7 +44,12 @@ public final class ClientRequestGate {
         return mayRun ? StatusCode.OK : StatusCode.TRY_AGAIN;
     }
 
-    /** Returns whether a synchronisation is in progress, or none has completed yet. */
+    @Override
+    public boolean isCongested() {
+        return channel.isBacklogged() || !sender.hasRoomFor(sender.messageSizeLimit() / 100 * UNCONGESTED_FREE_PERCENT);
+    }
+
+    @Override
     public boolean isInSync() {
         return inSync;
     }

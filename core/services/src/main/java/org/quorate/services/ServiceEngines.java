@@ -104,7 +104,7 @@ public final class ServiceEngines implements TotemListener {
         this.statisticsTimer = timers.create("service statistics", this::onStatisticsTimer);
         this.cmapService = new CmapService(localNodeId, cmap, log, channel, host);
         this.cfgService = new CfgService(localNodeId, cmap, addresses, timers, log, channel, host);
-        this.cpgService = new CpgService(localNodeId, addresses, log, channel);
+        this.cpgService = new CpgService(localNodeId, addresses, timers, log, channel, gate);
         this.quorumService = new QuorumService(log);
         this.votequorumService = new VotequorumService(
                 localNodeId, cmap, cmapService, timers, log, channel, host, allowUnsafeQuorum, quorumService);

@@ -94,6 +94,10 @@ public enum EventCode {
     /** The text names the user and the program that asked for the preceding {@link #EXPECTED_VOTES_SET}. */
     EXPECTED_VOTES_CLIENT("expected-votes-client"),
 
+    /** The daemon has evicted the local pmxcfs, which ignored a probe of the {@code node} for {@code amount} ms. */
+    PMXCFS_EVICTED("pmxcfs-evicted"),
+    /** The cluster file system has left its groups, because it was blocked for {@code amount} ms. */
+    PMXCFS_BLOCKED("pmxcfs-blocked"),
     /** The cluster file system runs in local mode although the node belongs to a cluster. */
     LOCAL_MODE("local-mode"),
     /** The cluster file system has become read-only, because it has no quorum. */

@@ -75,7 +75,7 @@ final class PackedMessage {
         if (start.length - at < ServiceHeader.BYTES || !(services || sync)) {
             blankFrom(Math.min(at, firstPieceLength()));
         } else {
-            int kept = services ? kept(ServiceHeader.id(order, start, at), length - at) : Integer.MAX_VALUE;
+            int kept = services ? kept(ServiceHeader.id(order, start, at), start, at, length - at) : Integer.MAX_VALUE;
             boolean whole = pieces.size() == 1 || ServiceHeader.claimedSize(order, start, at) == length - at;
             if (!whole) {
                 // Fragment numbers repeat, so the end of another message may have taken the place of the rest of these
@@ -91,7 +91,7 @@ final class PackedMessage {
     }
 
     /** Returns how many bytes of a message belong to the service itself and are not application payload. */
-    private static int kept(int id, int size) {
+    private static int kept(int id, byte[] start, int at, int size) {
         ServiceId service = ServiceId.ofNumber(id >>> 16);
         int function = id & 0xFFFF;
         if (service == null || function >= service.messageFunctions()) {
@@ -100,7 +100,10 @@ final class PackedMessage {
         return switch (service) {
             case CPG -> {
                 int begin = CpgPayload.begin(function);
-                yield begin <= size || begin == CpgPayload.NONE ? begin : ServiceHeader.BYTES;
+                if (begin <= size) {
+                    yield begin + CpgPayload.inspectedBytes(start, at + begin, size - begin);
+                }
+                yield begin == CpgPayload.NONE ? begin : ServiceHeader.BYTES;
             }
             case PLOAD -> function == PLOAD_DATA ? ServiceHeader.BYTES : Integer.MAX_VALUE;
             default -> Integer.MAX_VALUE;

@@ -14,7 +14,7 @@ import org.quorate.totem.PackedMessageLayout;
  */
 final class PackedMessagesPacket {
     /** The number of bytes kept of each part. It is enough for the group names and the header of a message. */
-    static final int HEAD_BYTES = 96;
+    static final int HEAD_BYTES = 256;
 
     final Endian order;
     /** The fragment number under which the last part continues in a later packet, or 0 if it is complete. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.engine.NodeInput;
 import org.quorate.engine.payload.ApplicationPayloadLocator;
+import org.quorate.services.cpg.CpgPayload;
 
 /**
  * Creates a copy of a recording in which application payloads are replaced by zeros. Lengths, senders, groups, times
@@ -239,10 +240,16 @@ public final class RecordingRedactor {
                         it.port(),
                         it.length(),
                         finder.ofDatagram(input.number()).applyTo(it.content()));
-            case NodeInput.CpgSend it -> new NodeInput.CpgSend(it.client(), new byte[it.message().length]);
+            case NodeInput.CpgSend it -> new NodeInput.CpgSend(it.client(), withoutPayload(it.message()));
             case NodeInput.ClientRequest it -> clients.withoutPayload(it);
             default -> input.input();
         };
+    }
+
+    private static byte[] withoutPayload(byte[] message) {
+        byte[] copy = new byte[message.length];
+        System.arraycopy(message, 0, copy, 0, CpgPayload.inspectedBytes(message, 0, message.length));
+        return copy;
     }
 
     private static void write(

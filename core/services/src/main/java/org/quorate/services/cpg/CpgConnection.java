@@ -36,9 +36,30 @@ public final class CpgConnection {
     /** The value of {@link #transitions} at the first fragment of the message that is being sent. */
     long transitionsAtFirstFragment;
 
+    /** Whether the client has agreed to be evicted from this membership if it does not answer a probe (§3.9). */
+    boolean isEvictable;
+    /** Whether the client was evicted and has not joined since. Its messages are discarded. */
+    boolean isEvicted;
+
+    // These fields belong to the UnresponsiveClientDetector.
+    boolean isProbed;
+    int probingNodeId;
+    long silentNanos;
+    long measuredUntilNanos;
+
     CpgConnection(long number, CpgListener listener) {
         this.number = number;
         this.listener = listener;
+    }
+
+    /** Returns whether the node will evict this client if it does not answer a probe. */
+    public boolean isEvictable() {
+        return isEvictable;
+    }
+
+    /** Returns whether the client must send something soon, or else be evicted. */
+    public boolean isProbed() {
+        return isProbed;
     }
 
     /** Returns whether the client receives this group's events. As in corosync, it still does after its own leave. */

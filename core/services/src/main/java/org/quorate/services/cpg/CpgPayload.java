@@ -20,4 +20,16 @@ public final class CpgPayload {
             default -> NONE;
         };
     }
+
+    /**
+     * Returns how many leading bytes of a payload the node acts on, so that a replay needs them. These are the type of
+     * a state message of pmxcfs, the header of an extension, and a whole probe. They never contain a file's name or
+     * content.
+     *
+     * @param buffer holds the payload, or at least its first 52 bytes; with fewer, the result is 0
+     * @param length the length of the whole payload, in bytes
+     */
+    public static int inspectedBytes(byte[] buffer, int offset, int length) {
+        return PmxcfsMessageClassifier.inspectedBytes(buffer, offset, length);
+    }
 }

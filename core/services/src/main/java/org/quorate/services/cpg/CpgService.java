@@ -14,10 +14,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
+import org.quorate.base.log.EventCode;
+import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.LogSubsystem;
+import org.quorate.base.time.Timers;
 import org.quorate.base.wire.Endian;
+import org.quorate.services.framework.ClientFlowControl;
 import org.quorate.services.framework.NodeAddressLookup;
 import org.quorate.services.framework.NodeIdArrays;
 import org.quorate.services.framework.OriginatingClientId;
@@ -38,12 +42,17 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     /** The join flag that requests the ring's configuration right after the first membership change. */
     public static final int INITIAL_TOTEM_CONF = 1;
 
+    /** The join flag with which pmxcfs agrees to be evicted, before it can send its first message (§3.9). */
+    public static final int EVICTABLE = 1 << 30;
+
     private static final int[] NOBODY = {};
 
     private final int localNodeId;
     private final NodeAddressLookup addresses;
     private final Log log;
     private final ServiceMessageSender channel;
+    private final UnresponsiveClientDetector detector;
+    private boolean evicts = true;
 
     private final CpgProcessTable processes = new CpgProcessTable();
     /** The clients, newest first. Notifications are sent in this order. */
@@ -71,11 +80,23 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
 
     private boolean synchronizing;
 
-    public CpgService(int localNodeId, NodeAddressLookup addresses, Log log, ServiceMessageSender channel) {
+    public CpgService(
+            int localNodeId,
+            NodeAddressLookup addresses,
+            Timers timers,
+            Log log,
+            ServiceMessageSender channel,
+            ClientFlowControl flowControl) {
         this.localNodeId = localNodeId;
         this.addresses = addresses;
         this.log = log;
         this.channel = channel;
+        this.detector = new UnresponsiveClientDetector(timers, flowControl, this::evict);
+    }
+
+    /** Turns evictions off. This exists only for replaying recordings up to layout 9. */
+    public void neverEvictAsInLayout9() {
+        evicts = false;
     }
 
     @Override
@@ -116,6 +137,11 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
 
     private void finish(CpgConnection connection) {
         connections.remove(connection);
+        removeFromGroup(connection);
+    }
+
+    private void removeFromGroup(CpgConnection connection) {
+        detector.cancel(connection);
         GroupName group = connection.group;
         if (group != null && connection.state != CpgConnection.State.LEAVE_STARTED) {
             connection.state = CpgConnection.State.LEAVE_STARTED;
@@ -134,12 +160,12 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
      * Joins a group. The join takes effect with the first configuration change.
      *
      * @param pid the pid of the client process
-     * @param flags {@link #INITIAL_TOTEM_CONF} or 0
+     * @param flags any of {@link #INITIAL_TOTEM_CONF} and {@link #EVICTABLE}
      * @return {@link StatusCode#OK}, {@link StatusCode#EXIST}, {@link StatusCode#TRY_AGAIN} or {@link StatusCode#BUSY}
      */
     public StatusCode join(CpgConnection connection, GroupName group, int pid, int flags) {
         for (CpgConnection other : connections) {
-            if (other.pid == pid && group.equals(other.group)) {
+            if (other.pid == pid && group.equals(other.group) && !other.isEvicted) {
                 return StatusCode.EXIST;
             }
         }
@@ -152,6 +178,8 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
                 connection.group = group;
                 connection.pid = pid;
                 connection.wantsTotemConfiguration = (flags & INITIAL_TOTEM_CONF) != 0;
+                connection.isEvictable = evicts && (flags & EVICTABLE) != 0 && group.isPmxcfsDatabase();
+                connection.isEvicted = false;
                 send(
                         CpgJoinLeaveMessage.JOIN_FUNCTION,
                         new CpgJoinLeaveMessage(group, pid, CpgChangeReason.JOIN)
@@ -174,6 +202,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
                 if (group == null) {
                     yield StatusCode.NOT_EXIST;
                 }
+                detector.cancel(connection);
                 connection.state = CpgConnection.State.LEAVE_STARTED;
                 send(
                         CpgJoinLeaveMessage.LEAVE_FUNCTION,
@@ -184,14 +213,24 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
         };
     }
 
+    /** Counts an attempt to send as a sign of life. A caller that refuses the message itself must report it here. */
+    public void onSendAttempt(CpgConnection connection) {
+        detector.cancel(connection);
+    }
+
     /**
-     * Sends a message to the client's group.
+     * Sends a message to the client's group. The message of an evicted client is accepted and discarded, because the
+     * client learns of its eviction only when it has read the events before it.
      *
      * @return {@link StatusCode#OK}; {@link StatusCode#NOT_EXIST}, which is also logged, if the client is in no group;
      *     {@link StatusCode#TRY_AGAIN} if the queue is full; {@link StatusCode#TOO_BIG} if the message exceeds
      *     {@link #MAX_WHOLE_MESSAGE}
      */
     public StatusCode multicast(CpgConnection connection, byte[] payload, int offset, int length) {
+        onSendAttempt(connection);
+        if (connection.isEvicted) {
+            return StatusCode.OK;
+        }
         GroupName group = connection.group;
         if (group == null || !maySend(connection)) {
             log(
@@ -213,6 +252,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
                 channel.trySend(ServiceId.CPG, CpgMulticastMessage.WHOLE_FUNCTION, header, payload, offset, length);
         if (sent && group.isPmxcfsDatabase()) {
             PmxcfsMessageClassifier.queued(payload, offset, length).ifPresent(channel::onCommitStep);
+            connection.isEvictable |= evicts && PmxcfsMessageClassifier.isAlive(payload, offset, length);
         }
         return afterSending(group, sent);
     }
@@ -236,6 +276,10 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
      */
     public StatusCode multicastFragment(
             CpgConnection connection, int type, int totalLength, byte[] payload, int offset, int length) {
+        onSendAttempt(connection);
+        if (connection.isEvicted) {
+            return StatusCode.OK;
+        }
         GroupName group = connection.group;
         if (group == null || !maySend(connection)) {
             return StatusCode.NOT_EXIST;
@@ -366,6 +410,9 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
     private void removeProcess(CpgProcess process, int reason) {
         notifyGroup(process.group(), List.of(process.asMember(reason)), List.of());
         processes.remove(process);
+        if (process.nodeId() == localNodeId) {
+            clientsOf(process).filter(client -> client.isEvicted).forEach(CpgService::completeEviction);
+        }
     }
 
     private boolean onGroupMessage(
@@ -404,6 +451,7 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
                 PmxcfsMessageClassifier.delivered(
                                 buffer, received.payloadOffset(), received.payloadLength(), senderNodeId == localNodeId)
                         .ifPresent(channel::onCommitStep);
+                noteProbe(connection, senderNodeId, buffer);
             }
             connection.listener.onMessage(
                     group, senderNodeId, received.pid(), buffer, received.payloadOffset(), received.payloadLength());
@@ -445,6 +493,50 @@ public final class CpgService implements ServiceEngine, SyncParticipant {
             }
         }
         return true;
+    }
+
+    // --- eviction (§3.9)
+
+    private void noteProbe(CpgConnection connection, int senderNodeId, byte[] buffer) {
+        if (connection.isEvictable
+                && connection.state == CpgConnection.State.JOIN_COMPLETED
+                && PmxcfsMessageClassifier.probes(
+                        buffer, received.payloadOffset(), received.payloadLength(), localNodeId, connection.pid)) {
+            detector.onProbe(connection, senderNodeId);
+        }
+    }
+
+    /** Takes the client's process out of both groups of pmxcfs. For the other members, it has exited. */
+    private void evict(CpgConnection silent) {
+        long millis = UnresponsiveClientDetector.TIMEOUT_NANOS / 1_000_000;
+        log.log(
+                EventData.of(EventCode.PMXCFS_EVICTED)
+                        .withNode(silent.probingNodeId)
+                        .withAmount(millis),
+                LogSubsystem.CPG,
+                Level.WARNING,
+                "Evicting pmxcfs (pid %s) from its groups: node %s waits for it, and it has not responded for %d ms."
+                        + " It rejoins as soon as it runs again. Check this node for a hanging disk, a stopped process"
+                        + " or a shortage of memory (quorate doctor).",
+                unsigned(silent.pid),
+                unsigned(silent.probingNodeId),
+                millis);
+        for (CpgConnection connection : connections) {
+            GroupName group = connection.group;
+            if (connection.pid == silent.pid
+                    && connection.state == CpgConnection.State.JOIN_COMPLETED
+                    && group != null
+                    && group.isPmxcfs()) {
+                connection.isEvicted = true;
+                removeFromGroup(connection);
+            }
+        }
+    }
+
+    /** Unlike a client that leaves, an evicted one gets no messages after its leave, because they would pile up. */
+    private static void completeEviction(CpgConnection connection) {
+        connection.state = CpgConnection.State.UNJOINED;
+        connection.group = null;
     }
 
     // --- synchronisation (§3.4)

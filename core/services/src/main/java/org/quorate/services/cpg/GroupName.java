@@ -18,6 +18,7 @@ public final class GroupName {
     private static final int VALUE = 8;
 
     private static final byte[] PMXCFS_DATABASE = "pve_dcdb_v1".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] PMXCFS_STATUS = "pve_kvstore_v1".getBytes(StandardCharsets.US_ASCII);
 
     private final byte[] name;
 
@@ -67,6 +68,11 @@ public final class GroupName {
      */
     boolean isPmxcfsDatabase() {
         return Arrays.equals(name, 0, textLength(), PMXCFS_DATABASE, 0, PMXCFS_DATABASE.length);
+    }
+
+    /** Returns whether this is one of the two groups of pmxcfs. */
+    boolean isPmxcfs() {
+        return isPmxcfsDatabase() || Arrays.equals(name, 0, textLength(), PMXCFS_STATUS, 0, PMXCFS_STATUS.length);
     }
 
     /** Returns a copy of the bytes. */

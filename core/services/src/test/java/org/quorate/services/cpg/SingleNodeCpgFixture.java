@@ -8,8 +8,10 @@ import java.util.List;
 import org.quorate.base.IpAddress;
 import org.quorate.base.RingId;
 import org.quorate.base.log.Log;
+import org.quorate.base.time.TimerQueue;
 import org.quorate.base.wire.Endian;
 import org.quorate.config.cmap.Cmap;
+import org.quorate.services.framework.ClientFlowControl;
 import org.quorate.services.framework.NodeAddressLookup;
 import org.quorate.services.framework.ServiceCounters;
 import org.quorate.services.framework.ServiceMessageSender;
@@ -58,8 +60,27 @@ final class SingleNodeCpgFixture {
             return List.of();
         }
     };
-    final CpgService service =
-            new CpgService(NODE, nobody, Log.NONE, new ServiceMessageSender(ring, new ServiceCounters(new Cmap())));
+    final TimerQueue timers = new TimerQueue();
+    boolean isInSync;
+    boolean isCongested;
+    private final ClientFlowControl flowControl = new ClientFlowControl() {
+        @Override
+        public boolean isInSync() {
+            return isInSync;
+        }
+
+        @Override
+        public boolean isCongested() {
+            return isCongested;
+        }
+    };
+    final CpgService service = new CpgService(
+            NODE,
+            nobody,
+            timers,
+            Log.NONE,
+            new ServiceMessageSender(ring, new ServiceCounters(new Cmap())),
+            flowControl);
 
     /** Runs the first round, with this node as the only member. */
     SingleNodeCpgFixture() {

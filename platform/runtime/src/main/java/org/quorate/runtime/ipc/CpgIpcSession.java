@@ -215,6 +215,7 @@ final class CpgIpcSession extends ServiceIpcSession implements CpgListener {
         int payload = CpgDataMessages.PartialMulticast.payloadLength(buffer, offset, length);
         int type = payload < 0 ? 0 : CpgDataMessages.PartialMulticast.type(buffer, offset);
         connection().holdByFlowControl(false);
+        cpg.onSendAttempt(client);
         StatusCode status = payload < 0
                 ? StatusCode.INVALID_PARAM
                 : mustReadFirst(type)
@@ -309,6 +310,10 @@ final class CpgIpcSession extends ServiceIpcSession implements CpgListener {
     @Override
     public void onMessage(GroupName group, int nodeId, int pid, byte[] buffer, int offset, int length) {
         prepareHeads(group);
+        if (client.isProbed()) {
+            // A client that is behind with reading must be able to answer. Its next multicast restores the hold.
+            connection().holdByFlowControl(false);
+        }
         CpgDataMessages.Deliver.putSender(head, nodeId, pid, length);
         event(head, CpgDataMessages.Deliver.PAYLOAD, buffer, offset, length);
     }

@@ -8,6 +8,7 @@ import org.quorate.engine.recording.RecordedClientReplayer;
 import org.quorate.ipc.message.CpgDataMessages;
 import org.quorate.ipc.message.CpgMessages;
 import org.quorate.ipc.message.IpcMessageHeader;
+import org.quorate.services.cpg.CpgPayload;
 import org.quorate.services.framework.ServiceId;
 
 /** Creates {@link ReplayedClients}, and locates the application payload in their requests. */
@@ -42,7 +43,7 @@ public final class ReplayedClientsFactory implements RecordedClientReplayer.Fact
             return request;
         }
         byte[] message = request.message().clone();
-        Arrays.fill(message, begin, length, (byte) 0);
+        Arrays.fill(message, begin + CpgPayload.inspectedBytes(message, begin, length - begin), length, (byte) 0);
         return new NodeInput.ClientRequest(request.client(), request.id(), message);
     }
 
