@@ -230,10 +230,10 @@ public final class ReplicatedTreeWriter implements Writing {
     public void sync(Consumer<Result> caller) {
         if (tree.hasFailed()) {
             caller.accept(Result.refused(Errno.EIO));
-        } else if (committing == null || !quorate) {
+        } else if (committing == null) {
             caller.accept(Result.refused(Errno.EBUSY));
         } else {
-            committing.sync(clock.get(), caller);
+            committing.sync(quorate, clock.get(), caller);
         }
     }
 

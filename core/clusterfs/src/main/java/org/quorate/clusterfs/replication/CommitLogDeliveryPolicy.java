@@ -532,7 +532,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     @Override
     public void giveUp() {
         committer.answerAll(Errno.EBUSY);
-        fsync.answerAll(Errno.EBUSY);
+        fsync.giveUp();
     }
 
     @Override

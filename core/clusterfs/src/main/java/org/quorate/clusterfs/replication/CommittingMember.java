@@ -7,6 +7,7 @@ import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.tree.ConflictArchive;
+import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Result;
 
 /**
@@ -54,9 +55,9 @@ public final class CommittingMember {
     }
 
     /** Answers the caller when the changes that this node has applied are on enough disks. */
-    public void sync(ClockReading time, Consumer<Result> caller) {
+    public void sync(boolean isQuorate, ClockReading time, Consumer<Result> caller) {
         replicator.setTime(time);
-        policy.fsync().sync(caller);
+        policy.fsync().sync(isQuorate && policy.newerFilesOn().isEmpty(), caller);
     }
 
     /** Runs the timeouts of {@link #sync}, also outside of the group. It is called after each tick of the replicator. */
@@ -75,7 +76,7 @@ public final class CommittingMember {
             policy.sayGoodbye();
         }
         policy.disconnected();
-        policy.giveUp();
+        policy.fsync().answerAll(Errno.EBUSY);
         replicator.end();
     }
 }

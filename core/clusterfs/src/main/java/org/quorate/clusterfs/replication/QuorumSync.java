@@ -94,10 +94,14 @@ final class QuorumSync {
         request();
     }
 
-    void sync(Consumer<Result> answer) {
+    void sync(boolean mayWrite, Consumer<Result> answer) {
         callers.add(new Caller(log.applied(), machine.elapsed(), answer));
-        answerDurable();
-        request();
+        if (mayWrite) {
+            answerDurable();
+            request();
+        } else {
+            giveUp();
+        }
     }
 
     private void request() {
@@ -105,10 +109,21 @@ final class QuorumSync {
             return;
         }
         if (isLocal) {
-            List<Caller> covered = List.copyOf(callers);
-            disk.start(isSynced -> answer(covered::contains, isSynced ? Result.OK : Result.refused(Errno.EIO)));
+            syncLocally(Result.OK);
         } else {
             send(DcdbExtensionMessage.FSYNC_REQUEST, callers.getLast().position);
+        }
+    }
+
+    /** Fails the callers, because no quorum can sync. They still get their changes onto this node's disk. */
+    void giveUp() {
+        syncLocally(Result.refused(Errno.EBUSY));
+    }
+
+    private void syncLocally(Result result) {
+        List<Caller> covered = List.copyOf(callers);
+        if (!covered.isEmpty()) {
+            disk.start(isSynced -> answer(covered::contains, isSynced ? result : Result.refused(Errno.EIO)));
         }
     }
 

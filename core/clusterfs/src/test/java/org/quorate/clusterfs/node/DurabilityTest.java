@@ -107,6 +107,8 @@ class DurabilityTest extends SteppedGroupTestBase {
         writeAndSync(a, "new");
         writeAndSync(c, "other");
         form(false, c);
+        c.thawDisk();
+        assertThat(c.syncedVersion).isEqualTo(c.tree.root().version());
         form(true, a, b);
         b.thawDisk();
         group.deliverAll();
