@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.LogSubsystem;
+import org.quorate.client.connection.ClientScheduler;
 import org.quorate.ipc.libqb.ClientLagObserver;
 import org.quorate.posix.Errno;
 import org.quorate.runtime.EventLoopHook;
@@ -67,7 +67,7 @@ final class EmbeddedClientRegistry
             if (queue.isClosed()) {
                 return false;
             }
-            LockSupport.parkNanos(FULL_PAUSE_NANOS);
+            ClientScheduler.MACHINE.pause(FULL_PAUSE_NANOS);
         }
         return true;
     }

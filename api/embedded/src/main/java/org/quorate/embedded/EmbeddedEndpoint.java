@@ -1,9 +1,9 @@
 package org.quorate.embedded;
 
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import org.quorate.client.ClusterException;
 import org.quorate.client.ClusterUnavailableException;
+import org.quorate.client.connection.ClientScheduler;
 import org.quorate.client.connection.CorosyncService;
 import org.quorate.client.connection.NodeEndpoint;
 import org.quorate.client.connection.ServiceConnection;
@@ -41,7 +41,7 @@ final class EmbeddedEndpoint implements NodeEndpoint {
                     }
                 }
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            ClientScheduler.MACHINE.pause(PAUSE.toNanos());
         }
     }
 

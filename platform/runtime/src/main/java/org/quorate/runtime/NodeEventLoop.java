@@ -63,6 +63,8 @@ public final class NodeEventLoop implements LinkSocketListener {
         long end = clock.nanos() + LAST_FLUSH_NANOS;
         while (sockets.isSending() && clock.nanos() < end) {
             dispatch(epoll.await(10 * NANOS_PER_MS));
+            sockets.advanceTo(clock.nanos());
+            sockets.flush();
         }
     }
 
@@ -70,6 +72,7 @@ public final class NodeEventLoop implements LinkSocketListener {
         int ready = epoll.await(untilNanos(nextDeadlineNanos(), clock.nanos()));
         watch.check(clock.nanos(), node);
         sockets.retry(clock.nanos());
+        sockets.advanceTo(clock.nanos());
         dispatch(ready);
         node.onTimers(clock.nanos());
         sockets.flush();
@@ -89,6 +92,7 @@ public final class NodeEventLoop implements LinkSocketListener {
 
     private long nextDeadlineNanos() {
         long deadline = Math.min(node.nextDeadlineNanos(), watch.nextDeadlineNanos());
+        deadline = Math.min(deadline, sockets.nextDeadlineNanos());
         for (EventLoopHook part : parts) {
             deadline = Math.min(deadline, part.nextDeadlineNanos());
         }

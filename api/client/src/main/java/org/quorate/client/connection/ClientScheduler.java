@@ -22,7 +22,7 @@ public interface ClientScheduler {
 
     /**
      * Sleeps for the given number of nanoseconds. It returns earlier if the calling task is
-     * {@linkplain Task#wake woken}.
+     * {@linkplain Task#wake woken}. A thread whose interrupt status is set sleeps too, and keeps that status.
      */
     void pause(long nanos);
 

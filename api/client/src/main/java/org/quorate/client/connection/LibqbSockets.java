@@ -2,7 +2,6 @@ package org.quorate.client.connection;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ipc.libqb.IpcClient;
 import org.quorate.posix.Errno;
@@ -36,7 +35,7 @@ public final class LibqbSockets {
                 if (e.errno() != Errno.EAGAIN || System.nanoTime() - start > patience.toNanos()) {
                     throw e;
                 }
-                LockSupport.parkNanos(PAUSE_NANOS);
+                ClientScheduler.MACHINE.pause(PAUSE_NANOS);
             }
         }
     }

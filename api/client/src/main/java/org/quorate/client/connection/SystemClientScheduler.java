@@ -22,7 +22,15 @@ final class SystemClientScheduler implements ClientScheduler {
 
     @Override
     public void pause(long nanos) {
+        // An interrupted thread would not park at all, which would turn each retry loop into a busy loop.
+        boolean isInterrupted = Thread.interrupted();
+        if (isInterrupted) {
+            LockSupport.parkNanos(1); // This uses up the permit that an interrupt leaves.
+        }
         LockSupport.parkNanos(nanos);
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override

@@ -2,10 +2,10 @@ package org.quorate.client.oneshot;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
+import org.quorate.client.connection.ClientScheduler;
 import org.quorate.client.connection.CorosyncService;
 import org.quorate.client.connection.LibqbSockets;
 import org.quorate.client.request.IpcMessageDecoder;
@@ -129,7 +129,7 @@ final class OneShotSession<E extends Exception> implements IpcServiceCaller<E>, 
 
     /** Pauses, and returns whether there is time for another attempt. */
     private boolean pause(long start) {
-        LockSupport.parkNanos(PAUSE_NANOS);
+        ClientScheduler.MACHINE.pause(PAUSE_NANOS);
         return System.nanoTime() - start < timeout.toNanos();
     }
 

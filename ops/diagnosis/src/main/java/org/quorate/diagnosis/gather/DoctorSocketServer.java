@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import jdk.net.ExtendedSocketOptions;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.host.ChannelRetry;
 import org.quorate.host.ProductVersion;
 
 /**
@@ -84,7 +85,11 @@ public final class DoctorSocketServer {
     private void accept(ServerSocketChannel server) {
         try {
             while (true) {
-                SocketChannel caller = server.accept();
+                SocketChannel caller = ChannelRetry.whileOpen(
+                        server,
+                        server::accept,
+                        e -> complaints.accept(
+                                "cannot accept a connection of 'quorate doctor'; retrying: " + e.getMessage()));
                 boolean isRoot = caller.getOption(ExtendedSocketOptions.SO_PEERCRED)
                         .user()
                         .getName()

@@ -27,6 +27,8 @@ import static org.quorate.posix.libc.NativeSocketLayouts.SHORT;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.posix.Errno;
 import org.quorate.posix.libc.ErrnoCapture;
@@ -67,6 +69,9 @@ public final class UdpSendBatch implements AutoCloseable {
      */
     private static final int ATTEMPTS = 3;
 
+    /** The number of flushes in a row that may end at a full interface queue without having sent anything. */
+    public static final int MAX_FRUITLESS_FLUSHES = 50;
+
     private final Arena arena = Arena.ofShared();
     private final ErrnoCapture state = new ErrnoCapture(arena);
     private final UdpSocket socket;
@@ -95,6 +100,14 @@ public final class UdpSendBatch implements AutoCloseable {
     private int messages;
     /** The index of the first message that has not been sent. */
     private int head;
+
+    private int fruitlessFlushes;
+
+    /**
+     * The destinations whose interface has stopped sending. Their datagrams do not wait for it, because they would hold
+     * up those for other interfaces, as in a routed mesh.
+     */
+    private final Set<@Nullable UdpAddress> stuckDestinations = new HashSet<>();
 
     /**
      * Creates a batch.
@@ -246,19 +259,22 @@ public final class UdpSendBatch implements AutoCloseable {
      * Sends the queued datagrams in order.
      *
      * @return 0 if the batch is empty again; otherwise EAGAIN (wait until the socket is writable), or ENOBUFS or ENOMEM
-     *     (retry shortly). The unsent datagrams then stay queued in order, and more may be added
+     *     (retry after a pause, because the socket stays writable). The unsent datagrams then stay queued in order, and
+     *     more may be added. After {@link #MAX_FRUITLESS_FLUSHES}, the latter two errors drop the entry like any other,
+     *     until a datagram for its destination is accepted again
      */
     public int flush(SendErrorHandler errors) {
         int attempt = 1;
         while (head < messages) {
             int sent = sendMessages();
             if (sent > 0) {
+                noteProgress(sent);
                 head += sent;
                 attempt = 1;
                 continue;
             }
             int errno = state.errno();
-            if (isTransient(errno)) {
+            if (isWorthWaiting(errno)) {
                 return errno;
             }
             if (errno == Errno.EINTR || attempt++ < ATTEMPTS) {
@@ -278,6 +294,7 @@ public final class UdpSendBatch implements AutoCloseable {
         messages = 0;
         entries = 0;
         dataEnd = 0;
+        fruitlessFlushes = 0;
         return 0;
     }
 
@@ -306,6 +323,7 @@ public final class UdpSendBatch implements AutoCloseable {
             int start = messageStart[message];
             int length = Math.min(segment, messageLength[message]);
             if (sendOne(message, start, length) >= 0) {
+                noteProgress(1);
                 attempt = 1;
                 if (isRefusalOfSegmentation(segmentedErrno)) {
                     socket.giveUpSegmentationOffload();
@@ -314,7 +332,7 @@ public final class UdpSendBatch implements AutoCloseable {
                 continue;
             }
             int errno = state.errno();
-            if (isTransient(errno)) {
+            if (isWorthWaiting(errno)) {
                 return errno;
             }
             if (errno != Errno.EINTR && attempt++ >= ATTEMPTS) {
@@ -370,8 +388,23 @@ public final class UdpSendBatch implements AutoCloseable {
         }
     }
 
-    private static boolean isTransient(int errno) {
-        return errno == Errno.EAGAIN || errno == Errno.ENOBUFS || errno == Errno.ENOMEM;
+    private void noteProgress(int sentMessages) {
+        fruitlessFlushes = 0;
+        for (int i = 0; i < sentMessages && !stuckDestinations.isEmpty(); i++) {
+            stuckDestinations.remove(messageDestination[head + i]);
+        }
+    }
+
+    private boolean isWorthWaiting(int errno) {
+        if (errno != Errno.ENOBUFS && errno != Errno.ENOMEM) {
+            return errno == Errno.EAGAIN;
+        }
+        UdpAddress destination = messageDestination[head];
+        if (!stuckDestinations.contains(destination) && ++fruitlessFlushes <= MAX_FRUITLESS_FLUSHES) {
+            return true;
+        }
+        stuckDestinations.add(destination);
+        return false;
     }
 
     /**

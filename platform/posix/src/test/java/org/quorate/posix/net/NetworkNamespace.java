@@ -50,19 +50,26 @@ final class NetworkNamespace {
 
     /** Runs ip(8) in the calling thread's namespace, which its children inherit. */
     static void ip(String arguments) throws Exception {
+        run("ip " + arguments);
+    }
+
+    /** Does the same for tc(8). */
+    static void tc(String arguments) throws Exception {
+        run("tc " + arguments);
+    }
+
+    private static void run(String command) throws Exception {
         Process process;
         try {
-            process = new ProcessBuilder(("ip " + arguments).split(" ", -1))
-                    .inheritIO()
-                    .start();
+            process = new ProcessBuilder(command.split(" ", -1)).inheritIO().start();
         } catch (java.io.IOException e) {
-            System.err.println("skipped: no ip command");
-            Assumptions.abort("no ip command");
+            System.err.println("skipped: cannot run " + command);
+            Assumptions.abort("cannot run " + command);
             throw e;
         }
         if (process.waitFor() != 0) {
-            System.err.println("skipped: ip " + arguments);
-            Assumptions.abort("this kernel refuses: ip " + arguments);
+            System.err.println("skipped: " + command);
+            Assumptions.abort("this kernel refuses: " + command);
         }
     }
 }

@@ -11,15 +11,18 @@ import org.quorate.posix.net.NetworkInterfaces;
  * on the same network.
  *
  * @param index the kernel's interface index, or 0 if no interface has the address
+ * @param name its name, for the log
  */
-record LinkInterface(int index) {
+record LinkInterface(int index, String name) {
+    static final LinkInterface NONE = new LinkInterface(0, "(unknown)");
+
     static LinkInterface of(IpAddress local) throws PosixException {
         for (InterfaceAddress each : NetworkInterfaces.addresses()) {
             if (each.address().isSameAddress(local)) {
-                return new LinkInterface(each.interfaceIndex());
+                return new LinkInterface(each.interfaceIndex(), each.interfaceName());
             }
         }
-        return new LinkInterface(0);
+        return NONE;
     }
 
     /** Returns the address with this interface as its scope, if it needs one. */

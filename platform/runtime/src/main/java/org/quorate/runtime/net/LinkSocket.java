@@ -43,6 +43,8 @@ final class LinkSocket implements AutoCloseable {
      */
     private static final int EARLY_FLUSH_BYTES = 256 * 1024;
 
+    private static final DatagramHandler DISCARD = (_, _, _, _, _) -> {};
+
     private final int link;
     private final int slot;
     private final LinkSocketSet sockets;
@@ -51,6 +53,7 @@ final class LinkSocket implements AutoCloseable {
     private final Epoll epoll;
     private final LinkErrorQueue errors;
     private final SocketErrorQueue errorQueue;
+    private final InterfaceBackoff backoff;
     private PeerAddresses peers;
     private int collectedBytes;
     private boolean waitsForRoom;
@@ -68,7 +71,8 @@ final class LinkSocket implements AutoCloseable {
             PeerAddresses peers,
             Epoll epoll,
             SocketErrorQueue errorQueue,
-            LinkErrorQueue errors)
+            LinkErrorQueue errors,
+            InterfaceBackoff backoff)
             throws PosixException {
         this.link = link;
         this.slot = slot;
@@ -78,6 +82,7 @@ final class LinkSocket implements AutoCloseable {
         this.epoll = epoll;
         this.errorQueue = errorQueue;
         this.errors = errors;
+        this.backoff = backoff;
         this.batch = new UdpSendBatch(sender, SEND_BYTES, SEND_MESSAGES);
         epoll.add(sender.fd(), Epoll.IN, slot);
         for (UdpSocket receiver : sockets.receivers()) {
@@ -101,6 +106,10 @@ final class LinkSocket implements AutoCloseable {
 
     int groupDevice() {
         return sockets.groupDevice();
+    }
+
+    InterfaceBackoff backoff() {
+        return backoff;
     }
 
     void setPeers(PeerAddresses newPeers) {
@@ -142,14 +151,19 @@ final class LinkSocket implements AutoCloseable {
     }
 
     /**
-     * Sends the queued datagrams. Those that the kernel does not accept now are sent when the socket becomes writable.
+     * Sends the queued datagrams. Those that the kernel does not accept now are sent when the socket becomes writable or,
+     * if the interface has refused them, after a pause.
      */
     void flush() throws PosixException {
         collectedBytes = 0;
-        if (batch.isEmpty()) {
+        if (batch.isEmpty() || backoff.isPaused()) {
             return;
         }
-        boolean blocked = batch.flush(this::sendFailed) != 0;
+        int errno = batch.flush(this::sendFailed);
+        boolean blocked = errno == Errno.EAGAIN;
+        if (errno != 0 && !blocked) {
+            backoff.pause();
+        }
         if (blocked != waitsForRoom) {
             waitsForRoom = blocked;
             epoll.modify(sender.fd(), blocked ? Epoll.IN | Epoll.OUT : Epoll.IN, slot);
@@ -171,6 +185,10 @@ final class LinkSocket implements AutoCloseable {
         for (UdpSocket receiver : sockets.receivers()) {
             receive(receiver, receiveBatch, handler);
         }
+        if (sockets.group() != null) {
+            // No node writes to the sending port, but a stray datagram would be reported until it is read.
+            receive(sender, receiveBatch, DISCARD);
+        }
     }
 
     private void receive(UdpSocket receiver, UdpReceiveBatch receiveBatch, DatagramHandler handler) {
@@ -186,8 +204,15 @@ final class LinkSocket implements AutoCloseable {
     }
 
     private void readErrors() {
+        readErrors(sender);
+        if (sockets.group() != null) {
+            sockets.receivers().forEach(this::readErrors);
+        }
+    }
+
+    private void readErrors(UdpSocket socket) {
         for (int i = 0; i < MAX_ERRORS; i++) {
-            SocketError error = errorQueue.poll(sender);
+            SocketError error = errorQueue.poll(socket);
             if (error == null) {
                 return;
             }
@@ -216,6 +241,9 @@ final class LinkSocket implements AutoCloseable {
     private void sendFailed(int entry, UdpAddress destination, int errno) {
         readErrors();
         report(destination, kindOf(errno), 0, 1);
+        if (errno == Errno.ENOBUFS || errno == Errno.ENOMEM) {
+            backoff.reportLoss(destination, errno);
+        }
     }
 
     private void report(UdpAddress destination, SendError kind, int kernelMtu, int lost) {

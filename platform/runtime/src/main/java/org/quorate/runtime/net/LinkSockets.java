@@ -181,7 +181,7 @@ public final class LinkSockets implements AutoCloseable {
                     Level.WARNING,
                     "udp: Unable to list this machine's addresses: %s",
                     e.errnoText());
-            return new LinkInterface(0);
+            return LinkInterface.NONE;
         }
     }
 
@@ -211,7 +211,9 @@ public final class LinkSockets implements AutoCloseable {
                         capped.wantedBytes(),
                         capped.actualBytes());
             }
-            return new LinkSocket(link, ++socketsEver, opened, socketSettings.peers, epoll, errorQueue, errors);
+            InterfaceBackoff backoff = new InterfaceBackoff(link, socketSettings.device.name(), log);
+            return new LinkSocket(
+                    link, ++socketsEver, opened, socketSettings.peers, epoll, errorQueue, errors, backoff);
         } catch (PosixException e) {
             if (closedPlaces.add(binding)) {
                 log.log(
@@ -271,6 +273,22 @@ public final class LinkSockets implements AutoCloseable {
                 return;
             }
         }
+    }
+
+    /** Ends the pauses that are over, so that the next {@link #flush} tries those sockets again. */
+    public void advanceTo(long nowNanos) {
+        for (LinkSocket socket : sockets) {
+            socket.backoff().advanceTo(nowNanos);
+        }
+    }
+
+    /** Returns when the next pause of a socket ends, or {@link Long#MAX_VALUE} if none is paused. */
+    public long nextDeadlineNanos() {
+        long deadline = Long.MAX_VALUE;
+        for (LinkSocket socket : sockets) {
+            deadline = Math.min(deadline, socket.backoff().resumeNanos());
+        }
+        return deadline;
     }
 
     /** Returns whether any datagrams are still waiting for the kernel to accept them. */

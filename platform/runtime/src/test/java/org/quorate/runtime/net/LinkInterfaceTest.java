@@ -23,7 +23,8 @@ class LinkInterfaceTest {
         "10.0.0.1,0"
     })
     void linkLocalAddressesGetTheScopeOfTheLinksInterface(String address, int scope) {
-        assertThat(new LinkInterface(7).scoped(IpAddress.of(address)).scopeId()).isEqualTo(scope);
+        assertThat(new LinkInterface(7, "eth0").scoped(IpAddress.of(address)).scopeId())
+                .isEqualTo(scope);
     }
 
     @Test
