@@ -10,6 +10,7 @@ import org.quorate.ipc.libqb.IpcSettings;
 import org.quorate.ipc.libqb.LibqbSocketDirectory;
 import org.quorate.posix.Errno;
 import org.quorate.posix.PosixException;
+import org.quorate.posix.local.PeerCredentials;
 
 /** Connects to this machine's daemon through the libqb sockets that the C libraries also use. */
 public final class LibqbEndpoint implements NodeEndpoint {
@@ -128,6 +129,12 @@ public final class LibqbEndpoint implements NodeEndpoint {
         @Override
         public boolean hasEvent() {
             return client.hasEvent();
+        }
+
+        @Override
+        public int daemonPid() {
+            PeerCredentials server = client.server();
+            return server == null ? 0 : server.pid();
         }
 
         @Override

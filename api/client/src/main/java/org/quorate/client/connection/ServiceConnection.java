@@ -46,6 +46,11 @@ public interface ServiceConnection extends AutoCloseable {
         return false;
     }
 
+    /** Returns the process id of the daemon, or 0 if the node is no separate process or its id is not visible here. */
+    default int daemonPid() {
+        return 0;
+    }
+
     /** Aborts the wait for events. Any thread may call this, and {@link #close} must still be called afterwards. */
     void abandon();
 

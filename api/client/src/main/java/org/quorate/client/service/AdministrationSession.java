@@ -74,6 +74,10 @@ final class AdministrationSession implements Administration, AutoCloseable {
         }
     }
 
+    int daemonPid() {
+        return session.daemonPid();
+    }
+
     @Override
     public void close() {
         session.close();

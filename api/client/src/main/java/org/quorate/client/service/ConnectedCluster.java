@@ -86,6 +86,15 @@ public final class ConnectedCluster implements Cluster {
         return new Member(localNode, options.pid());
     }
 
+    /**
+     * Returns the process id of the daemon, or 0 if it is unknown.
+     *
+     * @throws ClusterException if the connection is lost
+     */
+    public int daemonPid() {
+        return administration.daemonPid();
+    }
+
     /** Returns the clock and the threads that this connection's sessions use. */
     public ClientScheduler scheduling() {
         return endpoint.scheduling();
@@ -130,6 +139,8 @@ public final class ConnectedCluster implements Cluster {
         GroupSession group = new GroupSession(endpoint, options, localNode, name, listener).open();
         boolean kept = locked(() -> {
             if (!closed) {
+                // A process that rejoins many times must not keep the buffers of its earlier memberships.
+                opened.removeIf(service -> service instanceof GroupSession earlier && earlier.isClosed());
                 opened.push(group);
             }
             return !closed;

@@ -30,6 +30,8 @@ import org.quorate.ipc.message.CpgMessages;
 final class GroupSession implements Group, ServiceListener {
     /** The join flag that requests an initial ring event. */
     private static final int INITIAL_RING = 1;
+    /** The join flag of an {@link EvictableGroupListener}. A daemon that does not know it ignores it. */
+    private static final int EVICTABLE = 1 << 30;
     /** The guarantee for agreed order, which every message gets regardless of what it requests. */
     private static final int AGREED = 2;
     /**
@@ -113,7 +115,19 @@ final class GroupSession implements Group, ServiceListener {
 
     @Override
     public void connected() {
-        session.call("joining group '" + name + "'", new CpgMessages.Join(nameBytes, options.pid(), INITIAL_RING));
+        int flags = INITIAL_RING;
+        if (listener instanceof EvictableGroupListener evictable) {
+            flags |= EVICTABLE;
+            evictable.onJoining(leaveRequest());
+        }
+        session.call("joining group '" + name + "'", new CpgMessages.Join(nameBytes, options.pid(), flags));
+    }
+
+    /** Prepares the request, so that sending it later loads no class from a disk that may hang by then. */
+    private Runnable leaveRequest() {
+        String what = "leaving group '" + name + "'";
+        CpgMessages.Leave request = new CpgMessages.Leave(nameBytes, options.pid());
+        return () -> session.call(what, request);
     }
 
     // ---- Events
@@ -127,6 +141,11 @@ final class GroupSession implements Group, ServiceListener {
                 onChange(whole(CpgMessages.ConfigurationChange.decode(buffer, 0, length), length));
             case CpgMessages.TOTEM_CONFIGURATION ->
                 onRing(whole(CpgMessages.TotemConfiguration.decode(buffer, 0, length), length));
+            case CpgMessages.EVICTION_ENABLED -> {
+                if (listener instanceof EvictableGroupListener evictable) {
+                    callListener(evictable::onEvictionEnabled);
+                }
+            }
             default -> {
                 // A newer node may send unknown events.
             }
@@ -303,6 +322,10 @@ final class GroupSession implements Group, ServiceListener {
         }
     }
 
+    boolean isClosed() {
+        return closed;
+    }
+
     @Override
     public void close() {
         if (closed) {
@@ -310,7 +333,7 @@ final class GroupSession implements Group, ServiceListener {
         }
         closed = true;
         try {
-            session.call("leaving group '" + name + "'", new CpgMessages.Leave(nameBytes, options.pid()));
+            leaveRequest().run();
             if (!session.isReader()) {
                 boolean _ = changes.await(() -> gone, LEAVE_NANOS);
             }

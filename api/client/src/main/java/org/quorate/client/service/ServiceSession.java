@@ -220,6 +220,10 @@ final class ServiceSession implements IpcServiceCaller<ClusterException>, AutoCl
         return current("sending").bufferBytes();
     }
 
+    int daemonPid() {
+        return current("identifying the daemon").daemonPid();
+    }
+
     /** Returns whether the calling thread is the reader thread. */
     boolean isReader() {
         return reader.isCurrent();

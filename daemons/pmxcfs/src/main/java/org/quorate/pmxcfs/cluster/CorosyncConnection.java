@@ -1,12 +1,13 @@
 package org.quorate.pmxcfs.cluster;
 
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +20,7 @@ import org.quorate.client.Cluster;
 import org.quorate.client.ClusterException;
 import org.quorate.client.Quorum;
 import org.quorate.client.RequestRefusedException;
+import org.quorate.client.service.ConnectedCluster;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.message.CpgProcessId;
@@ -30,6 +32,7 @@ import org.quorate.clusterfs.replication.DeliveredMessage;
 import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.host.ServiceProblem;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
+import org.quorate.pmxcfs.owner.OwnerActivity;
 
 /**
  * Maintains the connection to the local corosync, which may be Quorate's or the C implementation: quorum, the
@@ -38,7 +41,12 @@ import org.quorate.pmxcfs.files.ServiceStoppedException;
  */
 public final class CorosyncConnection implements CpgGroupSession.Events, CorosyncConfGuard.Corosync, AutoCloseable {
     private static final long RETRY_NANOS = 1_000_000_000L;
+
+    /** The least time between two attempts to connect, also if queued commands cut the wait short. */
+    private static final long CONNECT_INTERVAL_NANOS = 250_000_000L;
+
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(8);
+    private static final Duration FLUSH_PATIENCE = Duration.ofSeconds(2);
 
     /**
      * The interval at which votes are polled, because they change without a notification when the expected votes are
@@ -69,10 +77,10 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
     private volatile CorosyncConfGuard.ReloadStatus reload = CorosyncConfGuard.ReloadStatus.DONE;
 
     /**
-     * The current membership in each group; events of earlier memberships are ignored. The map belongs to the owner
-     * thread.
+     * The current membership in each group; events of earlier memberships are ignored. Only the owner thread changes
+     * the map.
      */
-    private final Map<PmxcfsGroup, CpgGroupSession> current = new EnumMap<>(PmxcfsGroup.class);
+    private final Map<PmxcfsGroup, CpgGroupSession> current = new ConcurrentHashMap<>();
 
     // ---- owned by this thread
     private @Nullable Cluster cluster;
@@ -84,6 +92,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
     /** The ring that {@link #quorate} is about. */
     private RingId ring = RingId.NONE;
 
+    private List<Integer> ringNodes = List.of();
     private MemberConfigVersions memberConfigVersions = new MemberConfigVersions();
     private int loads;
     private boolean isAtHome;
@@ -130,10 +139,19 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
         return this;
     }
 
+    /** Starts the {@link OwnerWatchdog}, which runs until {@link #close}. */
+    public void startWatchdog(OwnerActivity activity) {
+        OwnerWatchdog watchdog = new OwnerWatchdog(activity, current, log);
+        Thread.ofPlatform().daemon().name("owner watchdog").start(() -> watchdog.runUntil(() -> stopping));
+    }
+
     private void run() {
         try {
+            long nextConnect = System.nanoTime();
             while (!stopping) {
                 if (cluster == null) {
+                    TimeUnit.NANOSECONDS.sleep(nextConnect - System.nanoTime());
+                    nextConnect = System.nanoTime() + CONNECT_INTERVAL_NANOS;
                     connect();
                 }
                 Runnable command = commands.poll(RETRY_NANOS, TimeUnit.NANOSECONDS);
@@ -141,6 +159,11 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
                     command.run();
                 }
                 askForVotesNowAndThen();
+            }
+            CpgGroupSession files = current.get(PmxcfsGroup.DCDB);
+            if (files != null) {
+                // The goodbye must precede the leave.
+                files.flush(FLUSH_PATIENCE);
             }
         } catch (InterruptedException | ServiceStoppedException stop) {
             stopping = true;
@@ -182,7 +205,9 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
             readConfiguration();
             made.watchQuorum(now -> commands.add(() -> quorumChanged(made, now)));
             showState();
-            owner.accept(() -> writing.identified(self, 0));
+            int daemonPid = made instanceof ConnectedCluster connected ? connected.daemonPid() : 0;
+            long daemon = DaemonInstance.of(Path.of("/proc"), daemonPid);
+            owner.accept(() -> writing.identified(self, daemon));
         } catch (ClusterException failure) {
             logUnreachable(String.valueOf(failure.getMessage()));
             disconnect();
@@ -289,6 +314,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
         cluster = null;
         quorate = false;
         ring = RingId.NONE;
+        ringNodes = List.of();
         showState();
         if (lost != null) {
             runOnOwner(writing::quorumUnknown);
@@ -331,6 +357,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
         if (from == cluster) {
             quorate = now.quorate();
             ring = now.ring();
+            ringNodes = now.nodes();
             memberConfigVersions.onMembers(now.nodes());
             showState();
             readVotes();
@@ -357,7 +384,8 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
                     : WriteQuorumRule.ofRing(information);
             boolean now = quorate;
             RingId of = ring;
-            runOnOwner(() -> writing.quorumChanged(of, now, rule));
+            WriteQuorumRule inRing = rule.inRing(ringNodes);
+            runOnOwner(() -> writing.quorumChanged(of, now, inRing));
         });
     }
 
@@ -415,7 +443,11 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
         @Override
         public void join() {
             CpgGroupSession membership = new CpgGroupSession(group, CorosyncConnection.this);
-            current.put(group, membership);
+            CpgGroupSession evicted = current.put(group, membership);
+            if (evicted != null) {
+                // corosync refuses the join while the process has another connection to the group.
+                commands.add(() -> CorosyncConnection.this.leave(evicted));
+            }
             commands.add(() -> CorosyncConnection.this.join(membership));
         }
 
@@ -455,7 +487,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
             return;
         }
         try {
-            membership.join(present);
+            membership.join(present, pid);
         } catch (ClusterException e) {
             Domain domain = membership.group().domain();
             log.log(domain, Level.CRIT, "cpg_join failed: " + e.getMessage());

@@ -1,10 +1,13 @@
 package org.quorate.pmxcfs.cluster;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,11 +16,11 @@ import org.quorate.base.StatusCode;
 import org.quorate.client.Cluster;
 import org.quorate.client.ClusterException;
 import org.quorate.client.GroupChange;
-import org.quorate.client.GroupListener;
 import org.quorate.client.GroupMessage;
 import org.quorate.client.Member;
 import org.quorate.client.RequestRefusedException;
 import org.quorate.client.RingChange;
+import org.quorate.client.service.EvictableGroupListener;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.replication.DeliveredMessage;
@@ -29,7 +32,7 @@ import org.quorate.clusterfs.replication.DeliveredMessage;
  * <p>The send queue holds at most one message for each waiting caller, plus the updates of an exchange, which share their
  * content with the tree until they are sent.
  */
-final class CpgGroupSession implements GroupListener {
+final class CpgGroupSession implements EvictableGroupListener {
     /** The marker that stops the sender thread. No real message is empty. */
     private static final byte[] END = {};
 
@@ -43,6 +46,8 @@ final class CpgGroupSession implements GroupListener {
     private static final int MOST_IN_BATCH = 64;
 
     private static final int MOST_BYTES_IN_BATCH = 256 << 10;
+
+    private static final Duration RESEND_PAUSE = Duration.ofMillis(10);
 
     /** Receives the group's events, in order, on the group's own thread. */
     interface Events {
@@ -61,6 +66,18 @@ final class CpgGroupSession implements GroupListener {
     private final BlockingQueue<Supplier<byte[]>> outgoing = new LinkedBlockingQueue<>();
     private final Thread sender;
     private volatile org.quorate.client.@Nullable Group joined;
+    private volatile @Nullable Member self;
+    private volatile @Nullable Runnable leaveRequest;
+    private volatile boolean isEvictable;
+    private volatile boolean isAdmitted;
+
+    /** Whether the daemon is known to have ended the membership, so that nothing more can be sent. */
+    private volatile boolean isOut;
+
+    /** Whether the group's thread has passed on this process's own leave. corosync delivers events even after it. */
+    private boolean isLeaveDelivered;
+
+    private final AtomicBoolean wasBehind = new AtomicBoolean();
 
     /** The number of messages that the sender thread has yet to send. */
     private final AtomicInteger unsent = new AtomicInteger();
@@ -89,9 +106,52 @@ final class CpgGroupSession implements GroupListener {
      *
      * @throws ClusterException if the join fails
      */
-    void join(Cluster cluster) {
+    void join(Cluster cluster, int pid) {
+        self = new Member(cluster.localNode(), pid);
         joined = cluster.join(new String(group.cpgName(), StandardCharsets.US_ASCII), this);
         sender.start();
+    }
+
+    @Override
+    public void onJoining(Runnable leave) {
+        leaveRequest = leave;
+    }
+
+    @Override
+    public void onEvictionEnabled() {
+        isEvictable = true;
+    }
+
+    /** Returns whether the daemon evicts this member if it does not answer a probe. */
+    boolean isEvictable() {
+        return isEvictable;
+    }
+
+    /** Returns whether the join has completed, and the membership is not known to have ended. */
+    boolean isMember() {
+        return isAdmitted && !isOut;
+    }
+
+    /** Returns whether messages have arrived faster than they were read since the last call. */
+    boolean takeWasBehind() {
+        return wasBehind.getAndSet(false);
+    }
+
+    /**
+     * Ends the membership as the daemon's eviction would: the remaining events still arrive, followed by the leave.
+     *
+     * @throws ClusterException if the daemon does not accept the leave
+     */
+    void evict() {
+        Objects.requireNonNull(leaveRequest, "only a member can be evicted").run();
+        isOut = true;
+    }
+
+    /** Sends a message from any thread, unless others are still waiting to be sent. */
+    void enqueueUnlessSending(byte[] message) {
+        if (unsent.get() == 0) {
+            enqueue(message);
+        }
     }
 
     /** Sends a message, or queues it for the sender thread. */
@@ -115,7 +175,7 @@ final class CpgGroupSession implements GroupListener {
     private boolean isTakenAtOnce(byte[] message) {
         org.quorate.client.Group to = joined;
         try {
-            return to != null && to.trySend(message);
+            return isOut || (to != null && to.trySend(message));
         } catch (ClusterException over) {
             // The sender thread will get the same error, and it may report it to the owner thread.
             return false;
@@ -125,13 +185,18 @@ final class CpgGroupSession implements GroupListener {
     private void send() {
         org.quorate.client.Group to = joined;
         try {
-            while (to != null && sendNext(to)) {
+            while (to != null && !isOut && sendNext(to)) {
                 unsent.decrementAndGet();
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
         } catch (ClusterException e) {
-            events.lost(this, "cpg_send_message failed: " + e.getMessage());
+            // After a leave, the connection is intact, and the state machine learns of the end from its events.
+            boolean hasLeft =
+                    isOut || (e instanceof RequestRefusedException refused && refused.status() == StatusCode.NOT_EXIST);
+            if (!hasLeft) {
+                events.lost(this, "cpg_send_message failed: " + e.getMessage());
+            }
         }
     }
 
@@ -148,7 +213,7 @@ final class CpgGroupSession implements GroupListener {
      * Sends a message, retrying if it is interrupted. A large message is sent in fragments, and if a ring change
      * interrupts it, no member has received it.
      */
-    private static void sendWhole(org.quorate.client.Group to, byte[] message) {
+    private static void sendWhole(org.quorate.client.Group to, byte[] message) throws InterruptedException {
         while (true) {
             try {
                 to.send(message);
@@ -157,6 +222,7 @@ final class CpgGroupSession implements GroupListener {
                 if (e.status() != StatusCode.INTERRUPT) {
                     throw e;
                 }
+                Thread.sleep(RESEND_PAUSE);
             }
         }
     }
@@ -164,6 +230,12 @@ final class CpgGroupSession implements GroupListener {
     /** Ends the sender thread after the queued messages. No message that is enqueued later is sent. */
     void stopSending() {
         queue(() -> END);
+    }
+
+    /** Works like {@link #stopSending}, and waits for at most this long until the daemon has the queued messages. */
+    void flush(Duration timeout) throws InterruptedException {
+        stopSending();
+        sender.join(timeout.toMillis());
     }
 
     /** Leaves the group. A membership change follows, unless the connection is lost. */
@@ -181,14 +253,17 @@ final class CpgGroupSession implements GroupListener {
 
     @Override
     public void onMessage(GroupMessage message) {
-        org.quorate.client.Group from = joined;
-        if (from != null && message.sender().equals(from.self())) {
+        if (isLeaveDelivered) {
+            return;
+        }
+        if (message.sender().equals(self)) {
             underWay.decrementAndGet();
         }
         byte[] content = message.content();
         batch.add(new DeliveredMessage(process(message.sender()), content));
         batchBytes += content.length;
         if (batch.size() >= MOST_IN_BATCH || batchBytes >= MOST_BYTES_IN_BATCH) {
+            wasBehind.set(true);
             endBatch();
         }
     }
@@ -209,6 +284,15 @@ final class CpgGroupSession implements GroupListener {
 
     @Override
     public void onChange(GroupChange change) {
+        if (isLeaveDelivered) {
+            return;
+        }
+        if (change.members().stream().anyMatch(member -> member.equals(self))) {
+            isAdmitted = true;
+        } else if (isAdmitted) {
+            isLeaveDelivered = true;
+            isOut = true;
+        }
         endBatch();
         events.membersChanged(
                 this,
@@ -218,12 +302,16 @@ final class CpgGroupSession implements GroupListener {
 
     @Override
     public void onRing(RingChange change) {
+        if (isLeaveDelivered) {
+            return;
+        }
         endBatch();
         events.ringChanged(this, change.ring());
     }
 
     @Override
     public void onLost(ClusterException cause) {
+        isOut = true;
         outgoing.add(() -> END);
         endBatch();
         events.lost(this, "cpg_dispatch failed: " + cause.getMessage());

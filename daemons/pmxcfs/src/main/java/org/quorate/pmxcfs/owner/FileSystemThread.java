@@ -57,6 +57,8 @@ public final class FileSystemThread implements FileService, AutoCloseable {
     /** The tree's lock. The thread that holds it acts as the owner thread. */
     private final ReentrantLock turn = new ReentrantLock();
 
+    private final OwnerActivity activity = new OwnerActivity();
+
     private TreeWatcher watcher = TreeWatcher.NONE;
     private Runnable afterTask = () -> {};
     private boolean wasQuorate;
@@ -67,7 +69,6 @@ public final class FileSystemThread implements FileService, AutoCloseable {
     private final Consumer<Throwable> onFailure;
     private final Thread thread;
     private volatile boolean stopping;
-    private volatile boolean refusing;
     private volatile @Nullable Throwable failure;
 
     /**
@@ -170,6 +171,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
             return;
         }
         try {
+            activity.beginTask();
             task.run();
             if (wasQuorate != treeWriter.isQuorate()) {
                 wasQuorate = !wasQuorate;
@@ -182,7 +184,14 @@ public final class FileSystemThread implements FileService, AutoCloseable {
             stopping = true;
             queue(() -> {});
             onFailure.accept(broken);
+        } finally {
+            activity.endTask();
         }
+    }
+
+    /** Returns the view from which a watchdog sees whether the tasks make progress. */
+    public OwnerActivity activity() {
+        return activity;
     }
 
     private void queue(Runnable task) {
@@ -360,7 +369,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
             try {
                 return answer.get(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException stillBusy) {
-                if (refusing) {
+                if (activity.isShuttingDown()) {
                     throw new ServiceStoppedException("the file system is shutting down");
                 }
                 refuseIfStopped();
@@ -375,7 +384,7 @@ public final class FileSystemThread implements FileService, AutoCloseable {
 
     /** Fails waiting callers before a shutdown, so that they do not wait for an unresponsive cluster. */
     public void refuseCallers() {
-        refusing = true;
+        activity.beginShutdown();
     }
 
     /** Finishes the queued tasks and stops the thread. */

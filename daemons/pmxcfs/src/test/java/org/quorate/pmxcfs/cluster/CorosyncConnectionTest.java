@@ -14,6 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +22,9 @@ import org.quorate.client.Cluster;
 import org.quorate.client.ClusterException;
 import org.quorate.client.ClusterMap;
 import org.quorate.client.Group;
+import org.quorate.client.GroupChange;
 import org.quorate.client.GroupListener;
+import org.quorate.client.Member;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.node.ReplicatedTreeWriter;
 import org.quorate.clusterfs.replication.ClockReading;
@@ -103,6 +106,49 @@ class CorosyncConnectionTest {
      */
     @Test
     void aJoinOfAnEarlierConnectionLeavesNoMemberBehind() throws Exception {
+        try (var _ = start(this::connect)) {
+            assertThat(nextJoins(GROUPS)).containsOnly(true);
+
+            List.copyOf(members.values()).forEach(group -> group.onLost(new ClusterException("corosync has exited")));
+            connections.release(Integer.MAX_VALUE);
+
+            assertThat(nextJoins(2 * GROUPS)).containsOnly(true);
+            assertThat(members).hasSize(GROUPS);
+        }
+    }
+
+    @Test
+    void anEvictedProcessRejoinsBothGroupsWithoutReconnecting() throws Exception {
+        try (var _ = start(this::connect)) {
+            assertThat(nextJoins(GROUPS)).containsOnly(true);
+
+            for (GroupListener group : List.copyOf(members.values())) {
+                group.onChange(new GroupChange(List.of(new Member(1, 1)), List.of(), List.of()));
+                group.onChange(new GroupChange(List.of(), List.of(), List.of()));
+            }
+
+            assertThat(nextJoins(GROUPS)).containsOnly(true);
+            assertThat(connections.hasQueuedThreads()).isFalse();
+        }
+    }
+
+    @Test
+    void queuedCommandsDoNotCauseAttemptsToConnectWithoutAPause() throws Exception {
+        Semaphore attempts = new Semaphore(0);
+        long start = System.nanoTime();
+        try (CorosyncConnection connection = start(() -> {
+            attempts.release();
+            throw new ClusterException("not running");
+        })) {
+            connection.reload();
+            connection.reload();
+            attempts.acquire(3);
+
+            assertThat(System.nanoTime() - start).isGreaterThan(490_000_000L);
+        }
+    }
+
+    private CorosyncConnection start(Supplier<Cluster> connecting) throws Exception {
         ReplicatedTreeWriter writer = new ReplicatedTreeWriter(
                 Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, 0, 0)),
                 null,
@@ -116,16 +162,7 @@ class CorosyncConnectionTest {
                 LogSink.NONE);
         ClusterIdentityFile home =
                 new ClusterIdentityFile(directory.resolve("cluster"), true, () -> new byte[0], LogSink.NONE);
-        try (var _ = new CorosyncConnection(
-                        this::connect, writer, this::runAsOwner, () -> {}, 1, false, home, LogSink.NONE)
-                .start()) {
-            assertThat(nextJoins(GROUPS)).containsOnly(true);
-
-            List.copyOf(members.values()).forEach(group -> group.onLost(new ClusterException("corosync has exited")));
-            connections.release(Integer.MAX_VALUE);
-
-            assertThat(nextJoins(2 * GROUPS)).containsOnly(true);
-            assertThat(members).hasSize(GROUPS);
-        }
+        return new CorosyncConnection(connecting, writer, this::runAsOwner, () -> {}, 1, false, home, LogSink.NONE)
+                .start();
     }
 }

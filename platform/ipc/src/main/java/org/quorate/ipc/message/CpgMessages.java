@@ -39,6 +39,8 @@ public final class CpgMessages {
     public static final int DELIVER = 5;
     public static final int TOTEM_CONFIGURATION = 13;
     public static final int PARTIAL_DELIVER = 17;
+    /** Quorate's event for a client whose join has agreed to an eviction (spec 30 §3.9). It is only a header. */
+    public static final int EVICTION_ENABLED = 0x5100;
 
     private static final int ADDRESS_BYTES = 24;
 

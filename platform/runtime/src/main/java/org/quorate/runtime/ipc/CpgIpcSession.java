@@ -252,6 +252,9 @@ final class CpgIpcSession extends ServiceIpcSession implements CpgListener {
             status = StatusCode.NAME_TOO_LONG;
         } else {
             status = cpg.join(client, GroupName.of(request.group()), request.pid(), request.flags());
+            if (status == StatusCode.OK && client.isEvictable()) {
+                event(new HeaderOnlyResponse(CpgMessages.EVICTION_ENABLED, status.number()));
+            }
         }
         reply(CpgMessages.JOIN_RESPONSE, status);
     }
