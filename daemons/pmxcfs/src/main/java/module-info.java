@@ -4,7 +4,7 @@
  */
 @SuppressWarnings("module") // The command line module, to which packages are exported, is compiled later.
 module org.quorate.pmxcfs {
-    requires org.quorate.host;
+    requires transitive org.quorate.host;
     requires transitive org.quorate.base;
     requires transitive org.quorate.clusterfs;
     requires org.quorate.posix;

@@ -67,7 +67,8 @@ final class DatabaseFlushOnOpen implements AutoCloseable {
                     prepare();
                 }
                 pendingOpen.admit();
-                giveBack(pendingOpen);
+                // Closing the descriptor releases SQLite's locks on the file.
+                database.betweenTransactions(pendingOpen::close);
             }
         } catch (PosixException e) {
             log.log(
@@ -82,28 +83,21 @@ final class DatabaseFlushOnOpen implements AutoCloseable {
     }
 
     private void prepare() throws InterruptedException {
-        CountDownLatch isReady = new CountDownLatch(1);
-        try {
-            owner.execute(() -> {
-                database.prepareForReader();
-                isReady.countDown();
-            });
-        } catch (ServiceStoppedException ended) {
-            return; // The database is being closed, or will not change any more.
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        // The first flush may be one that began before the latest changes.
+        if (awaitFlush(deadline)) {
+            boolean _ = awaitFlush(deadline);
         }
-        boolean _ = isReady.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
-    /**
-     * Closes the reader's descriptor on the owner thread, and thus outside a transaction, because closing it releases
-     * SQLite's locks on the file.
-     */
-    private void giveBack(FileOpenInterceptor.PendingOpen pendingOpen) {
+    private boolean awaitFlush(long deadlineNanos) throws InterruptedException {
+        CountDownLatch isReady = new CountDownLatch(1);
         try {
-            owner.execute(pendingOpen::close);
+            owner.execute(() -> database.prepareForReader().thenRun(isReady::countDown));
         } catch (ServiceStoppedException ended) {
-            pendingOpen.close();
+            return false; // The database is being closed, or will not change any more.
         }
+        return isReady.await(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 
     /** Stops delaying readers. It must be called before the owner thread ends. */

@@ -92,7 +92,7 @@ final class PmxcfsLogger implements LogSink, DebugSwitch {
         }
     }
 
-    private synchronized void print(Domain domain, Level level, String text) {
+    private void print(Domain domain, Level level, String text) {
         if (!level.isShownAt(debug ? Level.DEBUG : Level.INFO)) {
             return;
         }
@@ -101,11 +101,14 @@ final class PmxcfsLogger implements LogSink, DebugSwitch {
                         domain.word(),
                         level.word(),
                         LogTextEscaper.escaped(SurrogateEscape.encode(text), false, LONGEST));
+        if (syslog != null) {
+            synchronized (syslog) {
+                syslog.send(Syslog.DAEMON, level, LocalDateTime.now(ZoneId.systemDefault()), line);
+            }
+        }
+        // This comes last and outside the lock, because it may be a file on a disk that hangs.
         if (toStandardError) {
             errors.println(line);
-        }
-        if (syslog != null) {
-            syslog.send(Syslog.DAEMON, level, LocalDateTime.now(ZoneId.systemDefault()), line);
         }
     }
 

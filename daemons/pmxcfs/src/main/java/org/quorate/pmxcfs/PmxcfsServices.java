@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,7 @@ import org.quorate.client.ConnectOptions;
 import org.quorate.client.ReconnectPolicy;
 import org.quorate.client.connection.LibqbEndpoint;
 import org.quorate.client.service.ConnectedCluster;
+import org.quorate.clusterfs.commit.BackgroundSync;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.node.ReplicatedTreeWriter;
@@ -38,6 +41,7 @@ import org.quorate.pmxcfs.cluster.CorosyncConnection;
 import org.quorate.pmxcfs.control.ControlServer;
 import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.files.Owner;
+import org.quorate.pmxcfs.files.ServiceStoppedException;
 import org.quorate.pmxcfs.fuse.FuseMount;
 import org.quorate.pmxcfs.fuse.MountException;
 import org.quorate.pmxcfs.ipc.Pve2IpcServer;
@@ -46,8 +50,6 @@ import org.quorate.pmxcfs.owner.LocalModeTreeWriter;
 import org.quorate.pmxcfs.owner.StoreTickingTreeWriter;
 import org.quorate.pmxcfs.owner.WallClock;
 import org.quorate.pmxcfs.rrd.RrdFileWriter;
-import org.quorate.pmxcfs.store.CommitLogFile;
-import org.quorate.pmxcfs.store.ConflictFiles;
 import org.quorate.pmxcfs.store.DatabaseException;
 import org.quorate.pmxcfs.store.SpoolFile;
 import org.quorate.pmxcfs.store.WalBackedDatabase;
@@ -66,10 +68,9 @@ final class PmxcfsServices implements AutoCloseable {
     private static final long SPOOL_ABOVE_BYTES = Usage.BYTES + (8 << 20);
 
     private final PmxcfsLogger log;
-    private final WalBackedDatabase database;
-    private final CommitLogFile commitFile;
+    private final PmxcfsStorage storage;
     private final FileSystemThread thread;
-    private final WalSyncThread sync;
+    private final @Nullable ReplicatedTreeWriter replication;
     private final @Nullable CorosyncConnection connection;
     private final @Nullable CorosyncConfSync configuration;
     private @Nullable ControlServer tools;
@@ -84,21 +85,20 @@ final class PmxcfsServices implements AutoCloseable {
 
     private PmxcfsServices(
             PmxcfsLogger log,
-            WalBackedDatabase database,
-            CommitLogFile commitFile,
-            WalSyncThread sync,
+            PmxcfsStorage storage,
             FileSystemThread thread,
+            @Nullable ReplicatedTreeWriter replication,
             @Nullable CorosyncConnection connection,
             @Nullable CorosyncConfSync configuration,
             AtomicReference<@Nullable Throwable> failure) {
         this.log = log;
-        this.database = database;
-        this.commitFile = commitFile;
+        this.storage = storage;
+        this.replication = replication;
         this.thread = thread;
         this.connection = connection;
         this.configuration = configuration;
         this.failure = failure;
-        this.sync = sync.startThread(thread::execute);
+        storage.startSyncs(thread::execute);
     }
 
     /** Performs steps 8 to 14 of spec 60 §1.3. */
@@ -113,16 +113,16 @@ final class PmxcfsServices implements AutoCloseable {
         int pid = (int) ProcessHandle.current().pid();
         NodeStatus status = new NodeStatus(node.name(), System.currentTimeMillis() / 1000, pid, log);
         boolean isNew = !Files.exists(files.database());
-        WalBackedDatabase database = open(files.database(), options.databaseLag(), log);
+        PmxcfsStorage storage = open(files.database(), options.databaseLag(), log);
         PmxcfsServices running;
         try {
-            Tree tree = load(database, files.database(), log);
+            Tree tree = load(storage.database(), files.database(), log);
             if (isNew && !options.local()) {
                 importConfiguration(tree, options.corosyncConf(), log);
             }
-            running = run(options, node, pid, tree, isNew, status, database, files.database(), heap, log);
+            running = run(options, node, pid, tree, isNew, status, storage, files.database(), heap, log);
         } catch (PmxcfsStartException | RuntimeException | Error e) {
-            closeAfter(e, database);
+            closeAfter(e, storage);
             throw e;
         }
         try {
@@ -145,7 +145,7 @@ final class PmxcfsServices implements AutoCloseable {
             samples = started;
             thread.execute(() -> status.keepSamplesBy(started));
         }
-        readers = DatabaseFlushOnOpen.start(file, thread, database, log);
+        readers = DatabaseFlushOnOpen.start(file, thread, storage.database(), log);
         MountedFiles mounted = configuration == null
                 ? new MountedFiles(thread, node.name(), owner, log)
                 : new MountedFiles(thread, node.name(), owner, log, configuration::awaitEngine);
@@ -194,9 +194,9 @@ final class PmxcfsServices implements AutoCloseable {
         }
     }
 
-    private static WalBackedDatabase open(Path file, long lag, PmxcfsLogger log) throws PmxcfsStartException {
+    private static PmxcfsStorage open(Path file, long lag, PmxcfsLogger log) throws PmxcfsStartException {
         try {
-            return WalBackedDatabase.open(file, WalBackedDatabase.Settings.DEFAULT.withFlushAfter(lag), log);
+            return PmxcfsStorage.open(file, lag, log);
         } catch (DatabaseException e) {
             log.log(Domain.DATABASE, Level.CRIT, String.valueOf(e.getMessage()));
             throw unusable(file, e, log);
@@ -222,9 +222,9 @@ final class PmxcfsServices implements AutoCloseable {
                 reason);
     }
 
-    private static void closeAfter(Throwable failure, WalBackedDatabase database) {
+    private static void closeAfter(Throwable failure, PmxcfsStorage storage) {
         try {
-            database.close();
+            storage.close();
         } catch (DatabaseException e) {
             failure.addSuppressed(e);
         }
@@ -258,15 +258,15 @@ final class PmxcfsServices implements AutoCloseable {
             Tree tree,
             boolean isNew,
             NodeStatus status,
-            WalBackedDatabase database,
+            PmxcfsStorage storage,
             Path file,
             HeapShrinker heap,
             PmxcfsLogger log)
             throws PmxcfsStartException {
         AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-        CommitLogFile commitFile = new CommitLogFile(file);
-        CommitLog commits = openCommitLog(commitFile, tree, isNew, options.local());
-        WalSyncThread backgroundSync = new WalSyncThread(database::sync, () -> database.sync() && commitFile.sync());
+        WalBackedDatabase database = storage.database();
+        CommitLog commits = openCommitLog(storage, tree, isNew, options.local());
+        BackgroundSync backgroundSync = storage.backgroundSync();
         // Loading has left the rows and several maps of them.
         heap.collect();
         LongConsumer upkeep = elapsed -> {
@@ -278,12 +278,11 @@ final class PmxcfsServices implements AutoCloseable {
                     new LocalModeTreeWriter(tree, WallClock.SYSTEM), upkeep, WallClock.SYSTEM);
             return new PmxcfsServices(
                     log,
-                    database,
-                    commitFile,
-                    backgroundSync,
+                    storage,
                     new FileSystemThread(tree, status, treeWriter, WallClock.SYSTEM, database::sync, failure::set)
                             .afterEachTask(heap::limitGrowth)
                             .start(),
+                    null,
                     null,
                     null,
                     failure);
@@ -293,9 +292,7 @@ final class PmxcfsServices implements AutoCloseable {
         ReplicatedTreeWriter writing = new ReplicatedTreeWriter(
                 tree,
                 commits,
-                new ConflictFiles(
-                        file,
-                        () -> Integer.toUnsignedLong(WallClock.SYSTEM.now().clock())),
+                storage.conflictArchive(),
                 backgroundSync,
                 status,
                 node.address(),
@@ -330,16 +327,14 @@ final class PmxcfsServices implements AutoCloseable {
         sync.start(new CorosyncConfGuard(
                 options.corosyncConf(), node.name(), connection, new CorosyncConfSync.StatusKeys(thread), log));
         connection.start();
-        return new PmxcfsServices(log, database, commitFile, backgroundSync, thread, connection, sync, failure);
+        connection.startWatchdog(thread.activity());
+        return new PmxcfsServices(log, storage, thread, writing, connection, sync, failure);
     }
 
-    private static CommitLog openCommitLog(CommitLogFile file, Tree tree, boolean isNew, boolean local)
+    private static CommitLog openCommitLog(PmxcfsStorage storage, Tree tree, boolean isNew, boolean local)
             throws PmxcfsStartException {
         try {
-            if (isNew) {
-                file.delete();
-            }
-            CommitLog commits = CommitLog.open(tree, file);
+            CommitLog commits = storage.openCommitLog(tree, isNew);
             if (local && isConfigured(tree)) {
                 commits.enterLocalMode(ThreadLocalRandom.current().nextLong(), stamp().localSeconds());
             }
@@ -429,6 +424,9 @@ final class PmxcfsServices implements AutoCloseable {
         if (configuration != null) {
             configuration.close();
         }
+        if (replication != null) {
+            leaveCleanly(replication);
+        }
         if (connection != null) {
             connection.close();
         }
@@ -436,21 +434,35 @@ final class PmxcfsServices implements AutoCloseable {
             readers.close();
         }
         thread.close();
-        sync.close();
         if (samples != null) {
             samples.close();
         }
         try {
-            commitFile.close();
-        } catch (StoreException e) {
-            log.log(Domain.DATABASE, Level.CRIT, String.valueOf(e.getMessage()));
-        }
-        try {
-            database.close();
+            storage.close();
             hasClosedDatabase = true;
         } catch (DatabaseException e) {
             log.log(Domain.DATABASE, Level.CRIT, "%s (%s)".formatted(e.getMessage(), e.fix()));
             log.problems().publishBeforeExit(ServiceProblem.CANNOT_WRITE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Records the departure and tells the other members. After an internal error they must take it for a kill. */
+    private void leaveCleanly(ReplicatedTreeWriter member) {
+        // The commit log is about to be synced, and should not get ahead of the tree. A failure is reported by close.
+        boolean _ = storage.database().sync();
+        CountDownLatch hasLeft = new CountDownLatch(1);
+        try {
+            thread.execute(() -> {
+                member.stop();
+                hasLeft.countDown();
+            });
+            while (failure.get() == null && hasLeft.getCount() > 0) {
+                boolean _ = hasLeft.await(1, TimeUnit.SECONDS);
+            }
+        } catch (ServiceStoppedException e) {
+            log.log(Domain.MAIN, Level.WARNING, "cannot leave the group cleanly: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -19,6 +19,8 @@ import org.quorate.pmxcfs.owner.UninterruptibleJoin;
  * thread is never interrupted, because that would close the file that it is syncing.
  */
 final class WalSyncThread implements BackgroundSync, AutoCloseable {
+    private static final long PERIOD_NANOS = 1_000_000_000;
+
     private final Runnable periodic;
     private final BooleanSupplier requested;
     private final BlockingQueue<Consumer<Boolean>> requests = new LinkedBlockingQueue<>();
@@ -29,7 +31,7 @@ final class WalSyncThread implements BackgroundSync, AutoCloseable {
     /**
      * Creates the object without starting its thread.
      *
-     * @param periodic runs after each second without a request
+     * @param periodic runs once a second, unless the disk is slower
      * @param requested syncs everything, and returns whether it is on disk
      */
     WalSyncThread(Runnable periodic, BooleanSupplier requested) {
@@ -38,9 +40,8 @@ final class WalSyncThread implements BackgroundSync, AutoCloseable {
     }
 
     /** Starts the thread, which reports the results of requests through {@code owner}. */
-    WalSyncThread startThread(Executor owner) {
+    void startThread(Executor owner) {
         thread = Thread.ofPlatform().daemon().name("write-ahead log sync").start(() -> run(owner));
-        return this;
     }
 
     @Override
@@ -51,16 +52,19 @@ final class WalSyncThread implements BackgroundSync, AutoCloseable {
 
     private void run(Executor owner) {
         try {
+            long next = System.nanoTime() + PERIOD_NANOS;
             while (!isClosed) {
-                boolean _ = wakeUp.tryAcquire(1, TimeUnit.SECONDS);
+                boolean _ = wakeUp.tryAcquire(next - System.nanoTime(), TimeUnit.NANOSECONDS);
                 wakeUp.drainPermits();
                 List<Consumer<Boolean>> batch = new ArrayList<>();
                 requests.drainTo(batch);
-                if (batch.isEmpty()) {
-                    periodic.run();
-                } else {
+                if (!batch.isEmpty()) {
                     boolean isOnDisk = requested.getAsBoolean();
                     owner.execute(() -> batch.forEach(done -> done.accept(isOnDisk)));
+                }
+                if (System.nanoTime() - next >= 0) {
+                    next = System.nanoTime() + PERIOD_NANOS;
+                    periodic.run();
                 }
             }
         } catch (InterruptedException over) {

@@ -259,11 +259,16 @@ public final class CommitLog {
 
     /** Stores a change that has already been made in memory. */
     private void write(byte[] record) throws StoreException {
-        isFileCurrent &= appendedBytes < COMPACT_AFTER_BYTES + pendingBytes;
         if (isFileCurrent) {
             append(record, false);
         } else {
             ensureStored();
+        }
+        if (appendedBytes >= COMPACT_AFTER_BYTES + pendingBytes) {
+            isFileCurrent = false;
+            storage.compact(CommitLogRecords.state(promised, state(), lastTerm));
+            isFileCurrent = true;
+            appendedBytes = 0;
         }
     }
 

@@ -30,6 +30,14 @@ public interface CommitLogStorage {
     void replace(byte[] content) throws StoreException;
 
     /**
+     * Shortens the file. The new content means the same as the present one, so a storage may put it in place later,
+     * followed by the records that were appended in the meantime.
+     */
+    default void compact(byte[] content) throws StoreException {
+        replace(content);
+    }
+
+    /**
      * Appends to the content that {@link #replace} wrote. After a failure the file may contain part of the record.
      *
      * @param isDurable whether the record must survive a power failure

@@ -127,7 +127,9 @@ public final class PathHistory {
                     forget();
                     gap++;
                 }
-                read(placed.change());
+                if (!placed.change().isFlush()) {
+                    read(placed.change());
+                }
                 record++;
             }
             at = segment.last();
@@ -135,12 +137,12 @@ public final class PathHistory {
     }
 
     /**
-     * Returns whether the first record is a state exchange. An exchange is applied before the segment that records it
+     * Returns whether the first record is a stored exchange. That is applied before the segment that records it
      * begins.
      */
     private static boolean beginsWithExchange(Segment segment) {
         return !segment.records().isEmpty()
-                && segment.records().getFirst().change().isExchange();
+                && segment.records().getFirst().change().isStoredExchange();
     }
 
     /** Discards the tracked contents, because the next record may not follow from the previous one. */
@@ -246,7 +248,7 @@ public final class PathHistory {
     /** Tracks the content of an inode of interest, and returns whether the content changes. */
     private boolean changeContent(ChangeRecord change, ChangeRecord.Written written) {
         ContentChange content = written.content();
-        if (change.isExchange()) {
+        if (change.isStoredExchange()) {
             if (content != null) {
                 return false;
             }

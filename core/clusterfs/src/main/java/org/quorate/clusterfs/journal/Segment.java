@@ -18,7 +18,7 @@ import org.quorate.clusterfs.message.Decoded;
  *           16    8 number of the segment                         12    8 bytes of the segment known to be on the disk
  *           24    8 version of the tree at its beginning          20      the change ({@link WalRecordCodec})
  *           32    4 writer, 36 4 mtime of that
- *           40    4 0
+ *           40    4 offset from which the previous segment's records were moved here, or 0
  *           44    4 CRC32C of all before
  * </pre>
  *
@@ -32,7 +32,9 @@ public final class Segment {
     /** The length of the header, in bytes. */
     public static final int HEADER = 48;
 
-    private static final int RECORD_HEAD = 12;
+    /** The length of the part of a record that gives its length, in bytes. */
+    public static final int RECORD_HEAD = 12;
+
     private static final int SYNCED = 8;
     private static final int FORMAT = 1;
     private static final long MAGIC = 0x51554F43_484E4753L;
@@ -51,22 +53,35 @@ public final class Segment {
 
     private final long number;
     private final TreeVersion base;
+    private final long movedFrom;
     private final List<Placed> records;
     private final List<Gap> gaps;
     private final long end;
     private final long length;
 
-    private Segment(long number, TreeVersion base, List<Placed> records, List<Gap> gaps, long end, long length) {
+    private Segment(
+            long number,
+            TreeVersion base,
+            long movedFrom,
+            List<Placed> records,
+            List<Gap> gaps,
+            long end,
+            long length) {
         this.number = number;
         this.base = base;
+        this.movedFrom = movedFrom;
         this.records = records;
         this.gaps = gaps;
         this.end = end;
         this.length = length;
     }
 
-    /** Returns the header of a new segment. */
-    public static byte[] header(long number, TreeVersion base) {
+    /**
+     * Returns the header of a new segment.
+     *
+     * @param movedFrom the offset from which the previous segment's records are moved into this one, or 0
+     */
+    public static byte[] header(long number, TreeVersion base, int movedFrom) {
         byte[] header = new byte[HEADER];
         Endian.BIG.putLong(header, 0, MAGIC);
         Endian.BIG.putInt(header, 8, FORMAT);
@@ -74,6 +89,7 @@ public final class Segment {
         Endian.BIG.putLong(header, 24, base.version());
         Endian.BIG.putInt(header, 32, base.writer());
         Endian.BIG.putInt(header, 36, base.mtime());
+        Endian.BIG.putInt(header, 40, movedFrom);
         Endian.BIG.putInt(header, 44, checksum(header));
         return header;
     }
@@ -98,6 +114,22 @@ public final class Segment {
         System.arraycopy(body, 0, record, RECORD_HEAD + SYNCED, body.length);
         Endian.BIG.putInt(record, 8, checksum(number, place, record, 0, record.length));
         return record;
+    }
+
+    /** Returns the length in bytes of the record that begins with these {@link #RECORD_HEAD} bytes. */
+    public static long recordLength(byte[] head) {
+        return RECORD_HEAD + Integer.toUnsignedLong(Endian.BIG.getInt(head, 4));
+    }
+
+    /** Returns whether the bytes are the record that was written at this place. */
+    public static boolean isIntact(byte[] record, long number, long place) {
+        return Endian.BIG.getInt(record, 8) == checksum(number, place, record, 0, record.length);
+    }
+
+    /** Changes an encoded record, so that it is valid at a place in a new segment. */
+    public static void relocate(byte[] record, long number, long place) {
+        Endian.BIG.putLong(record, RECORD_HEAD, 0);
+        Endian.BIG.putInt(record, 8, checksum(number, place, record, 0, record.length));
     }
 
     private static int checksum(long number, long place, byte[] bytes, int start, int end) {
@@ -152,7 +184,7 @@ public final class Segment {
                     .anyMatch(later -> Long.compareUnsigned(later.synced(), gap.start()) > 0);
             judged.add(new Gap(gap.start(), gap.end(), gap.before(), wasOnDisk));
         }
-        return new Segment(number, base, records, judged, end, bytes.length);
+        return new Segment(number, base, Endian.BIG.getInt(bytes, 40), records, judged, end, bytes.length);
     }
 
     private static @Nullable Placed recordAt(byte[] bytes, int at, long number) {
@@ -174,6 +206,22 @@ public final class Segment {
             case Decoded.Value<ChangeRecord>(ChangeRecord change) ->
                 new Placed(change, at, end, Endian.BIG.getLong(bytes, at + RECORD_HEAD));
         };
+    }
+
+    /** Returns this segment without the records that were moved to the next one. A crash can leave them in both. */
+    public Segment withoutRecordsIn(Segment next) {
+        long cut = next.movedFrom;
+        if (next.number != number + 1 || cut == 0 || cut >= end) {
+            return this;
+        }
+        return new Segment(
+                number,
+                base,
+                movedFrom,
+                records.stream().filter(each -> each.end() <= cut).toList(),
+                gaps.stream().filter(each -> each.end() < cut).toList(),
+                cut,
+                cut);
     }
 
     public long number() {

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.ContentChange;
 import org.quorate.clusterfs.tree.Entry;
-import org.quorate.clusterfs.tree.EntryType;
 import org.quorate.clusterfs.tree.FileName;
 import org.quorate.clusterfs.tree.TreePath;
 
@@ -56,13 +55,33 @@ public final class WalRecordBuilder {
         }
     }
 
-    /** Returns a flush marker, which says that the database has all changes so far. */
-    public ChangeRecord flushed(EntryType rootType) {
-        return ChangeRecord.flushed(tree(), rootType);
+    /**
+     * Returns whether a leader's tree can be stored as a {@link ChangeRecord.Kind#LOGGED_EXCHANGE}. A replay finds its
+     * place in a segment by the version, which must therefore grow, and it cannot change the type of an entry.
+     *
+     * @param mostBytes the approximate limit for the record without its before-images
+     */
+    public boolean canLog(Change exchange, long mostBytes) {
+        long bytes = (long) exchange.deleted().size() * Entry.OVERHEAD;
+        for (Entry after : exchange.written()) {
+            Entry before = entries.get(after.inode());
+            if (after.isSpooled() || (before != null && before.type() != after.type())) {
+                return false;
+            }
+            bytes += after.memory();
+        }
+        TreeVersion next = versionAfter(exchange);
+        return next.equals(tree())
+                ? bytes == 0
+                : bytes <= mostBytes && Long.compareUnsigned(next.version(), tree().version()) > 0;
+    }
+
+    private TreeVersion versionAfter(Change change) {
+        return change.root() == null ? tree() : TreeVersion.of(change.root());
     }
 
     /** Returns the record of a change that is about to be made. */
-    public ChangeRecord record(Change change, boolean isExchange) {
+    public ChangeRecord record(Change change, ChangeRecord.Kind kind) {
         Map<Long, Entry> written = new HashMap<>();
         change.written().forEach(entry -> written.put(entry.inode(), entry));
         List<ChangeRecord.Image> images = new ArrayList<>();
@@ -83,11 +102,10 @@ public final class WalRecordBuilder {
             if (before != null && changesContent) {
                 imageBytes += addImage(images, before, imageBytes);
             }
-            boolean isTold = changesContent != isExchange && !after.isDirectory();
+            boolean isTold = changesContent != (kind == ChangeRecord.Kind.STORED_EXCHANGE) && !after.isDirectory();
             records.add(written(before, after, written, isTold ? content : null));
         }
-        TreeVersion tree = change.root() == null ? tree() : TreeVersion.of(change.root());
-        return new ChangeRecord(tree, change.rootType(), isExchange, false, images, removed, records);
+        return new ChangeRecord(versionAfter(change), change.rootType(), kind, images, removed, records);
     }
 
     private ChangeRecord.Written written(
@@ -135,7 +153,7 @@ public final class WalRecordBuilder {
     private void learn(ChangeRecord record) {
         record.images().forEach(image -> told.add(image.inode()));
         for (ChangeRecord.Written written : record.written()) {
-            if (record.isExchange()) {
+            if (record.isStoredExchange()) {
                 if (written.content() == null) {
                     told.remove(written.inode());
                 }

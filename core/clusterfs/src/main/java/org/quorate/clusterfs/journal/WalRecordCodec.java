@@ -20,7 +20,7 @@ import org.quorate.clusterfs.tree.TreePath;
  *
  * <pre>
  * u64 version  u32 writer  u32 mtime   of the root after the change
- * u8  type of the version row          u8 flags: 1 exchange, 2 flush marker
+ * u8  type of the version row          u8 kind
  * u32 count, each: u64 inode  path  u64 version  u32 writer  u32 mtime  content          before the change
  * u32 count, each: u64 inode  path  u8 type  u32 size                                    removed
  * u32 count, each: u64 inode  u64 parent  u64 version  u32 writer  u32 mtime  u8 type    written
@@ -28,14 +28,34 @@ import org.quorate.clusterfs.tree.TreePath;
  *                  u8 flags: 1 moved, 2 content
  *                  [path before]  [u32 kept at the beginning  u32 kept at the end  what is between]
  * </pre>
+ *
+ * <p>The kinds are 0 operation, 1 stored exchange, 2 flush marker, 4 logged exchange and 8 late flush marker. Earlier
+ * releases read 4 and 8 as 0, and thereby replay the same tree.
  */
 final class WalRecordCodec {
-    private static final int EXCHANGE = 1;
-    private static final int FLUSH = 2;
     private static final int MOVED = 1;
     private static final int CONTENT = 2;
 
     private WalRecordCodec() {}
+
+    private static int flag(ChangeRecord.Kind kind) {
+        return switch (kind) {
+            case OPERATION -> 0;
+            case STORED_EXCHANGE -> 1;
+            case FLUSH -> 2;
+            case LOGGED_EXCHANGE -> 4;
+            case LATE_FLUSH -> 8;
+        };
+    }
+
+    private static ChangeRecord.Kind kind(int flags) {
+        for (ChangeRecord.Kind kind : ChangeRecord.Kind.values()) {
+            if ((flags & flag(kind)) != 0) {
+                return kind;
+            }
+        }
+        return ChangeRecord.Kind.OPERATION;
+    }
 
     static byte[] encode(ChangeRecord change) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -44,7 +64,7 @@ final class WalRecordCodec {
             out.writeInt(change.tree().writer());
             out.writeInt(change.tree().mtime());
             out.writeByte(change.rootType().number());
-            out.writeByte((change.isExchange() ? EXCHANGE : 0) | (change.isFlush() ? FLUSH : 0));
+            out.writeByte(flag(change.kind()));
             out.writeInt(change.images().size());
             for (ChangeRecord.Image image : change.images()) {
                 out.writeLong(image.inode());
@@ -104,11 +124,14 @@ final class WalRecordCodec {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             TreeVersion tree = new TreeVersion(in.readLong(), in.readInt(), in.readInt());
             EntryType rootType = type(in);
-            int flags = in.readUnsignedByte();
+            ChangeRecord.Kind kind = kind(in.readUnsignedByte());
             List<ChangeRecord.Image> images = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--) {
                 images.add(new ChangeRecord.Image(
                         in.readLong(), path(in), in.readLong(), in.readInt(), in.readInt(), bytes(in)));
+            }
+            if (kind == ChangeRecord.Kind.LATE_FLUSH && images.size() != 1) {
+                return Decoded.malformed("a late flush marker with " + images.size() + " images");
             }
             List<ChangeRecord.Removed> removed = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--) {
@@ -119,8 +142,7 @@ final class WalRecordCodec {
                 written.add(written(in));
             }
             return in.available() == 0
-                    ? Decoded.of(new ChangeRecord(
-                            tree, rootType, (flags & EXCHANGE) != 0, (flags & FLUSH) != 0, images, removed, written))
+                    ? Decoded.of(new ChangeRecord(tree, rootType, kind, images, removed, written))
                     : Decoded.malformed(in.available() + " trailing bytes after the record");
         } catch (IOException shorter) {
             return Decoded.malformed(String.valueOf(shorter.getMessage()));

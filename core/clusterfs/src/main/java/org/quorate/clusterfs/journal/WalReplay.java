@@ -104,11 +104,10 @@ public final class WalReplay {
      * of them are replayed, which is harmless because they only remove entries.
      */
     private int firstAfter(TreeVersion stored) {
-        List<Segment.Placed> records = segment.records();
         int found = -1;
-        for (int i = records.size() - 1; i >= lastFlush(); i--) {
-            TreeVersion after = i < 0 ? segment.base() : records.get(i).change().tree();
-            if (after.equals(stored)) {
+        int oldest = lastFlush();
+        for (int i = segment.records().size() - 1; i >= oldest; i--) {
+            if (versionAfter(i).equals(stored)) {
                 found = i + 1;
             } else if (found >= 0) {
                 break;
@@ -117,11 +116,25 @@ public final class WalReplay {
         return found;
     }
 
-    /** Returns the index of the last flush marker, or -1 if there is none. */
+    private TreeVersion versionAfter(int index) {
+        return index < 0
+                ? segment.base()
+                : segment.records().get(index).change().tree();
+    }
+
+    /** Returns the index of the last record that the database has according to the flush markers, or -1. */
     private int lastFlush() {
         int at = segment.records().size() - 1;
         while (at >= 0 && !segment.records().get(at).change().isFlush()) {
             at--;
+        }
+        if (at >= 0 && segment.records().get(at).change().kind() == ChangeRecord.Kind.LATE_FLUSH) {
+            long flushed = segment.records().get(at).change().flushedVersion().version();
+            while (at >= 0
+                    && (Long.compareUnsigned(versionAfter(at).version(), flushed) > 0
+                            || versionAfter(at - 1).version() == flushed)) {
+                at--;
+            }
         }
         return at;
     }
@@ -132,7 +145,7 @@ public final class WalReplay {
         for (Segment.Placed placed : records) {
             ChangeRecord change = placed.change();
             rootType = change.rootType();
-            if (change.isExchange() || change.isFlush()) {
+            if (change.isStoredExchange() || change.isFlush()) {
                 continue;
             }
             String obstacle = apply(change);

@@ -98,6 +98,11 @@ public final class Entry {
         return copy;
     }
 
+    /** Returns whether the content is still in the spool, so that no other thread may read it. */
+    public boolean isSpooled() {
+        return spooled != null;
+    }
+
     /** Brings a spooled content back into memory. */
     void unspool() {
         data = data();

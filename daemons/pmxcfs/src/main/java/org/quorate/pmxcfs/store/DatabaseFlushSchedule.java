@@ -8,6 +8,8 @@ package org.quorate.pmxcfs.store;
  * some seconds. And putting a copy back should not bring back later changes, although the write-ahead log has them. So
  * the first change after a state that may have been copied is flushed at once, which makes the copy recognizably older
  * than the file.
+ *
+ * <p>HA's heartbeats never end, so they start no timer. They reach the database with the next flush for another reason.
  */
 final class DatabaseFlushSchedule {
     /** The number of seconds without a change after which the database is flushed. */
@@ -29,6 +31,10 @@ final class DatabaseFlushSchedule {
 
     private final long lag;
     private boolean mayBeCopied = true;
+
+    /** Whether the present state is the one at startup, or one that another program has opened. */
+    private boolean wasExposed = true;
+
     private int calm;
     private boolean isBehind;
     private boolean hasChanged;
@@ -47,23 +53,26 @@ final class DatabaseFlushSchedule {
     }
 
     /** Records an unflushed change, and returns whether it should be flushed before it is acknowledged. */
-    boolean changed() {
+    boolean changed(boolean isHeartbeat) {
+        if (isHeartbeat && !wasExposed && lag > 0) {
+            return false;
+        }
         hasChanged = true;
         return lag == 0 || (mayBeCopied && !isBehind && calm == 0);
     }
 
-    /** Records a flush. No copy of the new state can exist yet. */
-    void flushed() {
-        isBehind = false;
+    /** Records the start of a flush. No copy of the new state can exist yet. */
+    void flushBegan() {
+        wasExposed = false;
         hasChanged = false;
         firstChange = UNKNOWN;
         lastFlush = UNKNOWN;
         mayBeCopied = false;
     }
 
-    /** Records a failed flush. The next attempt is made by the timer. */
-    void failed() {
-        isBehind = true;
+    /** Records the end of a flush. If it has failed, the next attempt is made by the timer. */
+    void flushEnded(boolean hasSucceeded) {
+        isBehind = !hasSucceeded;
     }
 
     /** Returns whether the last flush failed. */
@@ -74,6 +83,7 @@ final class DatabaseFlushSchedule {
     /** Records that another program is reading the file. */
     void opened() {
         mayBeCopied = true;
+        wasExposed = true;
         calm = CALM;
     }
 
@@ -81,7 +91,7 @@ final class DatabaseFlushSchedule {
         return mayBeCopied;
     }
 
-    /** Returns whether it is time to flush. */
+    /** Returns whether it is time to flush, apart from the retries of a failed flush. */
     boolean isDue(long elapsed) {
         if (lastFlush == UNKNOWN) {
             lastFlush = elapsed;
@@ -96,18 +106,17 @@ final class DatabaseFlushSchedule {
             calm--;
             return false;
         }
-        return firstChange != UNKNOWN
-                && (mayBeCopied || elapsed - lastChange >= QUIET || elapsed - firstChange >= lag)
-                && mayTry(elapsed);
+        return !isBehind
+                && firstChange != UNKNOWN
+                && (mayBeCopied || elapsed - lastChange >= QUIET || elapsed - firstChange >= lag);
     }
 
-    /** Returns whether enough time has passed since the last failed attempt. */
-    boolean mayTry(long elapsed) {
-        return elapsed >= notBefore;
-    }
-
-    /** Records an attempt, whatever its outcome. */
-    void tried(long elapsed) {
+    /** Returns whether what has failed may be tried again now, and if so counts that as an attempt. */
+    boolean takeRetry(long elapsed) {
+        if (calm > 0 || elapsed < notBefore) {
+            return false;
+        }
         notBefore = elapsed + AGAIN_AFTER;
+        return true;
     }
 }

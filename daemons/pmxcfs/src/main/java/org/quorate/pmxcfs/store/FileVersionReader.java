@@ -48,6 +48,9 @@ public final class FileVersionReader {
     private static void readInto(List<Segment> segments, Path file) throws IOException {
         try {
             if (WalSegmentDirectory.read(file) instanceof Decoded.Value<Segment>(Segment segment)) {
+                if (!segments.isEmpty()) {
+                    segments.add(segments.removeLast().withoutRecordsIn(segment));
+                }
                 segments.add(segment);
             }
         } catch (NoSuchFileException dropped) {

@@ -5,10 +5,8 @@ import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,26 +89,20 @@ public final class SpoolFile implements ContentSpool {
         return channel;
     }
 
-    @SuppressWarnings("ByteBufferBackingArray") // The buffer is allocated here.
     private byte[] read(FileChannel open, long position, int size, long checksum) {
         beforeRead.run();
-        ByteBuffer content = ByteBuffer.allocate(size);
         try {
-            while (content.hasRemaining()) {
-                if (open.read(content, position + content.position()) < 0) {
-                    throw new EOFException("it is truncated");
-                }
-            }
-            if (checksum(content.array()) != checksum) {
+            byte[] content = disk.read(open, position, size);
+            if (checksum(content) != checksum) {
                 throw new IOException("its content has changed");
             }
+            return content;
         } catch (IOException e) {
             // Outside of a transaction this ends the process. The database has either the old tree or all of the new
             // one.
             throw new UncheckedIOException(
                     "cannot read %s: %s (check the kernel log for disk errors)".formatted(file, e), e);
         }
-        return content.array();
     }
 
     private static long checksum(byte[] content) {

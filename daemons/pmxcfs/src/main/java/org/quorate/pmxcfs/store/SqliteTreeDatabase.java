@@ -34,7 +34,7 @@ import org.quorate.clusterfs.tree.TreeStore;
 import org.sqlite.SQLiteDataSource;
 
 /**
- * An open {@code config.db}. It has one connection, which is confined to one thread. A separate lock must exclude other
+ * An open {@code config.db}. It has one connection, for one thread at a time. A separate lock must exclude other
  * processes (spec 60 §1.3).
  *
  * <p>Used directly, each change is one transaction in SQLite's write-ahead log; {@link WalBackedDatabase} batches them.
@@ -67,7 +67,7 @@ public final class SqliteTreeDatabase implements TreeStore, AutoCloseable {
     private final Path file;
     private final Connection connection;
     private final @Nullable Object identity;
-    private boolean writesInPlace;
+    private volatile boolean writesInPlace;
 
     private SqliteTreeDatabase(Path file, Connection connection) {
         this.file = file;

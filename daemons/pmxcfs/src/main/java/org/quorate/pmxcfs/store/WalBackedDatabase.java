@@ -9,11 +9,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.journal.ChangeRecord;
+import org.quorate.clusterfs.journal.HeartbeatFilter;
 import org.quorate.clusterfs.journal.Segment;
-import org.quorate.clusterfs.journal.TreeVersion;
 import org.quorate.clusterfs.journal.WalRecordBuilder;
 import org.quorate.clusterfs.journal.WalReplay;
 import org.quorate.clusterfs.log.Domain;
@@ -27,6 +31,7 @@ import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeStore;
+import org.quorate.host.DiskStallDetector;
 import org.quorate.host.ServiceProblem;
 
 /**
@@ -35,8 +40,8 @@ import org.quorate.host.ServiceProblem;
  * flush. At startup the changes that the database lacks are replayed. Fully flushed segments are kept up to a size
  * limit, to provide earlier file versions.
  *
- * <p>Except for {@link #sync}, the object is confined to one thread. A separate lock must exclude other processes (spec
- * 60 §1.3).
+ * <p>The object is confined to the owner thread, except where a method says otherwise. A separate lock must exclude
+ * other processes (spec 60 §1.3).
  *
  * <p>If the process is killed at any point, every stored change survives. A power failure loses only the changes after
  * the last {@link #sync}.
@@ -64,6 +69,17 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
     /** The time that a flush waits for another program that is reading. The flush is retried later. */
     private static final int BUSY_TIMEOUT_MILLIS = 250;
 
+    /** How long a change waits for a flush that makes copies recognizable. It is far below the time for an eviction. */
+    private static final long FLUSH_PATIENCE_MILLIS = 300;
+
+    /** The longest time for which heartbeats are left to the kernel's writeback, in seconds. */
+    private static final long HEARTBEAT_SYNC_SECONDS = 300;
+
+    /** A flush whose outcome the owner thread has not seen yet, and the inodes that it writes. */
+    private record RunningFlush(Set<Long> inodes, boolean rolls, CompletableFuture<DatabaseFlusher.Outcome> outcome) {}
+
+    private static final Executor THIS_THREAD = Runnable::run;
+
     private final Path file;
     private final SqliteTreeDatabase database;
     private final WalSegmentDirectory files;
@@ -75,15 +91,20 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
     /** Builds the log records; null until the tree is loaded. */
     private @Nullable WalRecordBuilder walRecordBuilder;
 
-    /** The inodes with unflushed changes. The root stands for the version row. */
+    /** The inodes that have changed since the last flush began. The root stands for the version row. */
     private final Set<Long> dirty = new LinkedHashSet<>();
 
     private final DatabaseFlushSchedule schedule;
-    /** The version of the tree at the last flush. */
-    private TreeVersion stored = TreeVersion.NONE;
-
-    private boolean isReplaced;
+    private final DatabaseFlusher flusher;
+    private final HeartbeatFilter heartbeats = new HeartbeatFilter();
+    private Executor background = THIS_THREAD;
+    private @Nullable RunningFlush running;
     private EntryType rootType = EntryType.FILE;
+    private long nextHeartbeatSync = Long.MIN_VALUE;
+    private boolean continuesLog;
+    private boolean isNextTakeoverDurable;
+    private boolean hasRollFailed;
+
     /** Whether data written to the current segment may not be on disk, whatever the kernel reports later. */
     private boolean hasLostTrust;
 
@@ -99,6 +120,7 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
         this.journal = new WalWriter(files, disk);
         this.settings = settings;
         this.schedule = new DatabaseFlushSchedule(settings.flushAfter());
+        this.flusher = new DatabaseFlusher(file, database, journal, disk, settings.historyBytes(), log);
         this.log = log;
     }
 
@@ -110,6 +132,12 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
      */
     public static WalBackedDatabase open(Path file, Settings settings, LogSink log) throws DatabaseException {
         return open(file, new DiskOperations(), settings, log);
+    }
+
+    /** Works like {@link #open(Path, Settings, LogSink)}, and has the detector time the accesses to the disk. */
+    public static WalBackedDatabase open(Path file, Settings settings, DiskStallDetector stalls, LogSink log)
+            throws DatabaseException {
+        return open(file, new DiskOperations(stalls), settings, log);
     }
 
     static WalBackedDatabase open(Path file, DiskOperations disk, Settings settings, LogSink log)
@@ -174,7 +202,8 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
             throw SqliteTreeDatabase.refused(log, e);
         }
         Tree tree = SqliteTreeDatabase.tree(rows.values(), this, log, stamp);
-        stored = database.version();
+        flusher.loaded();
+        continuesLog = going != null;
         WalRecordBuilder begun = new WalRecordBuilder(tree.entries());
         walRecordBuilder = begun;
         if (settings.flushAfter() > 0) {
@@ -182,6 +211,23 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
         }
         begin(begun, going, end);
         return tree;
+    }
+
+    /** Returns whether the loaded tree is the one that the log describes, and not a new one or another program's. */
+    public boolean continuesLog() {
+        return continuesLog;
+    }
+
+    /**
+     * Leaves flushes and new segments to another thread from now on, unless the settings allow no lag. The owner thread
+     * then waits for a sync only for a takeover that the log cannot hold, after a failure, or when the log is full.
+     *
+     * @param executor must run its tasks until the owner thread has ended
+     */
+    public void flushOn(Executor executor) {
+        if (settings.flushAfter() > 0) {
+            background = executor;
+        }
     }
 
     private void writeInPlace() {
@@ -196,20 +242,22 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
 
     /** Opens the log for writing. If that fails, the tree stays readable and the first change reports the error. */
     private void begin(WalRecordBuilder begun, @Nullable Segment going, long end) {
-        flushIfPossible();
         try {
             if (going == null) {
-                roll();
-            } else {
-                begun.segmentGoesOn(going.records().stream()
-                        .filter(record -> record.end() <= end)
-                        .toList());
-                journal.resume(going, end);
-                boolean isNoted = !going.records().isEmpty()
-                        && going.records().getLast().change().isFlush();
-                if (dirty.isEmpty() && !isNoted) {
-                    note(begun);
-                }
+                flushAndWait(true);
+                return;
+            }
+            List<Segment.Placed> records = going.records().stream()
+                    .filter(record -> record.end() <= end)
+                    .toList();
+            begun.segmentGoesOn(records);
+            journal.resume(going.number(), end, rootType);
+            if (!dirty.isEmpty()) {
+                startFlush();
+            } else if (records.isEmpty() || !records.getLast().change().isFlush()) {
+                // This also syncs the directory, in which a killed process may have just ended a transaction.
+                boolean _ = journal.sync();
+                flusher.mark(begun.tree(), end);
             }
         } catch (StoreException e) {
             log(Level.CRIT, String.valueOf(e.getMessage()));
@@ -316,31 +364,46 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
         WalRecordBuilder known = walRecordBuilder;
         if (known == null) {
             disk.commit(database, change);
-        } else if (change.rootType() == EntryType.DIRECTORY) {
-            takeOver(known, change);
+        } else if (change.rootType() != EntryType.DIRECTORY) {
+            add(known, change, ChangeRecord.Kind.OPERATION);
+        } else if (!isNextTakeoverDurable && known.canLog(change, settings.segmentBytes())) {
+            add(known, change, ChangeRecord.Kind.LOGGED_EXCHANGE);
         } else {
-            add(known, change);
+            takeOver(known, change);
         }
     }
 
-    private void add(WalRecordBuilder known, Change change) throws StoreException {
-        if (!journal.isOpen()) {
-            roll();
-        }
-        if (journal.length() > MOST_SEGMENT_SIZES * settings.segmentBytes()) {
-            flush();
-            roll();
-        }
-        ChangeRecord record = known.record(change, false);
+    /** Makes the next {@link #commit} of a leader's tree return only when that tree would survive a power failure. */
+    public void makeNextTakeoverDurable() {
+        isNextTakeoverDurable = true;
+    }
+
+    private void add(WalRecordBuilder known, Change change, ChangeRecord.Kind kind) throws StoreException {
+        makeRoom();
+        ChangeRecord record = known.record(change, kind);
         journal.append(record);
+        boolean isHeartbeat = heartbeats.isHeartbeat(change, record, known::entry);
+        if (!isHeartbeat) {
+            journal.requestSync();
+        }
         known.made(change, record);
         touched(change, dirty);
         rootType = change.rootType();
-        if (schedule.changed() || journal.length() >= settings.segmentBytes()) {
-            flushIfPossible();
+        boolean isUrgent = schedule.changed(isHeartbeat);
+        if (running == null && (isUrgent || record.isExchange() || (needsRoll() && !needsRetry()))) {
+            startFlush();
+            // The whole group waits for a takeover, and a copy that is put back would only be taken over again.
+            if (isUrgent && !record.isExchange()) {
+                awaitFlushBriefly();
+            }
         }
-        if (journal.length() >= settings.segmentBytes() && dirty.isEmpty()) {
-            rollIfPossible();
+    }
+
+    /** Begins a segment if there is none, or if the database has fallen so far behind that writers must wait for it. */
+    private void makeRoom() throws StoreException {
+        pollFlush();
+        if (!journal.isOpen() || journal.length() > MOST_SEGMENT_SIZES * settings.segmentBytes()) {
+            flushAndWait(true);
         }
     }
 
@@ -357,9 +420,10 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
      * versions.
      */
     private void takeOver(WalRecordBuilder known, Change change) throws StoreException {
+        awaitFlush();
         ChangeRecord record;
         try {
-            record = known.record(change, true);
+            record = known.record(change, ChangeRecord.Kind.STORED_EXCHANGE);
         } catch (UncheckedIOException spoolFailed) {
             throw new StoreException(String.valueOf(spoolFailed.getMessage()), spoolFailed);
         }
@@ -371,17 +435,19 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
         List<Entry> written = new ArrayList<>(change.written());
         collect(known, own, deleted, written);
         Entry root = change.root() == null ? known.entry(Entry.ROOT_INODE) : change.root();
-        if (!isReplaced()) {
-            disk.commit(database, new Change(deleted, written, root, change.rootType()));
-        }
+        flusher.commit(new Change(deleted, written, root, change.rootType()), record.tree());
+        isNextTakeoverDurable = false;
         known.made(change, record);
         rootType = change.rootType();
-        flushed(known);
+        dirty.clear();
+        schedule.flushBegan();
+        caughtUp();
         // The segment must end here, because its next record would not follow from the previous one.
         try {
-            database.checkpoint();
-            roll();
+            boolean _ = journal.sync();
+            flushAndWait(true);
             journal.append(record);
+            journal.requestSync();
         } catch (StoreException e) {
             // Only file versions are lost. The next change begins a segment if there is none.
             journal.close();
@@ -407,61 +473,124 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
      * @throws StoreException if the flush failed; no data is lost, and the flush is retried
      */
     public void flush() throws StoreException {
-        WalRecordBuilder known = walRecordBuilder;
-        if (known == null || dirty.isEmpty()) {
-            return;
+        flushAndWait(false);
+    }
+
+    private void flushAndWait(boolean rolls) throws StoreException {
+        awaitFlush();
+        RunningFlush flush = submit(rolls, THIS_THREAD);
+        StoreException failure = flush == null ? null : finish(flush).failure();
+        if (failure != null) {
+            throw failure;
         }
+    }
+
+    /** Starts a flush, unless one is running or there is nothing to do. */
+    private void startFlush() {
+        if (running == null) {
+            running = submit(needsRoll(), background);
+            pollFlush();
+        }
+    }
+
+    private boolean needsRoll() {
+        return hasLostTrust || journal.length() >= settings.segmentBytes();
+    }
+
+    private boolean needsRetry() {
+        return schedule.isBehind() || hasRollFailed || hasLostTrust;
+    }
+
+    /** Hands the unflushed changes to the executor. Entries are immutable, so the tree may change in the meantime. */
+    private @Nullable RunningFlush submit(boolean rolls, Executor executor) {
+        WalRecordBuilder known = walRecordBuilder;
+        if (known == null || (dirty.isEmpty() && !rolls)) {
+            return null;
+        }
+        DatabaseFlusher.Job job = new DatabaseFlusher.Job(
+                dirty.isEmpty() ? null : dirtyRows(known),
+                known.tree(),
+                journal.length(),
+                settings.flushAfter() > 0 || schedule.mayBeCopied(),
+                rolls);
+        Set<Long> inodes = new LinkedHashSet<>(dirty);
+        dirty.clear();
+        if (!inodes.isEmpty()) {
+            schedule.flushBegan();
+        }
+        if (rolls) {
+            known.segmentBegins();
+        }
+        return new RunningFlush(inodes, rolls, CompletableFuture.supplyAsync(() -> flusher.run(job), executor));
+    }
+
+    private Change dirtyRows(WalRecordBuilder known) {
         List<Long> deleted = new ArrayList<>();
         List<Entry> written = new ArrayList<>();
         collect(known, dirty, deleted, written);
         Entry root = dirty.contains(Entry.ROOT_INODE) ? known.entry(Entry.ROOT_INODE) : null;
-        if (isReplaced()) {
-            flushed(known);
-            return;
+        return new Change(deleted, written, root, rootType);
+    }
+
+    private void pollFlush() {
+        if (running != null && running.outcome().isDone()) {
+            awaitFlush();
         }
-        boolean mayBeCopied = schedule.mayBeCopied();
-        disk.commit(database, new Change(deleted, written, root, rootType));
-        flushed(known);
-        if (settings.flushAfter() > 0) {
-            note(known);
-        } else if (mayBeCopied) {
-            // The flush marker must not reach the disk before the flushed data.
-            database.checkpoint();
-            note(known);
+    }
+
+    private void awaitFlushBriefly() {
+        if (running != null) {
+            boolean _ = running.outcome()
+                    .thenApply(_ -> true)
+                    .completeOnTimeout(false, FLUSH_PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
         }
+    }
+
+    private void awaitFlush() {
+        RunningFlush flush = running;
+        running = null;
+        if (flush != null) {
+            boolean isRepeated = hasRollFailed;
+            DatabaseFlusher.Outcome outcome = finish(flush);
+            if (outcome.isFlushed() && outcome.failure() != null && !isRepeated) {
+                log(Level.WARNING, String.valueOf(outcome.failure().getMessage()));
+            }
+        }
+    }
+
+    private DatabaseFlusher.Outcome finish(RunningFlush flush) {
+        DatabaseFlusher.Outcome outcome = flush.outcome().join();
+        StoreException failure = outcome.failure();
+        if (failure != null && !outcome.isFlushed()) {
+            dirty.addAll(flush.inodes());
+            fellBehind(failure);
+            return outcome;
+        }
+        caughtUp();
+        hasRollFailed = failure != null;
+        if (flush.rolls() && failure == null) {
+            hasLostTrust = false;
+        }
+        return outcome;
     }
 
     /**
-     * Returns whether the database file was replaced while it was in use. The operator wants the new file from the next
-     * start on, and writing later changes into it would produce a tree that never existed.
+     * Starts a flush if possible, because another program is about to read and perhaps copy the database.
+     *
+     * @return completes when the running flush has ended. That may be one that began before this call, so only the
+     *     result of a second call after that is certain to cover all changes before the first.
      */
-    private boolean isReplaced() throws StoreException {
-        if (!isReplaced && !(database.isInItsPlace() && present().equals(stored))) {
-            isReplaced = true;
-            database.leaveAsItIs();
-            log.problemBegan(ServiceProblem.DATABASE_REPLACED, file + " was replaced or removed while it was in use");
-            log(
-                    Level.CRIT,
-                    ("%s was replaced or removed while it was in use, at version %s. The new file is left unchanged and is used from"
-                                    + " the next start on (to keep the current files instead: run 'quorate fs backup FILE' now, and"
-                                    + " 'quorate fs restore FILE' after this process has exited)")
-                            .formatted(file, stored));
-        }
-        return isReplaced;
-    }
-
-    private TreeVersion present() throws StoreException {
-        try {
-            return database.version();
-        } catch (DatabaseException e) {
-            throw new StoreException(String.valueOf(e.getMessage()), e);
-        }
-    }
-
-    /** Flushes the database if possible, because another program is about to read and perhaps copy it. */
-    public void prepareForReader() {
-        flushIfPossible();
+    public CompletionStage<?> prepareForReader() {
+        pollFlush();
+        startFlush();
         schedule.opened();
+        return running == null ? CompletableFuture.completedStage(true) : running.outcome();
+    }
+
+    /** Runs an action as soon as no transaction is open. Any thread may call it. */
+    public void betweenTransactions(Runnable action) {
+        background.execute(() -> flusher.runExclusively(action));
     }
 
     /**
@@ -472,81 +601,30 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
         return settings.flushAfter() > 0 && database.writesInPlace();
     }
 
-    /**
-     * Appends a flush marker, so that an older database put in place of this one is not mistaken for one that needs a
-     * replay.
-     */
-    private void note(WalRecordBuilder known) {
-        if (!journal.isOpen()) {
-            return;
-        }
-        try {
-            journal.append(known.flushed(rootType));
-        } catch (StoreException e) {
-            log(Level.WARNING, String.valueOf(e.getMessage()));
-        }
-    }
-
-    private void flushed(WalRecordBuilder known) {
-        dirty.clear();
-        stored = known.tree();
+    private void caughtUp() {
         if (schedule.isBehind()) {
             log(Level.NOTICE, file + " is up to date again");
             log.problemEnded(ServiceProblem.DATABASE_BEHIND);
         }
-        schedule.flushed();
+        schedule.flushEnded(true);
     }
 
-    private void flushIfPossible() {
-        try {
-            flush();
-        } catch (StoreException e) {
-            if (!schedule.isBehind()) {
-                schedule.failed();
-                log.problemBegan(ServiceProblem.DATABASE_BEHIND, "cannot update " + file + ": " + e.getMessage());
-                log(
-                        Level.CRIT,
-                        "%s: %s (no data is lost: the changes are in %s; retrying every %d s)"
-                                .formatted(file, e.getMessage(), files.directory(), DatabaseFlushSchedule.AGAIN_AFTER));
-            }
+    private void fellBehind(StoreException reason) {
+        if (!schedule.isBehind()) {
+            log.problemBegan(ServiceProblem.DATABASE_BEHIND, "cannot update " + file + ": " + reason.getMessage());
+            log(
+                    Level.CRIT,
+                    "%s: %s (no data is lost: the changes are in %s; retrying every %d s)"
+                            .formatted(
+                                    file, reason.getMessage(), files.directory(), DatabaseFlushSchedule.AGAIN_AFTER));
         }
-    }
-
-    /** Flushes the database and begins a new segment at its version. */
-    private void roll() throws StoreException {
-        WalRecordBuilder known = walRecordBuilder;
-        if (known == null) {
-            throw new IllegalStateException("no tree is loaded");
-        }
-        flush();
-        database.checkpoint();
-        journal.begin(known.tree());
-        known.segmentBegins();
-        hasLostTrust = false;
-        try {
-            journal.dropOldest(settings.historyBytes());
-        } catch (IOException e) {
-            log(Level.WARNING, "cannot delete old segments in %s: %s".formatted(files.directory(), e.getMessage()));
-        }
-    }
-
-    private void rollIfPossible() {
-        try {
-            roll();
-        } catch (StoreException e) {
-            log(Level.WARNING, String.valueOf(e.getMessage()));
-        }
+        schedule.flushEnded(false);
     }
 
     @Override
     public void probe() throws StoreException {
         journal.probe();
-        if (!journal.isOpen()) {
-            roll();
-        }
-        if (journal.length() > MOST_SEGMENT_SIZES * settings.segmentBytes()) {
-            flush();
-        }
+        makeRoom();
         recovered();
     }
 
@@ -556,21 +634,24 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
      * @param elapsed seconds on a monotonic clock
      */
     public void tick(long elapsed) {
-        String failure = journal.takeSyncFailure();
-        if (failure != null) {
+        pollFlush();
+        String failure = journal.syncFailure();
+        if (failure != null && !hasLostTrust) {
             log(Level.CRIT, failure);
             hasLostTrust = true;
         }
-        if (hasLostTrust && schedule.mayTry(elapsed)) {
-            schedule.tried(elapsed);
-            rollIfPossible();
+        if (elapsed >= nextHeartbeatSync) {
+            nextHeartbeatSync = elapsed + HEARTBEAT_SYNC_SECONDS;
+            journal.requestSync();
         }
-        if (schedule.isDue(elapsed)) {
-            flushIfPossible();
-            if (schedule.isBehind()) {
-                schedule.tried(elapsed);
-            }
+        if (schedule.isDue(elapsed) || (needsRetry() && schedule.takeRetry(elapsed))) {
+            startFlush();
         }
+    }
+
+    /** Syncs the log, unless it has only recent heartbeats that are not on disk. Any thread may call it. */
+    public void syncIfDue() {
+        journal.syncIfRequested();
     }
 
     /**
@@ -594,8 +675,7 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
             flush();
             WalRecordBuilder known = walRecordBuilder;
             if (known != null && settings.flushAfter() == 0) {
-                database.checkpoint();
-                note(known);
+                flusher.mark(known.tree(), journal.length());
             }
         } catch (StoreException e) {
             throw new DatabaseException(
@@ -606,10 +686,5 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
             journal.close();
             database.close();
         }
-    }
-
-    /** Returns the size of the log's current segment, in bytes. */
-    long journalLength() {
-        return journal.length();
     }
 }

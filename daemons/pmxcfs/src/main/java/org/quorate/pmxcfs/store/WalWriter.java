@@ -1,22 +1,22 @@
 package org.quorate.pmxcfs.store;
 
 import java.io.IOException;
-import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.journal.ChangeRecord;
 import org.quorate.clusterfs.journal.Segment;
 import org.quorate.clusterfs.journal.TreeVersion;
+import org.quorate.clusterfs.tree.EntryType;
 import org.quorate.clusterfs.tree.StoreException;
 
 /**
- * Appends records to the current segment of the write-ahead log, and manages the earlier segments. Each record is a
- * single write after the previous one. The remains of a failed write are truncated before anything else is written.
- * Except for {@link #sync}, the object is confined to one thread.
+ * Appends records to the current segment of the write-ahead log, and manages the earlier segments. The owner thread
+ * appends changes, while one other thread at a time may mark a flush or begin a segment, and any thread may sync.
  */
 final class WalWriter implements AutoCloseable {
     /** The minimum free space, in bytes, that is required before changes are accepted again after a full disk. */
@@ -24,148 +24,119 @@ final class WalWriter implements AutoCloseable {
 
     private final WalSegmentDirectory files;
     private final DiskOperations disk;
-    private volatile @Nullable Open open;
-    private volatile @Nullable String syncFailure;
-    /** Guards the switch of segments, so that a syncing thread never sees the moment without an open segment. */
-    private final Object changing = new Object();
+    private final AppendOnlyFile segment;
 
-    private int wantedRoom = ROOM;
+    /** Whether a record was appended that must not wait long for a sync. */
+    private final AtomicBoolean isSyncDue = new AtomicBoolean();
 
-    private static final class Open {
-        final long number;
-        volatile FileChannel channel;
-        /** The length of the complete records, including the header. */
-        volatile long length;
-        /** How much of that length is known to be on disk. */
-        volatile long synced;
-        /** Whether the file may have a partial record after that length. */
-        boolean hasTail;
-        /**
-         * Whether written data may never reach the disk. That lasts until the database has the data and a new segment
-         * begins.
-         */
-        volatile boolean isDoubtful;
+    // These two describe the root after the last record, and are guarded by this object's monitor.
+    private TreeVersion tree = TreeVersion.NONE;
+    private EntryType rootType = EntryType.FILE;
 
-        Open(long number, FileChannel channel, long length, long synced) {
-            this.number = number;
-            this.channel = channel;
-            this.length = length;
-            this.synced = synced;
-        }
-    }
+    private volatile int lastRecordBytes;
 
     WalWriter(WalSegmentDirectory files, DiskOperations disk) {
         this.files = files;
         this.disk = disk;
+        this.segment = new AppendOnlyFile(files::file, files.directory(), disk);
     }
 
     boolean isOpen() {
-        return open != null;
+        return segment.isOpen();
     }
 
     long length() {
-        Open segment = open;
-        return segment == null ? 0 : segment.length;
+        return segment.length();
     }
 
-    /** Begins a new segment at a version that the database has. */
-    void begin(TreeVersion base) throws StoreException {
-        synchronized (changing) {
-            closeSegment();
-            openNext(base);
-        }
-    }
-
-    private void openNext(TreeVersion base) throws StoreException {
+    /**
+     * Begins a new segment at a version that the database has. The records after that version are moved into it, so
+     * that a replay needs only the newest segment.
+     *
+     * @param cut the length of the current segment at that version, or 0 if none is open
+     */
+    void begin(TreeVersion base, long cut) throws StoreException {
         Path file = files.file(1);
+        long previous = segment.number();
         try {
-            disk.makeDirectory(files.directory());
             List<Path> before = files.list();
-            long number = before.isEmpty() ? 1 : WalSegmentDirectory.number(before.getLast()) + 1;
+            long number = Math.max(previous, before.isEmpty() ? 0 : WalSegmentDirectory.number(before.getLast())) + 1;
             file = files.file(number);
-            FileChannel channel = disk.open(file);
-            try {
-                disk.write(channel, Segment.header(number, base), 0);
-                disk.force(channel);
-                disk.forceNames(files.directory());
-            } catch (IOException e) {
-                try (channel) {
-                    disk.delete(file);
-                } catch (IOException left) {
-                    // A file without a complete header and without records is ignored.
-                    e.addSuppressed(left);
-                }
-                throw e;
+            segment.replace(
+                    number, Segment.header(number, base, Math.toIntExact(cut)), cut, (source, from, end, to) -> {
+                        byte[] record = readRecord(source, previous, from, end);
+                        Segment.relocate(record, number, to);
+                        return record;
+                    });
+            if (!segment.sync()) {
+                throw new IOException("it cannot be synced", segment.syncFailure());
             }
-            open = new Open(number, channel, Segment.HEADER, Segment.HEADER);
+            dropMovedRecords(files.file(previous), cut);
         } catch (IOException e) {
             throw failure("create", file, e);
         }
     }
 
-    /** Resumes a segment at {@code end}, and truncates anything after that. */
-    void resume(Segment segment, long end) throws StoreException {
-        Path file = files.file(segment.number());
-        try {
-            FileChannel channel = disk.open(file);
-            Open going = new Open(segment.number(), channel, end, Segment.HEADER);
-            going.hasTail = segment.length() > end;
-            open = going;
-            if (going.hasTail) {
-                cutTail(going);
+    private byte[] readRecord(FileChannel source, long number, long offset, long end) throws IOException {
+        long length = Segment.recordLength(disk.read(source, offset, Segment.RECORD_HEAD));
+        byte[] record = disk.read(source, offset, (int) Math.min(length, end - offset));
+        if (!Segment.isIntact(record, number, offset)) {
+            throw new IOException("the previous segment is damaged at byte " + offset);
+        }
+        return record;
+    }
+
+    private void dropMovedRecords(Path previous, long cut) throws IOException {
+        if (Files.exists(previous)) {
+            try (FileChannel channel = disk.open(previous)) {
+                disk.truncate(channel, cut);
             }
-        } catch (IOException e) {
-            throw failure("open", file, e);
         }
     }
 
-    private void cutTail(Open segment) throws IOException {
-        if (!segment.channel.isOpen()) {
-            segment.channel = disk.open(files.file(segment.number));
+    /** Resumes a segment at {@code end}, where the version row has the given type, and truncates anything after that. */
+    synchronized void resume(long number, long end, EntryType type) throws StoreException {
+        rootType = type;
+        requestSync();
+        try {
+            segment.resume(number, end);
+        } catch (IOException e) {
+            throw failure("open", files.file(number), e);
         }
-        disk.truncate(segment.channel, segment.length);
-        segment.hasTail = false;
     }
 
     /** Appends a record atomically. */
-    void append(ChangeRecord change) throws StoreException {
-        Open segment = open;
-        if (segment == null) {
-            throw new IllegalStateException("no segment is open");
-        }
-        long place = segment.length;
-        byte[] record = Segment.record(segment.number, place, segment.synced, change);
+    synchronized void append(ChangeRecord change) throws StoreException {
         try {
-            if (segment.hasTail) {
-                cutTail(segment);
-            }
-            segment.hasTail = true;
-            disk.write(segment.channel, record, place);
+            segment.append((number, offset, synced) -> {
+                byte[] record = Segment.record(number, offset, synced, change);
+                lastRecordBytes = record.length;
+                return record;
+            });
         } catch (IOException e) {
-            wantedRoom = Math.max(ROOM, record.length);
-            try {
-                cutTail(segment);
-            } catch (IOException later) {
-                // The partial record is truncated before the next one, or at the next start.
-                e.addSuppressed(later);
-            }
-            throw failure("write", files.file(segment.number), e);
+            throw failure("write", files.file(segment.number()), e);
         }
-        segment.hasTail = false;
-        segment.length = place + record.length;
+        tree = change.tree();
+        rootType = change.rootType();
+    }
+
+    /** Records that the database has the version which the segment reached at {@code offset}. */
+    synchronized void markFlush(TreeVersion stored, long offset) throws StoreException {
+        append(
+                offset == length()
+                        ? ChangeRecord.flushed(stored, rootType)
+                        : ChangeRecord.flushedLate(tree, rootType, stored));
+        requestSync();
     }
 
     /** Checks whether there is now space for the change that could not be written. */
     void probe() throws StoreException {
         Path probe = files.directory().resolve("probe");
         try {
-            Open segment = open;
-            if (segment != null && (segment.hasTail || !segment.channel.isOpen())) {
-                cutTail(segment);
-            }
+            segment.repair();
             disk.makeDirectory(files.directory());
             try (FileChannel channel = disk.open(probe)) {
-                disk.write(channel, new byte[wantedRoom], 0);
+                disk.write(channel, new byte[Math.max(ROOM, lastRecordBytes)], 0);
                 disk.force(channel);
             } finally {
                 disk.delete(probe);
@@ -175,47 +146,30 @@ final class WalWriter implements AutoCloseable {
         }
     }
 
-    /**
-     * Syncs everything written so far to disk. Any thread may call it, and concurrent calls are serialized.
-     *
-     * @return whether the data is on disk
-     */
+    /** Syncs everything written so far, and returns whether it is on disk. */
     boolean sync() {
-        synchronized (changing) {
-            Open segment = open;
-            if (segment == null) {
-                return false;
-            }
-            long wanted = segment.length;
-            if (segment.synced < wanted && !segment.isDoubtful) {
-                force(segment, wanted);
-            }
-            return segment.synced >= wanted && !segment.isDoubtful;
+        isSyncDue.set(false);
+        return segment.sync();
+    }
+
+    /** Makes the next {@link #syncIfRequested} sync. */
+    void requestSync() {
+        isSyncDue.set(true);
+    }
+
+    void syncIfRequested() {
+        if (isSyncDue.get()) {
+            boolean _ = sync();
         }
     }
 
-    private void force(Open segment, long length) {
-        try {
-            disk.force(segment.channel);
-            segment.synced = length;
-        } catch (ClosedChannelException over) {
-            // The next write will find the channel closed.
-        } catch (IOException e) {
-            // The data stays in doubt even if the next attempt succeeds, because the kernel reports an error only once.
-            segment.isDoubtful = true;
-            syncFailure = failure("write", files.file(segment.number), e).getMessage();
-        }
-    }
-
-    /**
-     * Returns and clears the reason why the last {@link #sync} failed. Its data may not be on disk, even if a later
-     * sync succeeds.
-     */
+    /** Returns why the current segment may never be on disk, or null if no sync of it has failed. */
     @Nullable
-    String takeSyncFailure() {
-        String failure = syncFailure;
-        syncFailure = null;
-        return failure;
+    String syncFailure() {
+        IOException cause = segment.syncFailure();
+        return cause == null
+                ? null
+                : failure("write", files.file(segment.number()), cause).getMessage();
     }
 
     /** Deletes the oldest segments that exceed a total of {@code most} bytes, but never the current one. */
@@ -230,24 +184,11 @@ final class WalWriter implements AutoCloseable {
         }
     }
 
-    private void closeSegment() {
-        Open segment = open;
-        open = null;
-        if (segment != null) {
-            try (FileChannel channel = segment.channel) {
-                disk.force(channel);
-            } catch (IOException e) {
-                // The database has all changes before a segment ends, so only earlier file versions can be lost here.
-                syncFailure = failure("write", files.file(segment.number), e).getMessage();
-            }
-        }
-    }
-
     @Override
     public void close() {
-        synchronized (changing) {
-            closeSegment();
-        }
+        // The database is flushed first and reports a failing disk, so only earlier file versions depend on this sync.
+        boolean _ = sync();
+        segment.close();
     }
 
     private static StoreException failure(String verb, Path file, IOException cause) {

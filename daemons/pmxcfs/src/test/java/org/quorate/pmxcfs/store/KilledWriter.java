@@ -1,6 +1,7 @@
 package org.quorate.pmxcfs.store;
 
 import java.nio.file.Path;
+import java.util.concurrent.Executors;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
@@ -15,6 +16,7 @@ final class KilledWriter {
     public static void main(String[] arguments) throws Exception {
         WalBackedDatabase database = WalBackedDatabase.open(Path.of(arguments[0], "config.db"), SETTINGS, LogSink.NONE);
         Tree tree = database.loadTree(STAMP);
+        database.flushOn(Executors.newSingleThreadExecutor());
         RandomTreeChanges changes = new RandomTreeChanges(Long.parseLong(arguments[1]));
         Thread.ofPlatform().daemon().start(() -> {
             while (true) {

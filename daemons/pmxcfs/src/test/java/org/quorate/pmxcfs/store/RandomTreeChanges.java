@@ -86,7 +86,7 @@ final class RandomTreeChanges {
         }
     }
 
-    private static Tree copy(Tree tree) throws StoreException {
+    static Tree copy(Tree tree) throws StoreException {
         Tree copy = Tree.create(TreeStore.NONE, LogSink.NONE, new Stamp(0, 0, 0));
         copy.commitUpdates(copy.index(), tree.index(), tree.entries(), 0);
         return copy;

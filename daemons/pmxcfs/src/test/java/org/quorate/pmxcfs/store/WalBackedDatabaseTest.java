@@ -82,7 +82,7 @@ class WalBackedDatabaseTest {
     }
 
     /** Copies the files to another directory, as a killed process would leave them. */
-    private static Path copy(Path from, Path to) throws IOException {
+    static Path copy(Path from, Path to) throws IOException {
         try (Stream<Path> all = Files.walk(from)) {
             for (Path each : all.toList()) {
                 Path copied = to.resolve(from.relativize(each).toString());
@@ -703,7 +703,10 @@ class WalBackedDatabaseTest {
                     .containsExactly(
                             "[database] crit: cannot write " + segment(1)
                                     + ": No space left on device (free up space on that disk)",
-                            "[database] warning: commit transaction failed: disk I/O error");
+                            "[database] crit: " + file()
+                                    + ": commit transaction failed: disk I/O error (no data is lost: the changes are in "
+                                    + directory.resolve("changes") + "; retrying every 5 s)",
+                            "[database] notice: " + file() + " is up to date again");
             assertThat(Objects.requireNonNull(stored()).size()).isEqualTo(4);
             assertThat(segment(2)).exists();
         }
