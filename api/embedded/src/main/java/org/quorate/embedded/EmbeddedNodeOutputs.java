@@ -1,29 +1,22 @@
 package org.quorate.embedded;
 
-import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.engine.CpgConfiguration;
-import org.quorate.engine.NodeEvent;
 import org.quorate.runtime.NodeLog;
 import org.quorate.runtime.RealMachineNodeOutputs;
-import org.quorate.runtime.host.StateDirectory;
+import org.quorate.runtime.host.NodeStateWriter;
+import org.quorate.runtime.host.ReloadSource;
 import org.quorate.runtime.net.LinkSockets;
 
 /** Carries out the side effects of an embedded node on its machine. */
 final class EmbeddedNodeOutputs extends RealMachineNodeOutputs {
     EmbeddedNodeOutputs(
             NodeLog log,
-            StateDirectory state,
+            NodeStateWriter state,
             LinkSockets sockets,
-            String configurationFile,
-            HostEnvironment host,
+            ReloadSource source,
             ConfigurationResult.Accepted accepted) {
-        super(log, state, sockets, configurationFile, host, accepted.map(), accepted.configuration());
-    }
-
-    @Override
-    public void event(NodeEvent event) {
-        // The application tracks quorum through its own session.
+        super(log, state, sockets, source, accepted.map(), accepted.configuration());
     }
 
     @Override

@@ -15,7 +15,6 @@ import org.quorate.config.reading.ConfigurationResult;
 import org.quorate.config.reading.IneffectiveSettingWarnings;
 import org.quorate.engine.Node;
 import org.quorate.engine.NodeDependencies;
-import org.quorate.engine.PersistentNodeState;
 import org.quorate.ipc.libqb.EpollDescriptorPoller;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
@@ -24,8 +23,12 @@ import org.quorate.runtime.ForwardingLinkSocketListener;
 import org.quorate.runtime.MonotonicClock;
 import org.quorate.runtime.NodeEventLoop;
 import org.quorate.runtime.SlowClientBackpressure;
+import org.quorate.runtime.host.LastRingFile;
+import org.quorate.runtime.host.NodeStateWriter;
+import org.quorate.runtime.host.ReloadSource;
 import org.quorate.runtime.host.SecureRandomSource;
 import org.quorate.runtime.host.StateDirectory;
+import org.quorate.runtime.host.TimeLimitedHostEnvironment;
 import org.quorate.runtime.ipc.InProcessSessions;
 import org.quorate.runtime.net.LinkSockets;
 
@@ -85,7 +88,7 @@ final class EmbeddedNodeThread {
             resources.push(StateDirectoryLock.take(directory));
             StateDirectory state = new StateDirectory(
                     directory, accepted.configuration().cluster().localNodeId());
-            EmbeddedNodeThread made = make(accepted, machine, file, state, state.load(), limits, resources);
+            EmbeddedNodeThread made = make(accepted, machine, file, state, limits, resources);
             Thread.ofPlatform().name("quorate-node").daemon().start(made::run);
             JitCompilerDirective.add();
             done = true;
@@ -101,23 +104,26 @@ final class EmbeddedNodeThread {
             ConfigurationResult.Accepted accepted,
             HostEnvironment machine,
             String file,
-            StateDirectory state,
-            PersistentNodeState stored,
+            StateDirectory directory,
             EventBacklogLimits limits,
             Deque<AutoCloseable> resources)
-            throws PosixException {
+            throws IOException {
         Slf4jLog log = opened(resources, new Slf4jLog());
+        NodeStateWriter state =
+                opened(resources, new NodeStateWriter(directory, LastRingFile.none(), log, Runnable::run));
+        TimeLimitedHostEnvironment host = opened(resources, new TimeLimitedHostEnvironment(machine));
         Epoll epoll = opened(resources, new Epoll(MAX_EPOLL_EVENTS));
         EpollDescriptorPoller readiness = new EpollDescriptorPoller(epoll);
         EventLoopTaskQueue queue = opened(resources, new EventLoopTaskQueue(readiness));
         ForwardingLinkSocketListener linkEvents = new ForwardingLinkSocketListener();
         LinkSockets sockets = opened(resources, new LinkSockets(epoll, log, linkEvents));
         MonotonicClock clock = new MonotonicClock();
-        EmbeddedNodeOutputs outputs = new EmbeddedNodeOutputs(log, state, sockets, file, machine, accepted);
+        EmbeddedNodeOutputs outputs =
+                new EmbeddedNodeOutputs(log, state, sockets, new ReloadSource(file, host, host), accepted);
         Node node = new Node(
                 accepted.configuration().cluster(),
                 accepted.map(),
-                stored,
+                state.loaded(),
                 NodeDependencies.of(new SecureRandomSource(), outputs));
         EmbeddedClientRegistry clients =
                 new EmbeddedClientRegistry(queue, new InProcessSessions(node, clock::nanos, log), limits, log);

@@ -112,6 +112,7 @@ final class ConfigurationApplier {
     /** Reads the file again and applies either all of it or none of it (spec 30 §6.2). */
     ReloadResult reload() {
         return switch (outputs.readConfiguration()) {
+            case ReloadReadResult.Pending _ -> new ReloadResult(StatusCode.TRY_AGAIN, false);
             case ReloadReadResult.Refused refused -> {
                 log.log(LogSubsystem.CFG, Level.ERROR, "%s", refused.reason());
                 yield new ReloadResult(StatusCode.INVALID_PARAM, false);

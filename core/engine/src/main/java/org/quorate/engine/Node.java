@@ -171,6 +171,9 @@ public final class Node {
                 gracefulShutdown,
                 this::exit);
         services = new ServiceEngines(nodeId, cmap, addresses, timers, log, totem, host, allowsUnsafeQuorum(cmap));
+        if (!surroundings.behavior().evictsPmxcfs()) {
+            services.cpg().neverEvictAsInLayout9();
+        }
         if (leases != null) {
             leases.connect(services.votequorum().lease());
         }

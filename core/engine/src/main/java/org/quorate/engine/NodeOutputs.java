@@ -19,12 +19,15 @@ import org.quorate.services.framework.ServiceId;
  */
 public interface NodeOutputs extends DatagramSender {
     /**
-     * Makes the ring sequence durable before any later datagram is sent. A failure must stop the process with exit
-     * status 21.
+     * Makes this ring sequence or a higher one durable before any later datagram is sent, which
+     * {@link RingSequenceReservation} usually has done already. A failure must stop the process with exit status 21.
      */
     void storeRingSequence(long sequence);
 
-    /** Makes the expected-votes tracking barrier durable before any later datagram is sent. */
+    /**
+     * Makes the expected-votes tracking barrier durable before any later datagram is sent, unless the disk fails or
+     * hangs.
+     */
     void storeExpectedVotesTracking(int barrier);
 
     /**
@@ -65,7 +68,7 @@ public interface NodeOutputs extends DatagramSender {
 
     /**
      * Reads the configuration file again, synchronously. The file must be read at this point in the message order (spec
-     * 30 §6.2).
+     * 30 §6.2). After {@link ReloadReadResult.Pending}, the next call continues the same read.
      */
     ReloadReadResult readConfiguration();
 

@@ -3,7 +3,7 @@ package org.quorate.engine;
 /**
  * The state of a node that survives a crash.
  *
- * @param ringSequence the sequence number of the last ring entered, from {@code ringid_<nodeid>}; 0 for a new node
+ * @param ringSequence at least the sequence of the last ring entered, from {@code ringid_<nodeid>}; 0 for a new node
  *     (spec 20 §6)
  * @param expectedVotesTracking the barrier from {@code ev_tracking}; 0 if there is none (spec 30 §4.9)
  */

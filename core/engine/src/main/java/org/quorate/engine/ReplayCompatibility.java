@@ -30,6 +30,8 @@ public enum ReplayCompatibility {
     LAYOUT_7,
     /** The behavior for recordings of layout 8: the token waits in vain for the file system while several nodes write. */
     LAYOUT_8,
+    /** The behavior for recordings of layout 9: an unresponsive pmxcfs is not evicted from its groups. */
+    LAYOUT_9,
     /** The behavior of every node that is not replaying an older recording. */
     CURRENT;
 
@@ -42,17 +44,22 @@ public enum ReplayCompatibility {
 
     /** Returns whether this release lets Totem query since when a peer has not been receiving packets. */
     boolean tellsDeafness() {
-        return this == LAYOUT_6 || this == LAYOUT_7 || this == LAYOUT_8 || this == CURRENT;
+        return compareTo(LAYOUT_6) >= 0;
     }
 
     /** Returns whether this release ends the longer timeout of young links when a commit token is lost. */
     boolean expiresYoungLinks() {
-        return this == LAYOUT_8 || this == CURRENT;
+        return compareTo(LAYOUT_8) >= 0;
     }
 
     /** Returns whether this release's token waits only for what the file system can send before the token moves on. */
     boolean avoidsVainWaits() {
         return compareTo(LAYOUT_8) > 0;
+    }
+
+    /** Returns whether this release evicts an unresponsive pmxcfs. */
+    boolean evictsPmxcfs() {
+        return compareTo(LAYOUT_9) > 0;
     }
 
     /** Returns the configured parameters with this release's defaults. {@code cmap} shows which keys are set. */
@@ -70,7 +77,7 @@ public enum ReplayCompatibility {
             case LAYOUT_4 -> configured.ofLayout(4);
             case LAYOUT_5 -> configured.ofLayout(5);
             case LAYOUT_6 -> configured.ofLayout(6);
-            case LAYOUT_7, LAYOUT_8, CURRENT -> configured;
+            case LAYOUT_7, LAYOUT_8, LAYOUT_9, CURRENT -> configured;
         };
     }
 }

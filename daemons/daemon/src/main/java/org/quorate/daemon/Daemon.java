@@ -26,6 +26,7 @@ import org.quorate.daemon.log.LogSinks;
 import org.quorate.daemon.log.LogTimestamps;
 import org.quorate.engine.Node;
 import org.quorate.engine.recording.RecordingHostEnvironment;
+import org.quorate.host.DiskStallDetector;
 import org.quorate.host.LocalHostEnvironment;
 import org.quorate.host.ServiceProblem;
 import org.quorate.host.ServiceProblemFile;
@@ -36,7 +37,10 @@ import org.quorate.posix.event.SignalReceiver;
 import org.quorate.posix.file.PidLockFile;
 import org.quorate.posix.local.Syslog;
 import org.quorate.posix.process.Daemonizer;
+import org.quorate.runtime.host.LastRingFile;
+import org.quorate.runtime.host.NodeStateWriter;
 import org.quorate.runtime.host.StateDirectory;
+import org.quorate.runtime.host.TimeLimitedHostEnvironment;
 
 /**
  * The main class of the cluster daemon. It parses the command line, runs the startup sequence and determines the exit
@@ -49,7 +53,9 @@ public final class Daemon {
 
     private final DaemonOptions options;
     private final LocalHostEnvironment machine;
+    private final TimeLimitedHostEnvironment limiter;
     private final LogSinks log;
+    private final ProcessPrivileges privileges;
     private final CohostedService cohostedService;
     private final ServiceProblemFile problems = ServiceProblemFile.ofUnit(IDENT);
 
@@ -64,6 +70,8 @@ public final class Daemon {
                 // With -t, the configuration test prints its own lines to stderr.
                 options.testOnly() ? OutputStream.nullOutputStream() : new FileOutputStream(FileDescriptor.err),
                 syslog());
+        this.limiter = new TimeLimitedHostEnvironment(machine);
+        this.privileges = new ProcessPrivileges(log);
     }
 
     private static @Nullable Syslog syslog() {
@@ -126,6 +134,7 @@ public final class Daemon {
         try {
             return options.testOnly() ? daemon.test() : daemon.start();
         } finally {
+            daemon.limiter.close();
             daemon.log.close();
         }
     }
@@ -157,7 +166,7 @@ public final class Daemon {
     private int start() {
         // A failure of the running node is only logged, and an earlier problem must not be taken for its reason.
         problems.clear();
-        RecordingHostEnvironment recorded = new RecordingHostEnvironment(machine, options.configurationFile());
+        RecordingHostEnvironment recorded = new RecordingHostEnvironment(limiter, options.configurationFile());
         return switch (ConfigurationReader.read(options.configurationFile(), recorded)) {
             case ConfigurationResult.Refused refused -> refuse(refused);
             case ConfigurationResult.Accepted accepted -> {
@@ -230,7 +239,7 @@ public final class Daemon {
             return failPriority(configuration);
         }
         try (CohostedServiceThread beside = new CohostedServiceThread(cohostedService, log)) {
-            new ProcessPrivileges(log).acquire(configuration.system());
+            privileges.acquire(configuration.system());
             logNotices(accepted.notices());
             logNotices(IneffectiveSettingWarnings.of(accepted.map(), configuration.cluster()));
             return runAlone(accepted, recorded, beside);
@@ -272,7 +281,9 @@ public final class Daemon {
                 options.stateDirectory() == null ? configuration.system().stateDirectory() : options.stateDirectory();
         StateDirectory state =
                 new StateDirectory(Path.of(directory), configuration.cluster().localNodeId());
-        log.keepHistory(state.path());
+        DiskStallDetector disks = DiskStallDetector.start(
+                problems, (data, level, text) -> log.log(data, LogSubsystem.MAIN, level, "%s", text));
+        log.keepHistory(state.path(), disks);
         log.remember(
                 EventData.of(EventCode.STARTED), "Corosync Cluster Engine " + DaemonVersion.COROSYNC + " starting up");
         // Also with fast_failover: no, because a reload can turn it on. The transport cannot change.
@@ -280,9 +291,20 @@ public final class Daemon {
                 ? ExitWatcher.start(Path.of(options.pidFile()), log)
                 : null;
         int status;
-        try (SignalReceiver signals = new SignalReceiver(EnumSet.of(
+        try (disks;
+                SignalReceiver signals = new SignalReceiver(EnumSet.of(
                         ProcessSignal.TERMINATE, ProcessSignal.INTERRUPT, ProcessSignal.HANGUP, ProcessSignal.USER_2));
-                RunningNode node = RunningNode.create(options, accepted, recorded, state, log, signals, exitWatcher)) {
+                NodeStateWriter writer = openState(state, disks.watch(state.path()));
+                RunningNode node = RunningNode.create(
+                        options,
+                        accepted,
+                        recorded,
+                        limiter,
+                        writer,
+                        log,
+                        signals,
+                        exitWatcher,
+                        privileges::completeAfterStart)) {
             beside.begin();
             status = node.run();
             if (status != ExitStatus.NORMAL) {
@@ -312,6 +334,35 @@ public final class Daemon {
         }
         main(EventCode.STOPPED, Level.NOTICE, "Corosync Cluster Engine exiting normally");
         return status;
+    }
+
+    private NodeStateWriter openState(StateDirectory state, DiskStallDetector.Watch watch) throws RingIdFileException {
+        try {
+            return new NodeStateWriter(state, openLastRing(state), log, write -> {
+                watch.begin();
+                try {
+                    write.run();
+                } finally {
+                    watch.end();
+                }
+            });
+        } catch (IOException e) {
+            throw new RingIdFileException(e);
+        }
+    }
+
+    private LastRingFile openLastRing(StateDirectory state) {
+        Path file = Path.of(options.pidFile() + ".ring");
+        try {
+            return LastRingFile.open(file, state);
+        } catch (IOException e) {
+            main(
+                    Level.NOTICE,
+                    "Ring ids will be skipped after a crash, because %s cannot be used: %s",
+                    file,
+                    e.toString());
+            return LastRingFile.none();
+        }
     }
 
     private int failPriority(RunningConfiguration configuration) {

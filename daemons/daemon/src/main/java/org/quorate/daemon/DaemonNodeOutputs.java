@@ -7,9 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.StatusCode;
 import org.quorate.base.log.Level;
+import org.quorate.base.log.LogEvent;
 import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.cmap.Cmap;
-import org.quorate.config.host.HostEnvironment;
 import org.quorate.config.reading.RunningConfiguration;
 import org.quorate.daemon.control.ClusterAccessException;
 import org.quorate.daemon.control.CpgListener;
@@ -18,12 +18,14 @@ import org.quorate.daemon.control.NodeOperations.Completion;
 import org.quorate.daemon.log.LogSinks;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.NodeEvent;
-import org.quorate.host.ModuleJars;
 import org.quorate.knet.PreparedDatagram;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.local.SystemdNotify;
+import org.quorate.posix.process.PageFaults;
+import org.quorate.runtime.EventLoopHook;
 import org.quorate.runtime.RealMachineNodeOutputs;
-import org.quorate.runtime.host.StateDirectory;
+import org.quorate.runtime.host.NodeStateWriter;
+import org.quorate.runtime.host.ReloadSource;
 import org.quorate.runtime.net.LinkSockets;
 
 /**
@@ -52,6 +54,9 @@ final class DaemonNodeOutputs extends RealMachineNodeOutputs {
     private final @Nullable ExitWatcher exitWatcher;
     private final List<@Nullable CpgListener> cpgListeners = new ArrayList<>();
     private final Map<Long, Completion> completions = new HashMap<>();
+    private final Runnable afterStart;
+    private final StallAttribution stalls;
+    private boolean hasStarted;
     private long completionsEver;
 
     private boolean roomAgain;
@@ -59,18 +64,30 @@ final class DaemonNodeOutputs extends RealMachineNodeOutputs {
 
     DaemonNodeOutputs(
             LogSinks log,
-            StateDirectory state,
+            NodeStateWriter state,
             LinkSockets sockets,
             SystemdNotify systemd,
             @Nullable ExitWatcher exitWatcher,
-            String configurationFile,
-            HostEnvironment host,
+            ReloadSource source,
             Cmap cmap,
-            RunningConfiguration running) {
-        super(log, state, sockets, configurationFile, host, cmap, running);
+            RunningConfiguration running,
+            Runnable afterStart) {
+        super(log, state, sockets, source, cmap, running);
         this.systemd = systemd;
         this.sockets = sockets;
         this.exitWatcher = exitWatcher;
+        this.afterStart = afterStart;
+        this.stalls = new StallAttribution(PageFaults::major, state::waitedNanos);
+    }
+
+    /** Returns the hook that finds the cause of a stall. */
+    EventLoopHook stallAttribution() {
+        return stalls;
+    }
+
+    @Override
+    public void log(LogEvent event) {
+        super.log(stalls.explain(event));
     }
 
     @Override
@@ -84,7 +101,10 @@ final class DaemonNodeOutputs extends RealMachineNodeOutputs {
     @Override
     public void ready() {
         super.ready();
-        ModuleJars.keepOpen();
+        if (!hasStarted) {
+            hasStarted = true;
+            afterStart.run();
+        }
         try {
             systemd.ready();
         } catch (PosixException e) {
@@ -100,6 +120,7 @@ final class DaemonNodeOutputs extends RealMachineNodeOutputs {
 
     @Override
     public void event(NodeEvent event) {
+        super.event(event);
         quorumChanged |= !(event instanceof NodeEvent.LinkChanged || event instanceof NodeEvent.ReachabilityChanged);
     }
 

@@ -11,6 +11,7 @@ import org.quorate.daemon.control.NodeOperations.RecordCompletion;
 import org.quorate.daemon.log.LogSinks;
 import org.quorate.engine.recording.FlightRecorder;
 import org.quorate.engine.recording.Recording;
+import org.quorate.posix.process.CpuScheduling;
 
 /**
  * Writes the flight recorder's contents to a file on request, or when the node exits abnormally. It runs on the node's
@@ -54,6 +55,7 @@ final class FlightRecordingWriter {
         }
         Recording recording = recorder.snapshot(reason);
         Thread.ofPlatform().daemon().name("recording").start(() -> {
+            CpuScheduling.leaveRealTime();
             try {
                 completion.done(StatusCode.OK, store(recording).toString());
             } catch (IOException e) {

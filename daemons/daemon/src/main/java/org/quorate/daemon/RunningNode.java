@@ -31,8 +31,10 @@ import org.quorate.runtime.ForwardingLinkSocketListener;
 import org.quorate.runtime.MonotonicClock;
 import org.quorate.runtime.NodeEventLoop;
 import org.quorate.runtime.SlowClientBackpressure;
+import org.quorate.runtime.host.NodeStateWriter;
+import org.quorate.runtime.host.ReloadSource;
 import org.quorate.runtime.host.SecureRandomSource;
-import org.quorate.runtime.host.StateDirectory;
+import org.quorate.runtime.host.TimeLimitedHostEnvironment;
 import org.quorate.runtime.ipc.ServiceIpcServers;
 import org.quorate.runtime.net.LinkSockets;
 
@@ -84,13 +86,15 @@ final class RunningNode implements AutoCloseable {
             DaemonOptions options,
             ConfigurationResult.Accepted accepted,
             RecordingHostEnvironment machine,
-            StateDirectory state,
+            TimeLimitedHostEnvironment limiter,
+            NodeStateWriter state,
             LogSinks log,
             SignalReceiver signals,
-            @Nullable ExitWatcher exitWatcher)
+            @Nullable ExitWatcher exitWatcher,
+            Runnable afterStart)
             throws IOException {
         RunningConfiguration running = accepted.configuration();
-        PersistentNodeState stored = load(state);
+        PersistentNodeState stored = state.loaded();
         Epoll epoll = new Epoll(MAX_EPOLL_EVENTS);
         EpollDescriptorPoller readiness = new EpollDescriptorPoller(epoll);
         EventLoopTaskQueue requests = new EventLoopTaskQueue(readiness);
@@ -103,10 +107,10 @@ final class RunningNode implements AutoCloseable {
                 sockets,
                 systemd,
                 exitWatcher,
-                options.configurationFile(),
-                machine,
+                new ReloadSource(options.configurationFile(), machine, limiter),
                 accepted.map(),
-                running);
+                running,
+                afterStart);
         MonotonicClock clock = new MonotonicClock();
         FlightRecorder recorder = recorder(options, accepted, stored, machine, clock, log);
         NodeDependencies surroundings = NodeDependencies.of(new SecureRandomSource(), outputs);
@@ -116,7 +120,9 @@ final class RunningNode implements AutoCloseable {
                 stored,
                 recorder == null ? surroundings : recorder.around(surroundings));
         FlightRecordingWriter recordings = new FlightRecordingWriter(
-                recorder, new RecordingFiles(state.path(), running.cluster().localNodeId()), log);
+                recorder,
+                new RecordingFiles(state.directory().path(), running.cluster().localNodeId()),
+                log);
         accepted.map().track(BLACK_BOX, false, (event, key, now, old) -> {
             if (event == Cmap.Event.MODIFIED) {
                 recordings.requestBetweenInputs(BLACK_BOX);
@@ -139,6 +145,7 @@ final class RunningNode implements AutoCloseable {
                         operations,
                         clients,
                         pace,
+                        outputs.stallAttribution(),
                         new HeapShrinkerHook(),
                         new TokenRotationSampler(node::stats, log::remember)));
         linkEvents.connect(loop);
@@ -191,14 +198,6 @@ final class RunningNode implements AutoCloseable {
                         size.bytes(),
                         System.currentTimeMillis(),
                         clock.nanos());
-    }
-
-    private static PersistentNodeState load(StateDirectory state) throws RingIdFileException {
-        try {
-            return state.load();
-        } catch (IOException e) {
-            throw new RingIdFileException(e);
-        }
     }
 
     private static @Nullable ControlServer startControl(Path socket, ControlBackend backend, LogSinks log) {

@@ -119,7 +119,7 @@ final class PmxcfsLifecycle implements AutoCloseable {
      * on.
      */
     void notifySystemd() throws PmxcfsStartException {
-        ModuleJars.keepOpen();
+        ModuleJars.keepOpen(reason -> log.log(Domain.MAIN, Level.DEBUG, reason));
         SystemdNotify systemd = SystemdNotify.fromEnvironment();
         try {
             systemd.ready();

@@ -2,7 +2,13 @@ package org.quorate.host;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.quorate.posix.file.AccessTime;
+import org.quorate.posix.process.MemoryLock;
 
 /**
  * Opens the jars of this process, which the JVM would do only when it first needs a class of each. On Proxmox VE with HA, a daemon goes on
@@ -11,23 +17,45 @@ import java.io.UncheckedIOException;
 public final class ModuleJars {
     private ModuleJars() {}
 
-    /** Opens the jars in a background thread. The class loader keeps them open. */
-    public static void keepOpen() {
-        Thread.ofPlatform().daemon().name("jars").start(() -> {
-            ClassLoader application = ClassLoader.getSystemClassLoader();
-            for (Module module : ModuleLayer.boot().modules()) {
-                if (application.equals(module.getClassLoader())) {
-                    open(module);
-                }
-            }
-        });
+    /**
+     * Opens the jars in a background thread. The class loader keeps them open.
+     *
+     * @param onFailure receives the reason if the jars cannot also be locked in memory
+     */
+    public static void keepOpen(Consumer<String> onFailure) {
+        ResidentCode.inBackground(ModuleJars::openAndLock, onFailure);
     }
 
-    private static void open(Module module) {
+    static void openAndLock() throws IOException {
+        ClassLoader application = ClassLoader.getSystemClassLoader();
+        for (Module module : ModuleLayer.boot().modules()) {
+            if (application.equals(module.getClassLoader())) {
+                open(module);
+            }
+        }
+        List<Path> jars;
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+            jars = descriptors.filter(ModuleJars::isJar).toList();
+        }
+        for (Path jar : jars) {
+            MemoryLock.lockFile(jar);
+        }
+        for (Path jar : jars) {
+            AccessTime.disable(Integer.parseInt(String.valueOf(jar.getFileName())));
+        }
+    }
+
+    private static boolean isJar(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor).toString().endsWith(".jar");
+        } catch (IOException closedMeanwhile) {
+            return false;
+        }
+    }
+
+    private static void open(Module module) throws IOException {
         try (InputStream _ = module.getResourceAsStream("META-INF/MANIFEST.MF")) {
             // Looking the entry up has opened the jar.
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.runtime;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.EventCode;
@@ -10,15 +11,16 @@ import org.quorate.base.log.LogEvent;
 import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.ClusterConfiguration;
 import org.quorate.config.cmap.Cmap;
-import org.quorate.config.host.HostEnvironment;
-import org.quorate.config.reading.ConfigurationReload;
+import org.quorate.config.key.TotemKeys;
 import org.quorate.config.reading.ReloadResult;
 import org.quorate.config.reading.ReloadSummary;
 import org.quorate.config.reading.RunningConfiguration;
+import org.quorate.engine.NodeEvent;
 import org.quorate.engine.NodeOutputs;
 import org.quorate.engine.ReloadReadResult;
 import org.quorate.posix.PosixException;
-import org.quorate.runtime.host.StateDirectory;
+import org.quorate.runtime.host.NodeStateWriter;
+import org.quorate.runtime.host.ReloadSource;
 import org.quorate.runtime.net.LinkSockets;
 import org.quorate.services.framework.ServiceId;
 
@@ -30,11 +32,12 @@ public abstract class RealMachineNodeOutputs implements NodeOutputs {
     /** The exit status of a node that cannot store its ring sequence durably (spec 50 §2.1). */
     public static final int RING_ID_STATUS = 21;
 
+    private static final int MAX_DISK_WAIT_MS = 250;
+
     private final NodeLog log;
-    private final StateDirectory state;
+    private final NodeStateWriter state;
     private final LinkSockets sockets;
-    private final String configurationFile;
-    private final HostEnvironment host;
+    private final ReloadSource source;
     private final Cmap cmap;
     private RunningConfiguration running;
     private @Nullable ServiceLifecycleListener clients;
@@ -47,22 +50,19 @@ public abstract class RealMachineNodeOutputs implements NodeOutputs {
     /**
      * Creates the outputs.
      *
-     * @param host the host from which the configuration is read on a reload
      * @param cmap the node's configuration map
      */
     protected RealMachineNodeOutputs(
             NodeLog log,
-            StateDirectory state,
+            NodeStateWriter state,
             LinkSockets sockets,
-            String configurationFile,
-            HostEnvironment host,
+            ReloadSource source,
             Cmap cmap,
             RunningConfiguration running) {
         this.log = log;
         this.state = state;
         this.sockets = sockets;
-        this.configurationFile = configurationFile;
-        this.host = host;
+        this.source = source;
         this.cmap = cmap;
         this.running = running;
     }
@@ -101,23 +101,28 @@ public abstract class RealMachineNodeOutputs implements NodeOutputs {
         try {
             state.storeRingSequence(sequence);
         } catch (IOException e) {
-            log.log(
-                    LogSubsystem.MAIN,
-                    Level.ERROR,
-                    "Couldn't store new ring id %s to stable storage: %s",
-                    Long.toHexString(sequence),
-                    String.valueOf(e.getMessage()));
             failureStatus = RING_ID_STATUS;
-            throw new IllegalStateException("the ring id cannot be stored in " + state.ringIdFile(), e);
+            throw new IllegalStateException(e.getMessage(), e);
         }
     }
 
     @Override
     public final void storeExpectedVotesTracking(int barrier) {
-        try {
-            state.storeExpectedVotesTracking(barrier);
-        } catch (IOException e) {
-            log.log(LogSubsystem.VOTEQ, Level.WARNING, "Unable to update ev_tracking_barrier on disk data!!!");
+        state.storeExpectedVotesTracking(barrier, diskWaitLimit());
+    }
+
+    /** Returns for how long the node may be silent without any effect on the membership. */
+    private Duration diskWaitLimit() {
+        int tokenMs = running.cluster().totem().get(TotemKeys.TOKEN_MS);
+        int leaseMs = running.cluster().knet().detection().leaseMs();
+        return Duration.ofMillis(Math.min(MAX_DISK_WAIT_MS, (leaseMs == 0 ? tokenMs : Math.min(tokenMs, leaseMs)) / 8));
+    }
+
+    @Override
+    public void event(NodeEvent event) {
+        if (event instanceof NodeEvent.RingFormed ring) {
+            state.setAbsentNodes(Math.max(
+                    0, running.cluster().members().size() - ring.members().size()));
         }
     }
 
@@ -129,7 +134,7 @@ public abstract class RealMachineNodeOutputs implements NodeOutputs {
     }
 
     @Override
-    public final void log(LogEvent event) {
+    public void log(LogEvent event) {
         log.log(event);
     }
 
@@ -156,7 +161,10 @@ public abstract class RealMachineNodeOutputs implements NodeOutputs {
 
     @Override
     public final ReloadReadResult readConfiguration() {
-        ReloadResult result = ConfigurationReload.prepare(configurationFile, host, cmap, running);
+        ReloadResult result = source.prepare(cmap, running, diskWaitLimit()).orElse(null);
+        if (result == null) {
+            return new ReloadReadResult.Pending();
+        }
         switch (result) {
             case ReloadResult.Ready ready -> {
                 running = ready.configuration();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * the doctor.
  */
 class ManyNodesTest extends InteropTest {
-    private static final double RESIDENT_LIMIT_MEBIBYTES = 120;
+    private static final double RESIDENT_LIMIT_MEBIBYTES = 175;
     private static final int FLOOD_MILLIS = 6000;
     /**
      * These findings are allowed: this ring is unencrypted, and the host may really have a slow disk, a power-saving

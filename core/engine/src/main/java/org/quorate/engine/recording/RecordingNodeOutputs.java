@@ -140,7 +140,12 @@ final class RecordingNodeOutputs implements NodeOutputs {
     public ReloadReadResult readConfiguration() {
         digest.readConfiguration();
         ReloadReadResult answer = outputs.readConfiguration();
-        host.take().forEach(asked -> circumstances.accept(new RecordedDetail.HostQueried(asked)));
+        List<RecordedHostQuery> queries = host.take();
+        if (answer instanceof ReloadReadResult.Pending) {
+            circumstances.accept(new RecordedDetail.ReloadRefused(ReloadReadResult.Pending.RECORDED_REASON));
+            return answer;
+        }
+        queries.forEach(asked -> circumstances.accept(new RecordedDetail.HostQueried(asked)));
         if (answer instanceof ReloadReadResult.Refused refused) {
             circumstances.accept(new RecordedDetail.ReloadRefused(refused.reason()));
         }

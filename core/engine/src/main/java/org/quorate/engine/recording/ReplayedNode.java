@@ -96,13 +96,7 @@ final class ReplayedNode {
         codecs = new ReplayedCompressionCodecs(source, digest, divergences);
         recorder = new ReplayInputVerifier(digest, watcher, divergences);
         outputs = new ReplayedOutputs(
-                digest,
-                watcher,
-                host,
-                recordingHeader.configurationFile(),
-                accepted.map(),
-                accepted.configuration(),
-                divergences);
+                digest, watcher, host, recordingHeader.configurationFile(), accepted.map(), accepted.configuration());
         node = new Node(
                 accepted.configuration().cluster(),
                 accepted.map(),

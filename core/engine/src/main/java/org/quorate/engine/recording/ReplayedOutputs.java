@@ -27,7 +27,6 @@ final class ReplayedOutputs implements NodeOutputs {
     private final ReplayedHostEnvironment host;
     private final String configurationFile;
     private final Cmap cmap;
-    private final ReplayDivergenceTracker divergences;
     private RunningConfiguration running;
 
     private final Deque<LocalClient> endings = new ArrayDeque<>();
@@ -55,15 +54,13 @@ final class ReplayedOutputs implements NodeOutputs {
             ReplayedHostEnvironment host,
             String configurationFile,
             Cmap cmap,
-            RunningConfiguration running,
-            ReplayDivergenceTracker divergences) {
+            RunningConfiguration running) {
         this.digest = digest;
         this.watcher = watcher;
         this.host = host;
         this.configurationFile = configurationFile;
         this.cmap = cmap;
         this.running = running;
-        this.divergences = divergences;
     }
 
     /** Sets the recorded results for the next input. */
@@ -192,15 +189,17 @@ final class ReplayedOutputs implements NodeOutputs {
     @Override
     public ReloadReadResult readConfiguration() {
         digest.readConfiguration();
-        if (refusal != null) {
+        if (ReloadReadResult.Pending.RECORDED_REASON.equals(refusal)) {
+            // Earlier reloads in the same input may have been read in time.
+            if (host.unasked() == 0) {
+                return new ReloadReadResult.Pending();
+            }
+        } else if (refusal != null) {
             return new ReloadReadResult.Refused(refusal);
         }
         ReloadResult result = ConfigurationReload.prepare(configurationFile, host, cmap, running);
         if (result instanceof ReloadResult.Ready ready) {
             running = ready.configuration();
-        }
-        if (host.unasked() > 0) {
-            divergences.note("the reload makes fewer host queries than the recorded one");
         }
         return new ReloadReadResult.Validated(result);
     }

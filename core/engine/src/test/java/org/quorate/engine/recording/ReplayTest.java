@@ -110,6 +110,8 @@ final class ReplayTest {
         private Cmap cmap = new Cmap();
         private @Nullable RunningConfiguration running;
         private boolean diskFails;
+        private boolean diskHangs;
+        private final List<Long> reloadsDone = new ArrayList<>();
         private int exitStatus = -1;
 
         @Override
@@ -142,10 +144,18 @@ final class ReplayTest {
         @Override
         public ReloadReadResult readConfiguration() {
             ReloadResult result = ConfigurationReload.prepare(CONF, host, cmap, Objects.requireNonNull(running));
+            if (diskHangs) {
+                return new ReloadReadResult.Pending();
+            }
             if (result instanceof ReloadResult.Ready ready) {
                 running = ready.configuration();
             }
             return new ReloadReadResult.Validated(result);
+        }
+
+        @Override
+        public void reloadDone(long client, int statusNumber) {
+            reloadsDone.add(client);
         }
 
         @Override
@@ -276,6 +286,27 @@ final class ReplayTest {
         assertThat(inputs(recording))
                 .anySatisfy(input ->
                         assertThat(input.circumstances()).hasAtLeastOneElementOfType(RecordedDetail.HostQueried.class));
+    }
+
+    @Test
+    void reloadsThatWaitForTheDiskAreAppliedLaterAndReplay() throws IOException, DamagedRecordingException {
+        live();
+        write("token: 7000\ncrypto_cipher: aes256\ncrypto_hash: sha256\nkey: " + INLINE.toUpperCase(Locale.ROOT)
+                + "\n");
+        discardingOutputs.diskHangs = true;
+        assertThat(node.reload(nanos, 8)).isEqualTo(StatusCode.OK);
+        assertThat(node.reload(nanos, 9)).isEqualTo(StatusCode.OK);
+        runFor(3);
+        assertThat(discardingOutputs.reloadsDone).isEmpty();
+        assertThat(node.cmap().get("config.reload_in_progress")).isEqualTo(CmapValue.u8(1));
+
+        discardingOutputs.diskHangs = false;
+        runFor(1);
+        assertThat(discardingOutputs.reloadsDone).containsExactly(8L, 9L);
+        assertThat(node.cmap().get("totem.token")).isEqualTo(CmapValue.u32(7000));
+        assertThat(node.cmap().get("config.reload_in_progress")).isEqualTo(CmapValue.u8(0));
+        Recording recording = Recording.read(file(recorder.snapshot("a test")));
+        assertThat(replay(recording)).isEqualTo(new Replay.Outcome.Identical(recording.inputs()));
     }
 
     @Test
@@ -504,8 +535,8 @@ final class ReplayTest {
                         Recording.read("totem {\n version: 2\n}\n more and more".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
                 .hasMessage("this is not a Quorate recording");
-        assertThatThrownBy(() -> Recording.read("quorate recording A\n...".getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() -> Recording.read("quorate recording B\n...".getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(DamagedRecordingException.class)
-                .hasMessageContaining("layout A, and this program reads layouts 1 to 9");
+                .hasMessageContaining("layout B, and this program reads layouts 1 to 9 and A");
     }
 }

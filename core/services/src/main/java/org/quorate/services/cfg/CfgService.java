@@ -3,6 +3,7 @@ package org.quorate.services.cfg;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
@@ -12,6 +13,7 @@ import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.LogSubsystem;
+import org.quorate.base.time.Timer;
 import org.quorate.base.time.Timers;
 import org.quorate.base.wire.Endian;
 import org.quorate.config.cmap.Cmap;
@@ -35,6 +37,11 @@ public final class CfgService implements ServiceEngine {
     /** The maximum number of pending reloads on one node. Any further request gets TRY_AGAIN. */
     private static final int MAX_WAITING_RELOADS = 64;
 
+    private static final long READ_RETRY_NANOS = 100_000_000;
+
+    /** Further messages of other nodes are dropped. The reloads before them will read the same files. */
+    private static final int MAX_DEFERRED_MESSAGES = 4096;
+
     private final int localNodeId;
     private final Cmap cmap;
     private final NodeAddressLookup addresses;
@@ -44,7 +51,15 @@ public final class CfgService implements ServiceEngine {
     private final ShutdownNegotiation negotiation;
     private final CryptoChangeTracker cryptoChange = new CryptoChangeTracker();
     private final ArrayDeque<WaitingReload> waitingReloads = new ArrayDeque<>();
+    private final Timer readRetry;
+
+    /** The reloads and crypto phases that were delivered after {@link #unreadReload}, and must not overtake it. */
+    private final ArrayDeque<Runnable> deferred = new ArrayDeque<>();
+
+    private @Nullable DeliveredReload unreadReload;
     private long reloads;
+
+    private record DeliveredReload(int senderNodeId, OriginatingClientId source) {}
 
     private record WaitingReload(long number, Consumer<StatusCode> reply) {}
 
@@ -63,6 +78,7 @@ public final class CfgService implements ServiceEngine {
         this.channel = channel;
         this.host = host;
         this.negotiation = new ShutdownNegotiation(cmap, timers, log, this::sendShutdown);
+        this.readRetry = timers.create("read the configuration", this::retryReload);
     }
 
     @Override
@@ -73,6 +89,7 @@ public final class CfgService implements ServiceEngine {
     @Override
     public void stop() {
         negotiation.stop();
+        readRetry.cancel();
     }
 
     // --- messages
@@ -96,13 +113,15 @@ public final class CfgService implements ServiceEngine {
                 if (length < CfgMessages.RELOAD_BYTES) {
                     return false;
                 }
-                onReload(senderNodeId, CfgMessages.reloadSource(order, buffer, offset));
+                OriginatingClientId source = CfgMessages.reloadSource(order, buffer, offset);
+                afterReload(senderNodeId, () -> onReload(senderNodeId, source));
             }
             case CfgMessages.CRYPTO -> {
                 if (length < CfgMessages.CRYPTO_BYTES) {
                     return false;
                 }
-                onCryptoPhase(senderNodeId, CfgMessages.cryptoPhase(order, buffer, offset));
+                int phase = CfgMessages.cryptoPhase(order, buffer, offset);
+                afterReload(senderNodeId, () -> onCryptoPhase(senderNodeId, phase));
             }
             default -> {
                 return false;
@@ -149,15 +168,46 @@ public final class CfgService implements ServiceEngine {
                 Integer.toUnsignedString(senderNodeId));
         cmap.set(TOTEM_RELOADING, CmapValue.u8(1));
         cmap.set(RELOADING, CmapValue.u8(1));
+        tryReload(new DeliveredReload(senderNodeId, source));
+        if (unreadReload != null) {
+            log(Level.WARNING, "The reload is delayed on this node, because its disk or the name service is slow");
+        }
+    }
+
+    private void afterReload(int senderNodeId, Runnable message) {
+        if (unreadReload == null) {
+            message.run();
+        } else if (senderNodeId == localNodeId || deferred.size() < MAX_DEFERRED_MESSAGES) {
+            deferred.add(message);
+        }
+    }
+
+    private void retryReload() {
+        tryReload(Objects.requireNonNull(unreadReload));
+        if (unreadReload == null) {
+            log(Level.NOTICE, "The delayed reload has ended");
+        }
+        while (unreadReload == null && !deferred.isEmpty()) {
+            deferred.remove().run();
+        }
+    }
+
+    private void tryReload(DeliveredReload reload) {
         ServiceHost.ReloadResult result = host.reloadConfiguration();
+        if (result.status() == StatusCode.TRY_AGAIN) {
+            unreadReload = reload;
+            readRetry.start(READ_RETRY_NANOS);
+            return;
+        }
+        unreadReload = null;
         cmap.set(RELOAD_STATUS, CmapValue.i32(result.status().number()));
         cmap.set(TOTEM_RELOADING, CmapValue.u8(0));
         cmap.set(RELOADING, CmapValue.u8(0));
         if (result.cryptoChanged()) {
             beginCryptoChange();
         }
-        if (senderNodeId == localNodeId) {
-            answerReload(source.connection(), result.status());
+        if (reload.senderNodeId == localNodeId) {
+            answerReload(reload.source.connection(), result.status());
         }
     }
 

@@ -56,7 +56,8 @@ public interface ServiceHost {
      * {@code config.reload_in_progress}, {@code config.totemconfig_reload_in_progress} and
      * {@code config.reload_status}.
      *
-     * @return {@link StatusCode#OK} or {@link StatusCode#INVALID_PARAM}; errors are logged
+     * @return {@link StatusCode#OK} or {@link StatusCode#INVALID_PARAM}, in which case the errors are logged; or
+     *     {@link StatusCode#TRY_AGAIN} if the files have not arrived yet, and the call must be repeated
      */
     ReloadResult reloadConfiguration();
 

@@ -1,21 +1,11 @@
 package org.quorate.daemon.log;
 
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.ZoneId;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.EventData;
@@ -23,53 +13,38 @@ import org.quorate.base.log.Level;
 import org.quorate.base.log.LogEvent;
 import org.quorate.base.log.LogSubsystem;
 import org.quorate.config.logging.LoggingConfiguration;
+import org.quorate.host.DiskStallDetector;
 import org.quorate.posix.local.Syslog;
 import org.quorate.runtime.NodeLog;
 
 /**
- * Writes log lines to stderr, files, syslog and the event history, without ever blocking the caller. A bounded queue
- * feeds one writer thread. Lines are dropped while the queue is full, and their number is logged as soon as there is
- * space again.
+ * Writes log lines to stderr, files, syslog and the event history, without ever blocking the caller. One thread serves
+ * stderr and syslog, and another the disk, so that a disk that hangs can still be reported. Lines are dropped while a
+ * thread's queue is full, and their number is logged as soon as there is space again.
  */
 public final class LogSinks implements NodeLog, AutoCloseable {
-    /** The capacity of the queue: a few seconds of the worst log storm on a slow disk. */
-    private static final int QUEUE_LINES = 8192;
+    /** The name of the thread for stderr and syslog. */
+    public static final String THREAD = "log writer";
 
-    private static final int BATCH_LINES = 256;
-    private static final long CLOSE_WAIT_MS = 3000;
+    /** The name of the thread for the log files and the event history. */
+    public static final String FILE_THREAD = "log files";
 
-    private sealed interface Item {
-        record Line(long wallMillis, LogEvent event) implements Item {}
-
-        record Apply(LogRoutes routes) implements Item {}
-
-        record Reopen() implements Item {}
-
-        record Plain(Level level, String text) implements Item {}
-
-        record Keep(EventHistoryFile history) implements Item {}
-
-        record Remember(long wallMillis, EventData data, Supplier<String> text) implements Item {}
-
-        record End() implements Item {}
-    }
-
-    private final BlockingQueue<Item> queue = new ArrayBlockingQueue<>(QUEUE_LINES);
-    private final AtomicLong dropped = new AtomicLong();
     private final LogLineFormatter format;
+
+    /** Each thread has a formatter, because that caches a timestamp. */
+    private final LogLineFormatter fileFormat;
+
     private final OutputStream stderr;
     private final @Nullable Syslog syslog;
-    private final Map<String, OutputStream> files = new LinkedHashMap<>();
-    private final Thread writer;
     private final StringBuilder stderrText = new StringBuilder();
+    private final LogFiles files;
+    private final LogQueue streamQueue;
+    private final LogQueue fileQueue;
     private volatile LogRoutes routes = new LogRoutes(LoggingConfiguration.DEFAULT);
-    private LogRoutes writerRoutes = routes;
     private volatile boolean keepsHistory;
-    private @Nullable EventHistoryFile history;
-    private boolean hasHistoryFailed;
 
     /**
-     * Starts the writer thread.
+     * Starts the writer threads.
      *
      * @param pid the process id that the log file shows
      * @param stderr the stream for stderr, which is written unbuffered
@@ -77,30 +52,32 @@ public final class LogSinks implements NodeLog, AutoCloseable {
      */
     public LogSinks(ZoneId zone, long pid, String hostName, OutputStream stderr, @Nullable Syslog syslog) {
         this.format = new LogLineFormatter(zone, pid, hostName);
+        this.fileFormat = new LogLineFormatter(zone, pid, hostName);
         this.stderr = stderr;
         this.syslog = syslog;
-        this.writer = Thread.ofPlatform().name("log writer").daemon(true).unstarted(this::write);
-        writer.start();
+        this.streamQueue = new LogQueue(
+                THREAD, text -> toStreams(routes, System.currentTimeMillis(), warning(text)), this::flushStderr);
+        this.files = new LogFiles(text -> streamQueue.offer(() -> toStderr(text)), text -> log(warning(text)));
+        this.fileQueue = new LogQueue(FILE_THREAD, this::onFileLoss, files::flush);
     }
 
     /** Uses this configuration for all later lines. */
     @Override
     public void apply(LoggingConfiguration configuration) {
-        LogRoutes newRoutes = new LogRoutes(configuration);
-        routes = newRoutes;
-        enqueue(new Item.Apply(newRoutes));
+        routes = new LogRoutes(configuration);
+        reopen();
     }
 
     /** Closes and reopens the log files, after the lines that are already queued (spec 30 §6.6). */
     @Override
     public void reopen() {
-        enqueue(new Item.Reopen());
+        fileQueue.offer(files::close);
     }
 
-    /** Starts writing significant lines to the node's event history as well. */
-    public void keepHistory(Path stateDirectory) {
+    /** Starts writing significant lines to the node's event history as well, and timing all writes to files. */
+    public void keepHistory(Path stateDirectory, DiskStallDetector disks) {
         keepsHistory = true;
-        enqueue(new Item.Keep(new EventHistoryFile(stateDirectory)));
+        fileQueue.offer(() -> files.keepHistory(stateDirectory, disks));
     }
 
     /** Writes a line only to the event history. */
@@ -110,7 +87,9 @@ public final class LogSinks implements NodeLog, AutoCloseable {
 
     @Override
     public void remember(EventData data, Supplier<String> text) {
-        enqueue(new Item.Remember(System.currentTimeMillis(), data, text));
+        long wallMillis = System.currentTimeMillis();
+        fileQueue.offer(() -> files.toHistory(
+                wallMillis, new LogEvent(0, LogSubsystem.MAIN, Level.NOTICE, text.get(), List.of(), data)));
     }
 
     /**
@@ -118,135 +97,71 @@ public final class LogSinks implements NodeLog, AutoCloseable {
      * has been read.
      */
     public void plainToSyslog(Level level, String text) {
-        enqueue(new Item.Plain(level, text));
+        streamQueue.offer(() -> toSyslog(SyslogFacility.DAEMON, level, System.currentTimeMillis(), text));
     }
 
     @Override
     public boolean isEnabled(LogSubsystem subsystem, Level level) {
-        return routes.isShown(subsystem, level) || (keepsHistory && EventHistoryFile.mayWant(subsystem, level));
+        return routes.isShown(subsystem, level) || isForHistory(subsystem, level);
+    }
+
+    private boolean isForHistory(LogSubsystem subsystem, Level level) {
+        return keepsHistory && EventHistoryFile.mayWant(subsystem, level);
     }
 
     /** Queues a line. */
     @Override
     public void log(LogEvent event) {
-        enqueue(new Item.Line(System.currentTimeMillis(), event));
+        LogRoutes to = routes;
+        long wallMillis = System.currentTimeMillis();
+        streamQueue.offer(() -> toStreams(to, wallMillis, event));
+        if (to.file(event.subsystem(), event.level()) != null || isForHistory(event.subsystem(), event.level())) {
+            fileQueue.offer(() -> toFiles(to, wallMillis, event));
+        }
     }
 
-    /** Returns the number of lines dropped since the start because the writer could not keep up. */
+    /** Returns how often a line was dropped since the start because a writer could not keep up. */
     public long droppedLines() {
-        return dropped.get();
+        return streamQueue.dropped() + fileQueue.dropped();
     }
 
-    /** Writes the queued lines, waiting at most 3 s, and stops the writer. */
+    /** Writes the queued lines, waiting at most 3 s for each writer, and stops the writers. */
     @Override
     public void close() {
-        try {
-            if (queue.offer(new Item.End(), CLOSE_WAIT_MS, TimeUnit.MILLISECONDS)) {
-                writer.join(CLOSE_WAIT_MS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        fileQueue.offer(files::close);
+        fileQueue.close();
+        streamQueue.close();
     }
 
-    private void enqueue(Item item) {
-        if (!queue.offer(item)) {
-            dropped.incrementAndGet();
-        }
+    private static LogEvent warning(String text) {
+        return new LogEvent(0, LogSubsystem.MAIN, Level.WARNING, text, List.of());
     }
 
-    private void write() {
-        List<Item> batch = new ArrayList<>(BATCH_LINES);
-        long droppedReported = 0;
-        while (true) {
-            try {
-                batch.add(queue.take());
-            } catch (InterruptedException e) {
-                return;
-            }
-            queue.drainTo(batch, BATCH_LINES - 1);
-            for (Item item : batch) {
-                if (item instanceof Item.End) {
-                    flush();
-                    closeFiles();
-                    return;
-                }
-                handle(item);
-            }
-            long droppedNow = dropped.get();
-            if (droppedNow != droppedReported) {
-                String text = (droppedNow - droppedReported)
-                        + " log lines were dropped because the log could not be written fast enough";
-                writeLine(
-                        System.currentTimeMillis(), new LogEvent(0, LogSubsystem.MAIN, Level.WARNING, text, List.of()));
-                droppedReported = droppedNow;
-            }
-            flush();
-            batch.clear();
-        }
+    private void onFileLoss(String text) {
+        // A request to reopen the files may have been dropped too.
+        files.close();
+        toFiles(routes, System.currentTimeMillis(), warning(text));
     }
 
-    private void handle(Item item) {
-        switch (item) {
-            case Item.Line line -> {
-                writeLine(line.wallMillis, line.event);
-                toHistory(line.wallMillis, line.event);
-            }
-            case Item.Keep keep -> history = keep.history;
-            case Item.Remember line ->
-                toHistory(
-                        line.wallMillis,
-                        new LogEvent(0, LogSubsystem.MAIN, Level.NOTICE, line.text.get(), List.of(), line.data));
-            case Item.Apply apply -> {
-                flush();
-                closeFiles();
-                writerRoutes = apply.routes;
-            }
-            case Item.Reopen _ -> {
-                flush();
-                closeFiles();
-            }
-            case Item.Plain plain ->
-                toSyslog(SyslogFacility.DAEMON, plain.level, System.currentTimeMillis(), plain.text);
-            case Item.End _ -> throw new AssertionError("ends the writer");
-        }
-    }
-
-    private void writeLine(long wallMillis, LogEvent event) {
-        LogRoutes to = writerRoutes;
-        if (to.isOnStderr(event.subsystem(), event.level())) {
-            stderrText
-                    .append(format.forStderr(to.timestamp(), wallMillis, event))
-                    .append('\n');
-        }
+    private void toFiles(LogRoutes to, long wallMillis, LogEvent event) {
         String path = to.file(event.subsystem(), event.level());
         if (path != null) {
-            writeTo(fileAt(path), format.forFile(to.timestamp(), wallMillis, event) + '\n');
+            files.append(path, fileFormat.forFile(to.timestamp(), wallMillis, event));
+        }
+        files.toHistory(wallMillis, event);
+    }
+
+    private void toStreams(LogRoutes to, long wallMillis, LogEvent event) {
+        if (to.isOnStderr(event.subsystem(), event.level())) {
+            toStderr(format.forStderr(to.timestamp(), wallMillis, event));
         }
         if (to.isInSyslog(event.subsystem(), event.level())) {
             toSyslog(to.facility(), event.level(), wallMillis, LogLineFormatter.forSyslog(to.timestamp(), event));
         }
     }
 
-    /** Offers a line to the event history. A failure is logged only once, but each later line is still attempted. */
-    private void toHistory(long wallMillis, LogEvent event) {
-        try {
-            if (history != null) {
-                history.offer(wallMillis, event);
-            }
-        } catch (IOException e) {
-            if (!hasHistoryFailed) {
-                writeLine(
-                        wallMillis,
-                        new LogEvent(
-                                0,
-                                LogSubsystem.MAIN,
-                                Level.WARNING,
-                                "The event history cannot be written: " + e.getMessage(),
-                                List.of()));
-            }
-            hasHistoryFailed = true;
-        }
+    private void toStderr(String line) {
+        stderrText.append(line).append('\n');
     }
 
     private void toSyslog(int facility, Level level, long wallMillis, String text) {
@@ -255,64 +170,16 @@ public final class LogSinks implements NodeLog, AutoCloseable {
         }
     }
 
-    private OutputStream fileAt(String path) {
-        OutputStream file = files.get(path);
-        if (file == null) {
-            try {
-                file = new BufferedOutputStream(
-                        Files.newOutputStream(Path.of(path), StandardOpenOption.CREATE, StandardOpenOption.APPEND));
-            } catch (IOException e) {
-                // This text is corosync's. It goes to stderr, which still works.
-                stderrText
-                        .append("Unable to reopen log file ")
-                        .append(path)
-                        .append(": ")
-                        .append(e.getMessage())
-                        .append('\n');
-                file = OutputStream.nullOutputStream();
-            }
-            files.put(path, file);
+    private void flushStderr() {
+        if (stderrText.isEmpty()) {
+            return;
         }
-        return file;
-    }
-
-    private void flush() {
-        if (!stderrText.isEmpty()) {
-            writeTo(stderr, stderrText.toString());
-            stderrText.setLength(0);
-            flushQuietly(stderr);
-        }
-        files.values().forEach(LogSinks::flushQuietly);
-    }
-
-    private void closeFiles() {
-        for (OutputStream file : files.values()) {
-            try {
-                file.close();
-            } catch (IOException e) {
-                // There is nowhere left to report that a log file could not be closed.
-            }
-        }
-        files.clear();
-    }
-
-    private static void writeTo(OutputStream target, String text) {
         try {
-            target.write(bytes(text));
+            stderr.write(stderrText.toString().getBytes(StandardCharsets.UTF_8));
+            stderr.flush();
         } catch (IOException e) {
-            // A full disk or a closed terminal must not stop the node. The other destinations still get the line.
+            // A closed terminal must not stop the node. The other destinations still get the line.
         }
-    }
-
-    private static void flushQuietly(OutputStream target) {
-        try {
-            target.flush();
-        } catch (IOException e) {
-            // The error is ignored for the same reason as in writeTo.
-        }
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
+        stderrText.setLength(0);
     }
 }

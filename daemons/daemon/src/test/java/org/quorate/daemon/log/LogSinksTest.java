@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.LogSubsystem;
@@ -86,6 +87,23 @@ final class LogSinksTest {
         release.countDown();
         sinks.close();
         assertThat(stderr.toString(StandardCharsets.UTF_8)).contains(" log lines were dropped because");
+    }
+
+    @Test
+    @Timeout(30)
+    void aLogFileThatHangsDoesNotSilenceTheOthers() throws Exception {
+        Path pipe = directory.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        LogSinks sinks = sinks(stderr);
+        sinks.apply(configuration(pipe));
+        sinks.log(LogSubsystem.MAIN, Level.NOTICE, "still here");
+        sinks.reopen();
+        while (!stderr.toString(StandardCharsets.UTF_8).contains("still here")) {
+            Thread.sleep(5);
+        }
+        assertThat(Files.readString(pipe)).contains("still here");
+        sinks.close();
     }
 
     @Test

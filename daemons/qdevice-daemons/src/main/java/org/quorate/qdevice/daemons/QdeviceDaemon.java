@@ -27,6 +27,7 @@ import org.quorate.client.connection.NodeEndpoint;
 import org.quorate.client.service.ConnectedCluster;
 import org.quorate.client.service.QuorumDeviceSession;
 import org.quorate.host.EventLogFile;
+import org.quorate.host.ResidentCode;
 import org.quorate.host.StandardPaths;
 import org.quorate.host.VoteTenureFile;
 import org.quorate.ipc.message.IpcMessage;
@@ -60,6 +61,7 @@ public final class QdeviceDaemon implements QdeviceDaemonRunner.RunningDaemon, Q
     private final QdeviceEventLoop loop;
     private final QdeviceDaemonLog log;
     private final QdeviceSettings settings;
+    private final VoteTenureFile tenureFile;
     private final List<AutoRenewingTlsContext> tls = new ArrayList<>();
     private final HeuristicsCommandRunner heuristics;
     private final QdeviceStateMachine qdeviceStateMachine;
@@ -89,6 +91,7 @@ public final class QdeviceDaemon implements QdeviceDaemonRunner.RunningDaemon, Q
             log.openEventLog(state.resolve(EventLogFile.QDEVICE_NAME));
         }
         settings = new QdeviceSettings(values, advanced);
+        tenureFile = new VoteTenureFile(withoutLinks(Path.of(advanced.text("local_socket_file"))));
         heuristics = new HeuristicsCommandRunner(advanced, loop, log);
         qdeviceStateMachine = new QdeviceStateMachine(
                 settings, values, this, loop.timers, RandomSource.seeded(new SecureRandom().nextLong()));
@@ -114,7 +117,14 @@ public final class QdeviceDaemon implements QdeviceDaemonRunner.RunningDaemon, Q
         if (settings.servers.size() > 1) {
             group.join(cluster);
         }
+        ResidentCode.lock(reason -> log.log(Level.NOTICE, reason));
         log.log(Level.INFO, "Qdevice ready to provide service");
+    }
+
+    /** The usual directory is in memory, but the link /var/run that leads there is on a disk, which may hang. */
+    private static Path withoutLinks(Path file) throws IOException {
+        Path directory = file.toAbsolutePath().resolveSibling("");
+        return Files.isDirectory(directory) ? directory.toRealPath().resolve(file.getFileName()) : file;
     }
 
     private static Cluster connect(NodeEndpoint engine) {
@@ -190,7 +200,7 @@ public final class QdeviceDaemon implements QdeviceDaemonRunner.RunningDaemon, Q
     @Override
     public void onTenure(VoteTenure tenure) {
         try {
-            new VoteTenureFile(Path.of(settings.advanced.text("local_socket_file"))).write(tenure);
+            tenureFile.write(tenure);
         } catch (IOException e) {
             log.log(
                     Level.WARNING,

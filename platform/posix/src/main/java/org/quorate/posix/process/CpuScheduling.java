@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,7 @@ import org.quorate.posix.libc.Libc;
 /**
  * Sets the CPU scheduling of the thread that handles the token (spec 50 §2.4). On Linux, scheduling is per thread, so
  * call these methods from the event loop's thread. Threads that it starts afterwards inherit the policy; the JVM's
- * threads keep theirs.
+ * threads keep theirs until {@link JvmThreadPriorities} changes it.
  */
 public final class CpuScheduling {
     private static final MethodHandle SCHED_GET_PRIORITY_MAX =
@@ -54,20 +55,39 @@ public final class CpuScheduling {
      * @param priority from 1 to {@link #maxRoundRobinPriority}
      */
     public static void roundRobin(int priority) throws PosixException {
-        schedule("sched_setscheduler SCHED_RR " + priority, SCHED_RR, priority);
+        roundRobin(THIS_THREAD, priority);
+    }
+
+    static void roundRobin(int thread, int priority) throws PosixException {
+        schedule(thread, "sched_setscheduler SCHED_RR " + priority, SCHED_RR, priority);
     }
 
     /** Puts the calling thread back under the default policy, SCHED_OTHER. */
     public static void ordinary() throws PosixException {
-        schedule("sched_setscheduler SCHED_OTHER", SCHED_OTHER, 0);
+        schedule(THIS_THREAD, "sched_setscheduler SCHED_OTHER", SCHED_OTHER, 0);
     }
 
-    private static void schedule(String what, int policy, int priority) throws PosixException {
+    /**
+     * Gives up a real-time priority that the calling thread has inherited. The thread keeps its nice value.
+     *
+     * @throws UncheckedIOException if the kernel refuses, although lowering a priority needs no privilege
+     */
+    public static void leaveRealTime() {
+        try {
+            if (isRoundRobin()) {
+                ordinary();
+            }
+        } catch (PosixException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void schedule(int thread, String what, int policy, int priority) throws PosixException {
         ErrnoCapture state = ErrnoCapture.ofThread();
         int result;
         try (Arena arena = Arena.ofConfined()) {
             result = (int) SCHED_SETSCHEDULER.invokeExact(
-                    state.segment(), THIS_THREAD, policy, arena.allocateFrom(JAVA_INT, priority));
+                    state.segment(), thread, policy, arena.allocateFrom(JAVA_INT, priority));
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }
@@ -91,10 +111,14 @@ public final class CpuScheduling {
      * @param nice the value, which the kernel clamps to -20..19
      */
     public static void nice(int nice) throws PosixException {
+        nice(THIS_THREAD, nice);
+    }
+
+    static void nice(int thread, int nice) throws PosixException {
         ErrnoCapture state = ErrnoCapture.ofThread();
         int result;
         try {
-            result = (int) SETPRIORITY.invokeExact(state.segment(), PRIO_PROCESS, THIS_THREAD, nice);
+            result = (int) SETPRIORITY.invokeExact(state.segment(), PRIO_PROCESS, thread, nice);
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }

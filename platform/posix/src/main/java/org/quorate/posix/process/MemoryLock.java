@@ -4,9 +4,12 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.libc.ErrnoCapture;
 import org.quorate.posix.libc.Libc;
@@ -14,6 +17,8 @@ import org.quorate.posix.libc.Libc;
 /** Locks the process in memory, so that swapping does not cause a token loss (spec 50 §2.4). */
 public final class MemoryLock {
     private static final MethodHandle SETRLIMIT = Libc.function("setrlimit", JAVA_INT, JAVA_INT, ADDRESS);
+    private static final MethodHandle GETRLIMIT = Libc.function("getrlimit", JAVA_INT, JAVA_INT, ADDRESS);
+    private static final MethodHandle MLOCK = Libc.function("mlock", JAVA_INT, JAVA_LONG, JAVA_LONG);
     private static final MethodHandle MLOCKALL = Libc.function("mlockall", JAVA_INT, JAVA_INT);
     private static final MethodHandle MUNLOCKALL = Libc.function("munlockall", JAVA_INT);
 
@@ -25,18 +30,71 @@ public final class MemoryLock {
 
     private MemoryLock() {}
 
-    /** Removes the RLIMIT_MEMLOCK limit. Without this, either the locking or later allocations fail. */
+    /**
+     * Ensures that RLIMIT_MEMLOCK does not limit this process. Without this, either the locking or later allocations
+     * fail.
+     *
+     * @throws PosixException if the limit cannot be removed, and the process lacks CAP_IPC_LOCK, which overrides it
+     */
     public static void unlimit() throws PosixException {
+        try (Arena arena = Arena.ofConfined()) {
+            limit(SETRLIMIT, arena.allocateFrom(JAVA_LONG, RLIM_INFINITY, RLIM_INFINITY));
+        } catch (PosixException e) {
+            if (!isExemptFromLimit()) {
+                throw e;
+            }
+        }
+    }
+
+    /** Tries it with a limit of zero, because a user namespace shows a capability that does not count for this. */
+    private static boolean isExemptFromLimit() {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment before = arena.allocate(JAVA_LONG, 2);
+            limit(GETRLIMIT, before);
+            limit(SETRLIMIT, arena.allocateFrom(JAVA_LONG, 0, before.getAtIndex(JAVA_LONG, 1)));
+            try {
+                lock(before.address(), 1);
+                return true;
+            } finally {
+                limit(SETRLIMIT, before);
+            }
+        } catch (PosixException refused) {
+            return false;
+        }
+    }
+
+    private static void limit(MethodHandle function, MemorySegment softAndHard) throws PosixException {
         ErrnoCapture state = ErrnoCapture.ofThread();
         int result;
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment limit = arena.allocateFrom(JAVA_LONG, RLIM_INFINITY, RLIM_INFINITY);
-            result = (int) SETRLIMIT.invokeExact(state.segment(), RLIMIT_MEMLOCK, limit);
+        try {
+            result = (int) function.invokeExact(state.segment(), RLIMIT_MEMLOCK, softAndHard);
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }
         if (result != 0) {
             throw new PosixException("setrlimit RLIMIT_MEMLOCK", state.errno());
+        }
+    }
+
+    /** Reads a file and keeps it in the page cache until the process ends. */
+    public static void lockFile(Path path) throws IOException {
+        try (FileChannel file = FileChannel.open(path)) {
+            MemorySegment mapping = file.map(FileChannel.MapMode.READ_ONLY, 0, file.size(), Arena.global());
+            lock(mapping.address(), mapping.byteSize());
+        }
+    }
+
+    /** Reads and locks all pages of a mapped range of addresses. */
+    public static void lock(long address, long bytes) throws PosixException {
+        ErrnoCapture state = ErrnoCapture.ofThread();
+        int result;
+        try {
+            result = (int) MLOCK.invokeExact(state.segment(), address, bytes);
+        } catch (Throwable thrown) {
+            throw Libc.unexpected(thrown);
+        }
+        if (result != 0) {
+            throw new PosixException("mlock", state.errno());
         }
     }
 

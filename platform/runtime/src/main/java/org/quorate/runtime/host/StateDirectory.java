@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.quorate.base.wire.Endian;
-import org.quorate.engine.PersistentNodeState;
 import org.quorate.posix.file.DurableFile;
 
 /** Stores the state that this node must keep across a crash, in the same files that corosync uses (spec 50 §1). */
@@ -49,11 +48,6 @@ public final class StateDirectory {
         }
         storeRingSequence(0);
         return 0;
-    }
-
-    /** Loads all stored state. */
-    public PersistentNodeState load() throws IOException {
-        return new PersistentNodeState(loadRingSequence(), loadExpectedVotesTracking());
     }
 
     /** Stores the ring sequence, and returns once it is on disk. */

@@ -15,6 +15,7 @@ import org.quorate.ha.daemons.linux.GuardFrames;
 import org.quorate.ha.lease.GuardRequest;
 import org.quorate.ha.lease.GuardStatus;
 import org.quorate.ha.lease.LeaseCodec;
+import org.quorate.host.ChannelRetry;
 
 /** Serves the manager's requests, each connection on a thread of its own, so that no client can block the guard. */
 final class GuardControlServer {
@@ -57,7 +58,10 @@ final class GuardControlServer {
             for (long count = 0; ; count++) {
                 long number = count;
                 free.acquireUninterruptibly();
-                SocketChannel connection = listener.accept();
+                SocketChannel connection = ChannelRetry.whileOpen(
+                        listener,
+                        listener::accept,
+                        e -> warnings.accept("cannot accept a connection of the manager; retrying: " + e.getMessage()));
                 Thread.ofPlatform().daemon().name("control-client").start(() -> serve(number, connection));
             }
         } catch (IOException e) {

@@ -25,6 +25,7 @@ import org.quorate.ha.lease.GuardConfig;
 import org.quorate.ha.lease.Heartbeat;
 import org.quorate.ha.lease.LeaseCodec;
 import org.quorate.ha.lease.Roster;
+import org.quorate.host.ChannelRetry;
 
 /**
  * Sends and receives heartbeats for one configuration (spec 75 §19). A thread of its own authenticates what arrives, so that a flood
@@ -204,7 +205,10 @@ final class HeartbeatSocket implements AutoCloseable {
                 ready.clear();
                 selector.select(key -> ready.add((DatagramChannel) key.channel()));
                 for (DatagramChannel each : ready) {
-                    if (each.receive(buffer.clear()) != null) {
+                    if (ChannelRetry.whileOpen(
+                            each,
+                            () -> each.receive(buffer.clear()) != null,
+                            e -> warnings.accept("cannot receive heartbeats; retrying: " + e))) {
                         incoming.open(config.self(), buffer.array(), buffer.position())
                                 .ifPresent(receiver);
                     }

@@ -20,6 +20,7 @@ import org.quorate.ha.daemons.log.JournalWriter;
 import org.quorate.ha.lease.Guard;
 import org.quorate.ha.lease.GuardHandover;
 import org.quorate.ha.watchdog.WatchdogMultiplexer;
+import org.quorate.host.ResidentCode;
 import org.quorate.host.Subprocess;
 import org.quorate.posix.PosixException;
 import org.quorate.posix.event.Epoll;
@@ -29,6 +30,7 @@ import org.quorate.posix.event.SignalReceiver;
 import org.quorate.posix.local.SystemdNotify;
 import org.quorate.posix.process.CpuScheduling;
 import org.quorate.posix.process.InheritedDescriptors;
+import org.quorate.posix.process.JvmThreadPriorities;
 import org.quorate.posix.process.MemoryLock;
 import org.quorate.posix.process.ProcessExec;
 import org.quorate.posix.process.RawClock;
@@ -247,12 +249,15 @@ public final class WatchdogMuxMain {
         try {
             MemoryLock.unlimit();
             MemoryLock.lockAll();
+            ResidentCode.lock(reason -> journal.log(Level.NOTICE, reason));
         } catch (PosixException e) {
             journal.log(Level.NOTICE, "running without locked memory: " + e.getMessage());
         }
         try {
             CpuScheduling.roundRobin(CpuScheduling.maxRoundRobinPriority());
-        } catch (PosixException e) {
+            JvmThreadPriorities.raiseServices(CpuScheduling.maxRoundRobinPriority());
+            JvmThreadPriorities.raiseCompilersAnd(JournalWriter.THREAD);
+        } catch (IOException e) {
             journal.log(Level.NOTICE, "running without real-time priority: " + e.getMessage());
         }
     }

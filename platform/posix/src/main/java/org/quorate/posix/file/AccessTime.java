@@ -1,0 +1,35 @@
+package org.quorate.posix.file;
+
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
+import java.lang.invoke.MethodHandle;
+import org.quorate.posix.PosixException;
+import org.quorate.posix.libc.ErrnoCapture;
+import org.quorate.posix.libc.Libc;
+
+/** A read from the page cache updates the file's access time once a day, and can then wait for the journal. */
+public final class AccessTime {
+    private static final MethodHandle FCNTL = Libc.variadic("fcntl", 2, JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT);
+    private static final int F_SETFL = 4;
+    private static final int O_NOATIME = 0x40000;
+
+    private AccessTime() {}
+
+    /**
+     * Stops these updates for a descriptor that has no other status flags.
+     *
+     * @throws PosixException unless the process owns the file or has CAP_FOWNER
+     */
+    public static void disable(int descriptor) throws PosixException {
+        ErrnoCapture state = ErrnoCapture.ofThread();
+        int result;
+        try {
+            result = (int) FCNTL.invokeExact(state.segment(), descriptor, F_SETFL, O_NOATIME);
+        } catch (Throwable thrown) {
+            throw Libc.unexpected(thrown);
+        }
+        if (result != 0) {
+            throw new PosixException("fcntl O_NOATIME", state.errno());
+        }
+    }
+}
