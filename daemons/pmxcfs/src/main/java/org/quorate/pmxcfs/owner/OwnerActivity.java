@@ -26,7 +26,8 @@ public final class OwnerActivity {
     /** The number of tasks so far, which the tree's lock guards. */
     private long tasks;
 
-    OwnerActivity() {
+    /** Creates a view in which no task is running. */
+    public OwnerActivity() {
         // This loads the code of a sample, which could not be read from a disk that hangs.
         beginTask();
         var _ = sample();
