@@ -13,10 +13,12 @@ class DaemonInstanceTest {
     private Path proc;
 
     private long instance(String boot, int pid, int startTicks, int cpuTicks) throws IOException {
-        Files.writeString(Files.createDirectories(proc.resolve("sys/kernel/random")).resolve("boot_id"), boot + "\n");
+        Files.writeString(
+                Files.createDirectories(proc.resolve("sys/kernel/random")).resolve("boot_id"), boot + "\n");
         Files.writeString(
                 Files.createDirectories(proc.resolve(Integer.toString(pid))).resolve("stat"),
-                "%d (a) b) S 1 7 7 0 -1 4194560 90 0 3 0 %d 5 0 0 20 0 9 0 %d 1000 20\n".formatted(pid, cpuTicks, startTicks));
+                "%d (a) b) S 1 7 7 0 -1 4194560 90 0 3 0 %d 5 0 0 20 0 9 0 %d 1000 20\n"
+                        .formatted(pid, cpuTicks, startTicks));
         return DaemonInstance.of(proc, pid);
     }
 

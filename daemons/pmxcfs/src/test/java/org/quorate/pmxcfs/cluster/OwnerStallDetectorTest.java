@@ -21,7 +21,10 @@ class OwnerStallDetectorTest {
     /** Returns the states after the first sample, four for each second. */
     private List<State> during(int seconds, IntFunction<Sample> samples) {
         State _ = detector.next(samples.apply(0));
-        return IntStream.rangeClosed(1, 4 * seconds).mapToObj(samples).map(detector::next).toList();
+        return IntStream.rangeClosed(1, 4 * seconds)
+                .mapToObj(samples)
+                .map(detector::next)
+                .toList();
     }
 
     @Test

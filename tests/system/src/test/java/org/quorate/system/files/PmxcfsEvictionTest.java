@@ -52,7 +52,8 @@ class PmxcfsEvictionTest extends InteropTest {
                 sick.resume();
                 assertCatchesUp(cluster);
             }
-            assertThat(cluster.ring().node(2).log().linesWith("Evicting pmxcfs")).hasSize(3);
+            assertThat(cluster.ring().node(2).log().linesWith("Evicting pmxcfs"))
+                    .hasSize(3);
             assertReplaysWithoutPayloads((QuorateNode) cluster.ring().node(2));
             assertThat(cluster.differencesOfDatabases()).isEmpty();
         }
@@ -60,7 +61,8 @@ class PmxcfsEvictionTest extends InteropTest {
 
     @Test
     void oneOfThreeIsStoppedWhileAnotherLeaves() throws Exception {
-        try (FilesCluster cluster = new FilesCluster("evict-three", RingSettings.steady(), List.of(QUORATE, QUORATE, QUORATE))) {
+        try (FilesCluster cluster =
+                new FilesCluster("evict-three", RingSettings.steady(), List.of(QUORATE, QUORATE, QUORATE))) {
             cluster.start();
             cluster.mount(2).process().pause();
             assertWrites(cluster);
@@ -111,7 +113,8 @@ class PmxcfsEvictionTest extends InteropTest {
         RecordingRedactor.Result result = DaemonReplay.withoutPayloads(recording);
         assertThat(result).isInstanceOf(RecordingRedactor.Result.Copy.class);
         Recording copy = ((RecordingRedactor.Result.Copy) result).recording();
-        assertThat(DaemonReplay.run(copy, ReplayWatcher.NONE)).isEqualTo(new Replay.Outcome.Identical(recording.inputs()));
+        assertThat(DaemonReplay.run(copy, ReplayWatcher.NONE))
+                .isEqualTo(new Replay.Outcome.Identical(recording.inputs()));
         assertThat(hasSecret(recording)).isTrue();
         assertThat(hasSecret(copy)).isFalse();
     }
