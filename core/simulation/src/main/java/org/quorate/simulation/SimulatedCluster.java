@@ -301,6 +301,11 @@ public final class SimulatedCluster {
         network.setMtu(link, bytes);
     }
 
+    /** Returns the size of the largest IP packet that a link's network carries, in bytes. */
+    public int mtu(int link) {
+        return network.mtu(link);
+    }
+
     /**
      * Gives every machine a new authkey, and enables encryption in its corosync.conf if that said {@code none}. A node
      * uses both when it starts or reloads.

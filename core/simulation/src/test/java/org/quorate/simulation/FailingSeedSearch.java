@@ -14,6 +14,7 @@ import org.quorate.simulation.scenario.FaultProfile;
 import org.quorate.simulation.scenario.RandomHaScenario;
 import org.quorate.simulation.scenario.RandomQdeviceScenario;
 import org.quorate.simulation.scenario.RandomScenario;
+import org.quorate.simulation.scenario.RandomSickNodeScenario;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.ScenarioShrinker;
@@ -47,7 +48,7 @@ final class FailingSeedSearch {
         SHORT,
         /** Ten minutes of faults. */
         LONG,
-        /** Twelve faults of a cluster and of its file systems. */
+        /** Twelve faults of a cluster and of its file systems or, for odd seeds, sick nodes and power losses. */
         FILES,
         /** A cluster with a QDevice, including faults of the QDevice and of its qnetd servers. */
         DEVICE,
@@ -102,7 +103,7 @@ final class FailingSeedSearch {
         Scenario drawn = RandomScenario.withFaults(seed, FAULTS);
         return switch (runKind) {
             case SHORT -> drawn;
-            case FILES -> RandomScenario.withFiles(seed, FAULTS);
+            case FILES -> seed % 2 == 0 ? RandomScenario.withFiles(seed, FAULTS) : RandomSickNodeScenario.of(seed);
             case DEVICE -> RandomQdeviceScenario.of(seed);
             case HA -> RandomHaScenario.of(seed);
             case DIFFERENTIAL -> RandomHaScenario.withDefaults(seed);

@@ -11,7 +11,7 @@ import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
 /**
  * Checks that acknowledged writes are never lost (docs/operating/guarantees.md). When the cluster is idle, the tree
  * descends from every change that was acknowledged to a caller, and each file that only one worker changes has the
- * content that this worker wrote last. The only exception is that of {@link SingleHistory}.
+ * content that this worker wrote last. The only exceptions are those of {@link SingleHistory}.
  */
 final class AcknowledgedWrites {
     private AcknowledgedWrites() {}
@@ -24,7 +24,9 @@ final class AcknowledgedWrites {
         }
         TreeRevision end = all.machines().getFirst().store().state();
         for (WriteAcknowledgement write : all.acknowledgements()) {
-            if (!end.comesFrom(write.point()) && !all.history().haveDiverged(end, write.point())) {
+            if (!end.comesFrom(write.point())
+                    && !all.history().haveDiverged(end, write.point())
+                    && !all.history().isErasedAfter(end, write.point())) {
                 return new InvariantViolation("AcknowledgedWrites", write + " is lost");
             }
         }

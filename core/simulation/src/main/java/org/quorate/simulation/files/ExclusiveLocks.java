@@ -8,7 +8,7 @@ import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
  * Checks that a lock has only one holder (spec 60 §2.6). From the acknowledgement of its mkdir until its holder starts
  * the rmdir, no other mkdir of it succeeds. No worker holds a lock for the 120 s after which it may be taken away.
  *
- * <p>This is checked whenever a lock is taken. The only exception is that of {@link SingleHistory}: a lock in a tree
+ * <p>This is checked whenever a lock is taken. The exceptions are those of {@link SingleHistory}: a lock in a tree
  * that loses such a merge is lost, and its holder's rmdir can remove the directory of the next holder.
  */
 final class ExclusiveLocks {

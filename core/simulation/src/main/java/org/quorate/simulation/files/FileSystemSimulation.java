@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
@@ -54,6 +55,9 @@ public final class FileSystemSimulation implements SimulationObserver {
     private final Set<FileWorkloadClient.PendingChange> waiting = new LinkedHashSet<>();
     private final List<WriteAcknowledgement> acknowledgements = new ArrayList<>();
     private final SingleHistory history = new SingleHistory(this);
+    private final List<WriteAcknowledgement> syncs = new ArrayList<>();
+    private final HealthyProgress progress = new HealthyProgress(this);
+    private final NoNeedlessWait waits = new NoNeedlessWait(this);
     private final WholeAppends appends = new WholeAppends();
 
     /** The ring that each node's engine has installed last, whether or not its services have synchronized. */
@@ -68,6 +72,8 @@ public final class FileSystemSimulation implements SimulationObserver {
     private boolean outlivesEngines;
     private long nextClient = SimulatedPmxcfsProcess.FIRST_CLIENT;
     private int checks;
+    private int evictions;
+    private int conflictCopies;
     private long tried;
     private @Nullable InvariantViolation violation;
 
@@ -138,6 +144,36 @@ public final class FileSystemSimulation implements SimulationObserver {
     /** Returns all changes that were acknowledged to workers, in the order of their acknowledgement. */
     public List<WriteAcknowledgement> acknowledgements() {
         return Collections.unmodifiableList(acknowledgements);
+    }
+
+    /** Returns the changes on which fsync has succeeded, with the times of that call. */
+    public List<WriteAcknowledgement> syncs() {
+        return Collections.unmodifiableList(syncs);
+    }
+
+    /** Returns how often a daemon has evicted its file system from the group. */
+    public int evictions() {
+        return evictions;
+    }
+
+    /** Returns how many trees have been replaced after a copy was made of them. */
+    public int conflictCopies() {
+        return conflictCopies;
+    }
+
+    /** Returns whether all file systems are healthy, and are synchronized in one quorate group and one ring. */
+    boolean isWhole() {
+        return machines.stream()
+                        .allMatch(machine -> machine.isHealthy()
+                                && Objects.requireNonNull(machine.process())
+                                                .ringNodes()
+                                                .size()
+                                        == machines.size())
+                && stragglers().isEmpty();
+    }
+
+    HealthyProgress progress() {
+        return progress;
     }
 
     /** Returns the number of changes that were attempted. */
@@ -274,17 +310,24 @@ public final class FileSystemSimulation implements SimulationObserver {
         note(MajorityWrites.violation(this, acknowledgement, process));
     }
 
+    void synced(WriteAcknowledgement sync) {
+        syncs.add(sync);
+    }
+
     void appended(String line, WriteAcknowledgement acknowledgement, SimulatedPmxcfsProcess process) {
         note(appends.acknowledged(line, acknowledgement, process.tree()));
     }
 
     void applied(SimulatedPmxcfsProcess process, TreeRevision treeRevision) {
+        process.applied();
         note(history.applied(process, treeRevision));
     }
 
     /** Records that a machine has replaced its tree with that of a leader. */
-    void replaced(int nodeId, TreeRevision own, TreeRevision taken) {
-        note(history.replaced(nodeId, own, taken));
+    void replaced(SimulatedPmxcfsProcess process, TreeRevision own, TreeRevision taken, boolean hasCopy) {
+        conflictCopies += hasCopy ? 1 : 0;
+        note(history.replaced(process.nodeId(), own, taken));
+        note(ConflictCopies.violation(process, own, taken, hasCopy));
     }
 
     int lockTaken(String lock, int nodeId, WriteAcknowledgement taken) {
@@ -325,8 +368,10 @@ public final class FileSystemSimulation implements SimulationObserver {
                 process.engineGone(node.incarnation());
             }
         } else {
-            powerLost(node.nodeId());
+            withoutPower.add(node.nodeId());
+            machine.crashed();
         }
+        machine.engineEnded();
     }
 
     /** From now on a file system outlives a crash of its cluster daemon, and only {@link #powerLost} ends it. */
@@ -344,7 +389,7 @@ public final class FileSystemSimulation implements SimulationObserver {
     public void onEvent(SimulatedNode node, NodeEvent event) {
         SimulatedPmxcfsProcess process = machine(node.nodeId()).process();
         if (process != null && event instanceof NodeEvent.QuorumChanged changed) {
-            process.quorumDecided(changed.ringId(), changed.quorate());
+            process.quorumDecided(changed.ringId(), changed.quorate(), changed.members());
         }
     }
 
@@ -378,6 +423,26 @@ public final class FileSystemSimulation implements SimulationObserver {
         return withoutPower.contains(node.nodeId());
     }
 
+    /** Records that a fault of a file system begins or ends. */
+    void disturbed() {
+        progress.disturbedUntil(nowNanos());
+    }
+
+    void evicted(NoNeedlessEviction membership) {
+        evictions++;
+        note(membership.evicted());
+    }
+
+    void memberLeft() {
+        waits.memberLeft();
+    }
+
+    /** Is called before a process ends. */
+    void ends() {
+        waits.processEnds();
+        disturbed();
+    }
+
     void ended(SimulatedFileSystem machine, SimulatedPmxcfsProcess process) {
         note(StoredTree.violation(machine, process));
         List<FileWorkloadClient.PendingChange> abandoned =
@@ -395,7 +460,7 @@ public final class FileSystemSimulation implements SimulationObserver {
      */
     public void repair() {
         for (SimulatedFileSystem machine : machines) {
-            machine.store().setFailing(false);
+            machine.repairDisk();
             SimulatedPmxcfsProcess process = machine.process();
             machine.resume();
             if (process != null && process.hasStoppedPermanently()) {
@@ -424,7 +489,12 @@ public final class FileSystemSimulation implements SimulationObserver {
                 cluster.nowNanos() - each.sinceNanos(),
                 ReplicationSettings.DEFAULT,
                 each.process().isPaused())));
+        note(progress.violation());
         if (++checks % EQUAL_EVERY == 0) {
+            machines.stream()
+                    .map(SimulatedFileSystem::process)
+                    .filter(Objects::nonNull)
+                    .forEach(process -> note(waits.violation(process)));
             note(EqualTrees.violation(this));
         }
         if (checks % STORED_EVERY == 0) {
@@ -454,6 +524,7 @@ public final class FileSystemSimulation implements SimulationObserver {
         check();
         note(FilesRecovery.violation(this));
         note(EqualTrees.violationAtRest(this));
+        note(SyncedWrites.violation(this));
         note(AcknowledgedWrites.violation(this));
         SimulatedPmxcfsProcess any = machines.getFirst().process();
         if (any != null) {

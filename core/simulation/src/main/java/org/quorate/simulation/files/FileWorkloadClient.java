@@ -34,6 +34,7 @@ final class FileWorkloadClient {
     private static final int LARGE = 20_000;
     private static final int MOST_APPENDS = 4;
     private static final int MOST_FILES = 12;
+    private static final int SYNC_EVERY = 20;
     private static final List<String> DIRECTORIES = List.of("files", "registers", "priv", "priv/lock");
 
     private final FileSystemSimulation all;
@@ -163,7 +164,24 @@ final class FileWorkloadClient {
         }
         PendingChange pendingChange = new PendingChange(process, what, then);
         all.begins(pendingChange);
+        all.progress().asked(process.nodeId());
         request.accept(process, pendingChange::answer);
+    }
+
+    /** Calls fsync as if on a second thread, because plain writes must go on while it waits for a disk. */
+    private void syncNowAndThen(SimulatedPmxcfsProcess process, WriteAcknowledgement write) {
+        if (random.nextInt(SYNC_EVERY) > 0) {
+            return;
+        }
+        PendingChange call = new PendingChange(process, "fsync", _ -> {});
+        all.begins(call);
+        process.sync(result -> {
+            all.isAnswered(call);
+            if (result.isOk()) {
+                all.synced(new WriteAcknowledgement(
+                        write.point(), write.nodeId(), write.what(), call.askedNanos, all.nowNanos()));
+            }
+        });
     }
 
     /** A change that has not been answered yet. */
@@ -187,12 +205,14 @@ final class FileWorkloadClient {
             }
             isAnswered = true;
             all.isAnswered(this);
+            all.progress().answered(process.nodeId(), result);
             WriteAcknowledgement acknowledgement = null;
             if (result.isOk()) {
                 acknowledgement = new WriteAcknowledgement(
                         machine.store().state(), machine.node().nodeId(), what, askedNanos, all.nowNanos());
                 if (isApplied) {
                     all.acknowledged(acknowledgement, process);
+                    syncNowAndThen(process, acknowledgement);
                 }
             }
             then.accept(new Outcome(acknowledgement, result.errno()));

@@ -1,35 +1,57 @@
 package org.quorate.simulation.files;
 
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.quorate.clusterfs.commit.CommitLogStorage;
 import org.quorate.clusterfs.tree.StoreException;
 
-/** The file of one machine's commit log. It outlives the process. While the disk fails, an append leaves half a record. */
+/**
+ * The file of one machine's commit log. It outlives the process, and a power loss cuts off records that were not
+ * synced. While the disk fails, an append leaves half a record.
+ */
 final class SimulatedCommitLogFile implements CommitLogStorage {
-    private final ByteArrayOutputStream content = new ByteArrayOutputStream();
+    /** The default of {@code vm.dirty_expire_centisecs}. */
+    private static final long WRITEBACK_NANOS = 30_000_000_000L;
+
+    private final List<byte[]> records = new ArrayList<>();
+    private final UnsyncedWrites unsynced;
     private final BooleanSupplier isFailing;
 
-    SimulatedCommitLogFile(BooleanSupplier isFailing) {
+    SimulatedCommitLogFile(DiskLatency disk, BooleanSupplier isFailing) {
+        this.unsynced = new UnsyncedWrites(disk, WRITEBACK_NANOS);
         this.isFailing = isFailing;
+    }
+
+    UnsyncedWrites unsynced() {
+        return unsynced;
     }
 
     @Override
     public byte[] read() {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        records.forEach(content::writeBytes);
         return content.toByteArray();
     }
 
     @Override
     public void replace(byte[] next) throws StoreException {
         failIfBroken();
-        content.reset();
-        content.writeBytes(next);
+        records.clear();
+        records.add(next);
+        unsynced.syncOnOwnerThread();
     }
 
     @Override
     public void append(byte[] record, boolean isDurable) throws StoreException {
-        content.write(record, 0, isFailing.getAsBoolean() ? record.length / 2 : record.length);
+        records.add(isFailing.getAsBoolean() ? Arrays.copyOf(record, record.length / 2) : record);
+        unsynced.add(records::removeLast);
         failIfBroken();
+        if (isDurable) {
+            unsynced.syncOnOwnerThread();
+        }
     }
 
     private void failIfBroken() throws StoreException {

@@ -1,7 +1,7 @@
 package org.quorate.simulation.files;
 
-import java.util.HashSet;
-import java.util.Set;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.clusterfs.commit.CommitLog;
@@ -25,13 +25,15 @@ public final class SimulatedFileSystem {
     private final SimulatedNode node;
     private final SimulatedTreeDatabase store;
     private final RandomSource random;
+    private final DiskLatency disk = new DiskLatency(this);
+    private final ReplicaHistory history = new ReplicaHistory();
     private int clockAhead;
     private boolean agesLocksByWallClock;
     private @Nullable SimulatedPmxcfsProcess process;
 
-    /** The hashes of all changes that this machine has ever had in its commit log. */
-    private final Set<Long> logged = new HashSet<>();
-
+    private boolean neverWaits;
+    private boolean isStopping;
+    private boolean startsAfterStop;
     private boolean hasCommitLog = true;
     private int bootPids;
     private int boots;
@@ -40,7 +42,7 @@ public final class SimulatedFileSystem {
         this.all = all;
         this.node = node;
         this.random = random;
-        this.store = new SimulatedTreeDatabase(lineage, new SimulatedTreeDatabase.Listener() {
+        this.store = new SimulatedTreeDatabase(lineage, disk, new SimulatedTreeDatabase.Listener() {
             @Override
             public void applied(TreeRevision treeRevision) {
                 // If there is no process, this is the empty tree of the first start.
@@ -50,8 +52,8 @@ public final class SimulatedFileSystem {
             }
 
             @Override
-            public void replaced(TreeRevision own, TreeRevision taken) {
-                all.replaced(node.nodeId(), own, taken);
+            public void replaced(TreeRevision own, TreeRevision taken, boolean hasCopy) {
+                all.replaced(Objects.requireNonNull(process), own, taken, hasCopy);
             }
         });
         this.clockAhead = random.nextInt(CLOCKS_DIFFER_BY);
@@ -70,21 +72,27 @@ public final class SimulatedFileSystem {
         return process;
     }
 
-    /** Records the changes that are pending in the commit log of the process. */
-    void noteLog(@Nullable CommitLog log) {
-        if (log == null) {
-            return;
-        }
-        for (long position = log.applied() + 1; position <= log.end(); position++) {
-            logged.add(log.hashAt(position));
-        }
+    public DiskLatency disk() {
+        return disk;
     }
 
-    boolean hasLogged(long hash) {
-        if (process != null) {
-            noteLog(process.commitLog());
-        }
-        return logged.contains(hash);
+    ReplicaHistory history() {
+        return history;
+    }
+
+    /** Returns whether a process runs, and neither it nor the disk has a fault. */
+    boolean isHealthy() {
+        return process != null
+                && !process.isPaused()
+                && !process.tree().hasFailed()
+                && !store.isFailing()
+                && disk.mode() == DiskLatency.Mode.SOUND;
+    }
+
+    /** Ends all faults of the disk. */
+    public void repairDisk() {
+        store.setFailing(false);
+        disk.setMode(DiskLatency.Mode.SOUND);
     }
 
     FileSystemSimulation all() {
@@ -125,10 +133,33 @@ public final class SimulatedFileSystem {
         });
     }
 
-    /** Simulates a power failure. */
-    void powerLost() {
+    /** Ends the process together with the cluster daemon. The page cache survives. */
+    void crashed() {
         boots++;
         kill();
+    }
+
+    /** Simulates a power failure. */
+    void powerLost() {
+        crashed();
+        disk.powerLost();
+        store.powerLost(random);
+        withStoredLog(log -> history.powerLost(all.nowNanos(), store.state(), log));
+        engineEnded();
+    }
+
+    void engineEnded() {
+        withStoredLog(history::engineEnded);
+    }
+
+    private void withStoredLog(Consumer<CommitLog> reader) {
+        try {
+            if (!store.isEmpty()) {
+                reader.accept(CommitLog.open(store.read(), store.logFile()));
+            }
+        } catch (DamagedTreeException | StoreException failed) {
+            all.doesNotStart(this, String.valueOf(failed.getMessage()));
+        }
     }
 
     /**
@@ -136,6 +167,7 @@ public final class SimulatedFileSystem {
      * powered off.
      */
     public void start() {
+        startsAfterStop = isStopping;
         if (process != null || all.isWithoutPower(node)) {
             return;
         }
@@ -148,6 +180,9 @@ public final class SimulatedFileSystem {
             if (!hasCommitLog) {
                 all.history().hasNoCommitLog(started.id());
             }
+            history.setStoppedCleanly(false);
+            all.disturbed();
+            store.syncOnOwnerThread();
             started.start();
         } catch (DamagedTreeException | StoreException failed) {
             all.doesNotStart(this, String.valueOf(failed.getMessage()));
@@ -165,6 +200,7 @@ public final class SimulatedFileSystem {
     public void pause() {
         SimulatedPmxcfsProcess paused = process;
         if (paused != null) {
+            all.disturbed();
             paused.pause();
         }
     }
@@ -173,15 +209,53 @@ public final class SimulatedFileSystem {
     public void resume() {
         SimulatedPmxcfsProcess resumed = process;
         if (resumed != null && resumed.isPaused()) {
-            all.resumes(resumed);
+            all.disturbed();
             resumed.resume();
         }
+    }
+
+    /** Ends the process cleanly, as systemd does. That takes as long as the disk needs. */
+    public void stop() {
+        // This cancels the start on a machine that is booting.
+        boots++;
+        resume();
+        SimulatedPmxcfsProcess stopped = process;
+        startsAfterStop = false;
+        if (stopped != null && !isStopping) {
+            isStopping = true;
+            stopped.stop(() -> {
+                history.setStoppedCleanly(!store.isFailing());
+                kill();
+                if (startsAfterStop) {
+                    start();
+                }
+            });
+        }
+    }
+
+    /** Runs {@code quorate fs accept-stale}. Does nothing unless a process runs and waits for newer files. */
+    public void acceptStaleFiles() {
+        if (process != null && !process.isPaused() && process.acceptStaleFiles()) {
+            history.add(StaleWriteCause.OVERRIDE);
+        }
+    }
+
+    /** Ends every wait for newer files within a second from now on. Proxmox's pmxcfs does not wait at all. */
+    public void neverWait() {
+        neverWaits = true;
+    }
+
+    boolean neverWaits() {
+        return neverWaits;
     }
 
     /** Kills the process, as SIGKILL does. Does nothing if none is running. */
     public void kill() {
         SimulatedPmxcfsProcess killed = process;
         if (killed != null) {
+            all.ends();
+            history.processEnded();
+            isStopping = false;
             process = null;
             killed.end();
             all.ended(this, killed);

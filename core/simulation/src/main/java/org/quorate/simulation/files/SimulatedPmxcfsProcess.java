@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.message.CpgProcessId;
+import org.quorate.clusterfs.message.DcdbExtensionMessage;
 import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.message.PmxcfsMessage;
 import org.quorate.clusterfs.node.ReplicatedTreeWriter;
@@ -23,6 +26,7 @@ import org.quorate.clusterfs.node.WriteQuorumRule;
 import org.quorate.clusterfs.replication.ClockReading;
 import org.quorate.clusterfs.replication.CpgGroupConnection;
 import org.quorate.clusterfs.replication.DeliveredMessage;
+import org.quorate.clusterfs.replication.ReplicationProgress;
 import org.quorate.clusterfs.replication.ReplicationSettings;
 import org.quorate.clusterfs.replication.SyncMode;
 import org.quorate.clusterfs.status.ClusterInformation;
@@ -76,13 +80,22 @@ public final class SimulatedPmxcfsProcess {
     private final ArrayDeque<Runnable> whilePaused = new ArrayDeque<>();
     private final ConnectionQueue quorumLane = new ConnectionQueue();
 
-    private boolean isPaused;
+    private boolean isStopped;
+    /** The number of disk requests for which the owner thread waits. */
+    private int blockingRequests;
+
+    private long stalledUntilNanos;
+    private long leftNanos = Long.MIN_VALUE;
+    /** Whether the engine has reported a loss of quorum, or the group was left, since the last change was applied. */
+    private boolean isInterrupted = true;
+
     private boolean isOver;
     /** The incarnation of the engine that this process is connected to, or 0 if it is not connected. */
     private int engine;
 
     private boolean heardQuorate;
     private RingId heardRing = RingId.NONE;
+    private List<Integer> heardNodes = List.of();
     private boolean isArithmetic;
 
     /** The engine's latest quorum decision, whether or not this process has been notified of it. */
@@ -116,8 +129,8 @@ public final class SimulatedPmxcfsProcess {
         this.writing = new ReplicatedTreeWriter(
                 tree,
                 commitLog,
-                (losing, common) -> "a copy of version " + losing.root().version(),
-                done -> done.accept(true),
+                (_, _) -> machine.store().keepCopy(),
+                done -> machine.store().syncInBackground(isSynced -> later(0, () -> done.accept(isSynced))),
                 new NodeStatus("node" + node.nodeId(), machine.wallClock(), pid, all.logOf(node.nodeId())),
                 "10.77.0." + node.nodeId(),
                 reload -> {},
@@ -156,8 +169,52 @@ public final class SimulatedPmxcfsProcess {
         return views.stream().anyMatch(view -> view.wasQuorate && view.members.equals(Set.copyOf(members())));
     }
 
+    /** Returns whether the process has got SIGSTOP, or is blocked by its disk. */
     public boolean isPaused() {
-        return isPaused;
+        return isStopped || blockingRequests > 0;
+    }
+
+    /** Returns whether the process is paused, or the thread of one of its connections stalls. */
+    boolean isHeldUp() {
+        return isPaused() || machine.all().nowNanos() < stalledUntilNanos;
+    }
+
+    /** Returns whether the process is outside of its group, and has left it at most this many ns ago. */
+    boolean hasLeftWithin(long nanos) {
+        return !current.containsKey(PmxcfsGroup.DCDB)
+                && leftNanos >= machine.all().nowNanos() - nanos;
+    }
+
+    /** Returns whether the process has been in a quorate group ever since it last applied a change. */
+    boolean isCurrent() {
+        return !isInterrupted;
+    }
+
+    void applied() {
+        isInterrupted &= !(isEngineQuorate && unread == 0);
+    }
+
+    /** Returns the absent nodes for which writes wait, because they may have newer files. */
+    public List<Integer> newerFilesOn() {
+        return writing.progress().map(ReplicationProgress::newerFilesOn).orElse(List.of());
+    }
+
+    String waitReason() {
+        return writing.progress().map(ReplicationProgress::reason).orElse("");
+    }
+
+    Set<Integer> memberNodes() {
+        return members().stream().map(CpgProcessId::nodeId).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the nodes of the last ring that the process has heard of. */
+    List<Integer> ringNodes() {
+        return heardNodes;
+    }
+
+    /** Returns whether the votes of the nodes alone decide quorum. */
+    boolean isQuorumArithmetic() {
+        return isArithmetic;
     }
 
     /** Returns whether the process believes that it may write. */
@@ -183,7 +240,7 @@ public final class SimulatedPmxcfsProcess {
 
     /** Returns whether the process has handled everything that its engine has delivered. */
     public boolean isUpToDate() {
-        return unread == 0 && !isPaused;
+        return unread == 0 && !isPaused();
     }
 
     /**
@@ -197,8 +254,20 @@ public final class SimulatedPmxcfsProcess {
     // ---- lifecycle
 
     void start() {
-        lookForEngine();
-        tick();
+        whenRunning(this::lookForEngine);
+        whenRunning(this::tick);
+    }
+
+    /** Says goodbye to the group, and then runs the action that ends the process. */
+    void stop(Runnable exit) {
+        whenRunning(() -> {
+            writing.stop();
+            machine.store().syncOnOwnerThread();
+            whenRunning(() -> {
+                List.copyOf(current.values()).forEach(this::sendNext);
+                exit.run();
+            });
+        });
     }
 
     void end() {
@@ -209,12 +278,26 @@ public final class SimulatedPmxcfsProcess {
     }
 
     void pause() {
-        isPaused = true;
+        isStopped = true;
     }
 
     void resume() {
-        isPaused = false;
-        while (!whilePaused.isEmpty() && !isPaused) {
+        isStopped = false;
+        catchUp();
+    }
+
+    void block() {
+        blockingRequests++;
+    }
+
+    void unblock() {
+        blockingRequests--;
+        catchUp();
+    }
+
+    private void catchUp() {
+        machine.all().resumes(this);
+        while (!whilePaused.isEmpty() && !isPaused()) {
             run(whilePaused.remove());
         }
         releaseReaders();
@@ -235,19 +318,21 @@ public final class SimulatedPmxcfsProcess {
      * resumed.
      */
     private void later(long nanos, Runnable action) {
-        machine.all().schedule(nanos, () -> {
-            if (isPaused) {
-                whilePaused.add(action);
-            } else {
-                run(action);
-            }
-        });
+        machine.all().schedule(nanos, () -> whenRunning(action));
+    }
+
+    private void whenRunning(Runnable action) {
+        if (isPaused()) {
+            whilePaused.add(action);
+        } else {
+            run(action);
+        }
     }
 
     private void run(Runnable action) {
         if (!isOver) {
             action.run();
-            machine.noteLog(commitLog);
+            machine.all().history().noteLog(this);
         }
     }
 
@@ -291,6 +376,10 @@ public final class SimulatedPmxcfsProcess {
         private void add(Runnable action, long stallNanos) {
             long at = Math.max(machine.all().nowNanos() + latency() + stallNanos, lastNanos);
             lastNanos = at;
+            if (stallNanos > 0) {
+                stalledUntilNanos = Math.max(stalledUntilNanos, at);
+                machine.all().progress().disturbedUntil(at);
+            }
             batch = null;
             unread++;
             later(at - machine.all().nowNanos(), () -> {
@@ -302,6 +391,9 @@ public final class SimulatedPmxcfsProcess {
 
     private void tick() {
         writing.tick();
+        if (machine.neverWaits()) {
+            machine.acceptStaleFiles();
+        }
         later(SECOND, this::tick);
     }
 
@@ -316,8 +408,9 @@ public final class SimulatedPmxcfsProcess {
             engineRing = now.ringId();
             heardQuorate = isEngineQuorate;
             heardRing = engineRing;
+            heardNodes = now.members().stream().map(QuorumView.Voter::nodeId).toList();
             readVotes();
-            writing.identified(new CpgProcessId(node.nodeId(), pid), 0);
+            writing.identified(id(), engine);
             later(VOTES_EVERY_NANOS, this::readVotesNowAndThen);
         }
         later(SECOND, this::lookForEngine);
@@ -343,11 +436,12 @@ public final class SimulatedPmxcfsProcess {
      * Notifies the process of a new ring and of its quorum decision. Both are sent here, because nothing is delivered
      * between a ring's notification in the groups and its first decision.
      */
-    void quorumDecided(RingId ring, boolean quorate) {
+    void quorumDecided(RingId ring, boolean quorate, List<Integer> nodes) {
         if (engine != node.incarnation()) {
             return;
         }
         isEngineQuorate = quorate;
+        isInterrupted |= !quorate;
         if (!ring.equals(engineRing)) {
             engineRing = ring;
             current.values().stream().filter(membership -> membership.isMember).forEach(this::notifyRing);
@@ -357,6 +451,7 @@ public final class SimulatedPmxcfsProcess {
             if (engine == from) {
                 heardQuorate = quorate;
                 heardRing = ring;
+                heardNodes = nodes;
                 readVotes();
             }
         });
@@ -395,7 +490,14 @@ public final class SimulatedPmxcfsProcess {
         WriteQuorumRule rule = votes == null
                 ? WriteQuorumRule.ofRing(information())
                 : WriteQuorumRule.of(report(votes), information(), machine.all().needMajority());
-        writing.quorumChanged(heardRing, heardQuorate, rule);
+        if (votes != null) {
+            int configured =
+                    rule.votes().values().stream().mapToInt(Integer::intValue).sum();
+            machine.history()
+                    .quorumHeard(
+                            machine.all().nowNanos(), heardQuorate, heardRing, heardNodes.size(), votes, configured);
+        }
+        writing.quorumChanged(heardRing, heardQuorate, rule.inRing(heardNodes));
     }
 
     private static WriteQuorumRule.Report report(VotequorumInfo votes) {
@@ -434,11 +536,12 @@ public final class SimulatedPmxcfsProcess {
     }
 
     /** One membership in a group, from join to leave. */
-    private static final class Membership {
+    private final class Membership {
         private final PmxcfsGroup group;
         private final long client;
         private final ConnectionQueue connectionQueue;
         private final ArrayDeque<byte[]> outgoing = new ArrayDeque<>();
+        private final NoNeedlessEviction eviction = new NoNeedlessEviction(machine.all(), SimulatedPmxcfsProcess.this);
         private boolean isJoined;
         private View view = new View(List.of());
         private boolean isMember;
@@ -462,6 +565,11 @@ public final class SimulatedPmxcfsProcess {
         @Override
         public void join() {
             Membership membership = new Membership(group, machine.all().nextClient(), new ConnectionQueue());
+            isInterrupted = true;
+            if (commitLog != null) {
+                // This stands for the flag with which the real process agrees to evictions in its join.
+                membership.outgoing.add(DcdbExtensionMessage.alive(machine.wallClock()));
+            }
             current.put(group, membership);
             later(latency(), () -> tryToJoin(membership));
         }
@@ -580,6 +688,7 @@ public final class SimulatedPmxcfsProcess {
 
     private void forget(Membership membership) {
         if (current.remove(membership.group, membership)) {
+            leftNanos = machine.all().nowNanos();
             writing.connectionLost(membership.group);
         }
     }
@@ -599,6 +708,7 @@ public final class SimulatedPmxcfsProcess {
     void delivered(long client, CpgProcessId sender, byte[] message) {
         Membership membership = clients.get(client);
         if (membership != null) {
+            membership.eviction.delivered(message);
             if (isEngineQuorate) {
                 quorateDeliveryNanos = machine.all().nowNanos();
                 membership.view.wasQuorate = true;
@@ -621,6 +731,13 @@ public final class SimulatedPmxcfsProcess {
                 .toList();
         boolean somebodyJoined = !change.joined().isEmpty();
         boolean isOut = change.left().stream().anyMatch(this::isSelf);
+        boolean isEvicted = isOut && membership.isMember && !membership.isLeaving;
+        if (isEvicted) {
+            machine.all().evicted(membership.eviction);
+        }
+        if (!change.left().isEmpty()) {
+            machine.all().memberLeft();
+        }
         View view = new View(members);
         membership.view = view;
         membership.connectionQueue.addStalling(() -> {
@@ -632,7 +749,7 @@ public final class SimulatedPmxcfsProcess {
                 }
                 writing.membersChanged(membership.group, members, somebodyJoined);
             }
-            if (isOut && membership.isLeaving) {
+            if (isEvicted || (isOut && membership.isLeaving)) {
                 over(membership);
             }
         });
@@ -687,6 +804,15 @@ public final class SimulatedPmxcfsProcess {
 
     void append(TreePath path, byte[] data, Caller caller) {
         call(answer -> writing.append(path, data, answer), caller);
+    }
+
+    /** Calls fsync. The caller gets no answer if the process ends first. */
+    void sync(Consumer<Result> caller) {
+        later(0, () -> writing.sync(caller));
+    }
+
+    boolean acceptStaleFiles() {
+        return writing.acceptStaleFiles();
     }
 
     private void call(Consumer<Consumer<Result>> request, Caller caller) {

@@ -1,8 +1,13 @@
 package org.quorate.simulation.files;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.quorate.base.RandomSource;
 import org.quorate.clusterfs.commit.CommitLogStorage;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.tree.Change;
@@ -18,28 +23,35 @@ import org.quorate.clusterfs.tree.TreeStore;
 import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
 
 /**
- * The database of one machine. Its rows survive the process and a power failure. A change is stored completely or, if
- * the disk fails, not at all.
+ * The database of one machine. Its rows survive the process, but a power loss undoes changes that were not synced. A
+ * change is stored completely or, if the disk fails, not at all.
  */
 public final class SimulatedTreeDatabase implements TreeStore {
+    private static final long SYNC_AFTER_NANOS = 1_000_000_000L;
     private static final FileName VERSION_ROW = FileName.of("__version__");
 
     private final NavigableMap<Long, Row> rows = new TreeMap<>(Long::compareUnsigned);
     private final TreeStateAncestry lineage;
     private final Listener listener;
-    private final CommitLogStorage logFile = new SimulatedCommitLogFile(() -> this.isLogFailing);
+    private final SimulatedCommitLogFile logFile;
+    private final UnsyncedWrites unsynced;
     private TreeRevision state;
     private boolean isFailing;
     private boolean isLogFailing;
+
+    /** The state of which a conflict copy has been made, until the next change. */
+    private @Nullable TreeRevision copied;
 
     /** Is notified of each new state of the stored tree, before the process can make it visible. */
     interface Listener {
         void applied(TreeRevision treeRevision);
 
-        void replaced(TreeRevision own, TreeRevision taken);
+        void replaced(TreeRevision own, TreeRevision taken, boolean hasCopy);
     }
 
-    SimulatedTreeDatabase(TreeStateAncestry lineage, Listener listener) {
+    SimulatedTreeDatabase(TreeStateAncestry lineage, DiskLatency disk, Listener listener) {
+        this.logFile = new SimulatedCommitLogFile(disk, () -> isLogFailing);
+        this.unsynced = new UnsyncedWrites(disk, SYNC_AFTER_NANOS);
         this.lineage = lineage;
         this.listener = listener;
         this.state = lineage.origin(0);
@@ -56,6 +68,37 @@ public final class SimulatedTreeDatabase implements TreeStore {
     public void setFailing(boolean failing) {
         isLogFailing = failing && state.version() % 2 == 0;
         isFailing = failing;
+    }
+
+    boolean isFailing() {
+        return isFailing;
+    }
+
+    /** Syncs the tree and then the commit log, and reports whether that succeeded. */
+    void syncInBackground(Consumer<Boolean> done) {
+        if (isFailing) {
+            done.accept(false);
+        } else {
+            unsynced.syncInBackground(() -> logFile.unsynced().syncInBackground(() -> done.accept(true)));
+        }
+    }
+
+    /** Syncs the tree, as a process does when it opens or closes the database. */
+    void syncOnOwnerThread() {
+        unsynced.syncOnOwnerThread();
+    }
+
+    /** Makes the tree and the commit log lose unsynced writes, independently of each other. */
+    void powerLost(RandomSource random) {
+        unsynced.powerLost(random);
+        logFile.unsynced().powerLost(random);
+    }
+
+    /** Makes a conflict copy of the tree, and returns its name. */
+    String keepCopy() throws StoreException {
+        probe();
+        copied = state;
+        return "a copy of version " + state.version();
     }
 
     /** Loads the tree for a starting process, or creates a new one the first time. */
@@ -102,6 +145,9 @@ public final class SimulatedTreeDatabase implements TreeStore {
         if (isFailing) {
             throw new StoreException("commit transaction failed: disk I/O error");
         }
+        unsynced.add(undoOf(change));
+        boolean hasCopy = copied == state;
+        copied = null;
         change.deleted().forEach(rows::remove);
         change.written().forEach(entry -> put(entry, entry.name(), entry.type()));
         Entry root = change.root();
@@ -110,12 +156,31 @@ public final class SimulatedTreeDatabase implements TreeStore {
         }
         if (change.rootType() == EntryType.DIRECTORY) {
             TreeRevision taken = taken();
-            listener.replaced(state, taken);
+            listener.replaced(state, taken, hasCopy);
+            if (hasCopy) {
+                unsynced.syncOnOwnerThread();
+            }
             state = taken;
         } else {
             state = lineage.after(state, change);
             listener.applied(state);
         }
+    }
+
+    private Runnable undoOf(Change change) {
+        List<Long> inodes = new ArrayList<>(change.deleted());
+        change.written().forEach(entry -> inodes.add(entry.inode()));
+        if (change.root() != null) {
+            inodes.add(change.root().inode());
+        }
+        List<Row> before =
+                inodes.stream().map(rows::get).filter(Objects::nonNull).toList();
+        TreeRevision stateBefore = state;
+        return () -> {
+            inodes.forEach(rows::remove);
+            before.forEach(row -> rows.put(row.inode(), row));
+            state = stateBefore;
+        };
     }
 
     /** Returns the state of the stored tree after a state exchange has replaced it with the leader's. */

@@ -1,7 +1,10 @@
 package org.quorate.simulation.files;
 
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -9,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.simulation.InvariantViolation;
+import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
 
 /**
@@ -22,8 +26,8 @@ import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
  *   <li>A tree is replaced only by one that descends from it.
  * </ul>
  *
- * <p>The one exception is the documented one: a group writes although none of its nodes has stored the other change.
- * The first rule makes that impossible between groups that have a majority of the votes.
+ * <p>The exceptions are the documented ones. A group may write without a change if those of its nodes that had stored
+ * the change have lost it with their power, or if none had stored it and there is a {@link StaleWriteCause}.
  *
  * <p>A mixed group applies a change on delivery, so the first rule does not hold in it, and all its members count as
  * having the change. A script that breaks the ring of such a group can therefore show how pmxcfs loses a write.
@@ -35,11 +39,15 @@ final class SingleHistory {
      *
      * @param keepers the nodes that had stored the change by then
      */
-    private record Commit(Set<Integer> group, Set<Integer> keepers) {}
+    private record Commit(TreeRevision result, long hash, Origin origin, Set<Integer> keepers) {}
+
+    /** The group in which a change was first stored. A later group may carry it over and commit it. */
+    private record Origin(long atNanos, Set<Integer> group, Set<StaleWriteCause> causes) {}
 
     private final FileSystemSimulation all;
     private final Map<TreeRevision, Commit> commits = new HashMap<>();
 
+    private final Map<Long, Origin> origins = new HashMap<>();
     private final Set<CpgProcessId> withoutCommitLog = new HashSet<>();
 
     SingleHistory(FileSystemSimulation all) {
@@ -50,6 +58,55 @@ final class SingleHistory {
         withoutCommitLog.add(process);
     }
 
+    /** Records the changes that are pending in the commit log of a process. */
+    void noteLog(SimulatedPmxcfsProcess process) {
+        CommitLog log = process.commitLog();
+        if (log != null) {
+            for (long hash : ReplicaHistory.pendingIn(log)) {
+                replica(process.nodeId()).logged(hash, all.nowNanos());
+                origins.computeIfAbsent(hash, _ -> originIn(process));
+            }
+        }
+    }
+
+    boolean isMixed(SimulatedPmxcfsProcess process) {
+        return process.members().stream().anyMatch(withoutCommitLog::contains);
+    }
+
+    private ReplicaHistory replica(int nodeId) {
+        return all.machine(nodeId).history();
+    }
+
+    private Origin originIn(SimulatedPmxcfsProcess process) {
+        Set<Integer> group = process.memberNodes();
+        Set<StaleWriteCause> causes = EnumSet.noneOf(StaleWriteCause.class);
+        group.forEach(node -> causes.addAll(replica(node).causes()));
+        all.cluster().nodes().stream()
+                .map(SimulatedNode::nodeId)
+                .filter(node -> !group.contains(node))
+                .forEach(node -> replica(node).missedChange(process.ringNodes().contains(node)));
+        return new Origin(all.nowNanos(), group, causes);
+    }
+
+    private Commit commitOf(SimulatedPmxcfsProcess process, TreeRevision result) {
+        CommitLog log = process.commitLog();
+        if (log == null || isMixed(process)) {
+            process.memberNodes().forEach(node -> replica(node).add(StaleWriteCause.MIXED_GROUP));
+            return new Commit(result, 0, originIn(process), process.memberNodes());
+        }
+        noteLog(process);
+        long hash = log.end() > log.applied() ? log.hashAt(log.applied() + 1) : 0;
+        Origin origin = origins.computeIfAbsent(hash, _ -> originIn(process));
+        Set<Integer> keepers = new TreeSet<>();
+        all.machines().stream()
+                .filter(machine -> machine.history().hasLogged(hash))
+                .forEach(machine -> keepers.add(machine.node().nodeId()));
+        if (keepers.size() == all.machines().size() && all.isWhole()) {
+            keepers.forEach(node -> replica(node).allHaveCaughtUp());
+        }
+        return new Commit(result, hash, origin, keepers);
+    }
+
     /**
      * Checks a change that a process is storing, and which gives its tree this state. Returns null if nothing is wrong.
      */
@@ -58,11 +115,10 @@ final class SingleHistory {
         if (commits.containsKey(treeRevision)) {
             return null;
         }
-        Set<Integer> group = new TreeSet<>();
-        process.members().stream().map(CpgProcessId::nodeId).forEach(group::add);
-        Set<Integer> keepers =
-                process.members().stream().anyMatch(withoutCommitLog::contains) ? group : keepers(process.commitLog());
-        commits.put(treeRevision, new Commit(group, keepers));
+        Set<Integer> group = process.memberNodes();
+        Commit commit = commitOf(process, treeRevision);
+        Set<Integer> keepers = commit.keepers();
+        commits.put(treeRevision, commit);
         if (!process.wasGroupQuorate()) {
             return violation("node %d shows version %d, which the group %s has made without quorum"
                     .formatted(process.nodeId(), treeRevision.version(), group));
@@ -75,22 +131,10 @@ final class SingleHistory {
             Commit other = commits.get(rival);
             if (other != null && !mayDiverge(treeRevision, rival)) {
                 return violation("nodes %s and nodes %s have each made a version %d of their own"
-                        .formatted(group, other.group(), treeRevision.version()));
+                        .formatted(group, other.origin().group(), treeRevision.version()));
             }
         }
         return null;
-    }
-
-    /** Returns the nodes whose commit logs have contained the change that the given log is about to apply. */
-    private Set<Integer> keepers(@Nullable CommitLog applying) {
-        Set<Integer> keepers = new TreeSet<>();
-        if (applying != null && applying.end() > applying.applied()) {
-            long hash = applying.hashAt(applying.applied() + 1);
-            all.machines().stream()
-                    .filter(machine -> machine.hasLogged(hash))
-                    .forEach(machine -> keepers.add(machine.node().nodeId()));
-        }
-        return keepers;
     }
 
     /** Checks the replacement of a node's tree with a leader's. Returns null if nothing is wrong. */
@@ -127,8 +171,30 @@ final class SingleHistory {
         return a != null && b != null && (isWithout(a, b) || isWithout(b, a));
     }
 
-    private static boolean isWithout(Commit writing, Commit other) {
-        return writing.group().stream().noneMatch(other.keepers()::contains);
+    private boolean isWithout(Commit writing, Commit other) {
+        Origin origin = writing.origin();
+        List<Integer> keepers =
+                origin.group().stream().filter(other.keepers()::contains).toList();
+        return keepers.isEmpty()
+                ? !origin.causes().isEmpty() || haveForgotten(other.keepers(), other, origin.atNanos())
+                : haveForgotten(keepers, other, origin.atNanos());
+    }
+
+    private boolean haveForgotten(Collection<Integer> nodes, Commit commit, long byNanos) {
+        return nodes.stream().allMatch(node -> replica(node).hasForgotten(commit.result(), commit.hash(), byNanos));
+    }
+
+    /** Returns whether a tree ends before a state only because power losses have erased the rest from every disk. */
+    boolean isErasedAfter(TreeRevision end, TreeRevision lost) {
+        Commit first = lost.comesFrom(end) ? commits.get(lost.firstChangeAfter(end)) : null;
+        return first != null && haveForgotten(first.keepers(), first, all.nowNanos());
+    }
+
+    /** Returns whether one of two diverged trees was written for a cause against which fsync does not protect. */
+    boolean mayLoseSyncedWrites(TreeRevision one, TreeRevision other) {
+        return commits.values().stream()
+                .filter(commit -> commit.origin().causes().stream().anyMatch(StaleWriteCause::mayLoseSyncedWrites))
+                .anyMatch(commit -> one.comesFrom(commit.result()) != other.comesFrom(commit.result()));
     }
 
     private static InvariantViolation violation(String text) {

@@ -235,6 +235,7 @@ public final class BoundedRecovery {
         List<HaMachine> members = group.members();
         return !members.isEmpty()
                 && members.stream().allMatch(HaMachine::isRingQuorate)
+                && members.stream().noneMatch(HaMachine::awaitsNewerFiles)
                 && !all.operator().hasDisarmed()
                 && !members.stream().allMatch(all.operator()::hasDrained)
                 && SimulatedOperator.isConfiguredAsStarted(service, members.getFirst());

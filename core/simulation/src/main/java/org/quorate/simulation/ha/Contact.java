@@ -71,6 +71,7 @@ final class Contact {
         SimulatedPmxcfsProcess process = machine.files().process();
         if (process == null
                 || !machine.hasQuorum()
+                || machine.awaitsNewerFiles()
                 || !machine.isListed()
                 || !machine.isRingQuorate()
                 || machine.node().node().services().gate().isInSync()) {

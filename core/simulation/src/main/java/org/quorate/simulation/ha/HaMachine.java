@@ -209,7 +209,7 @@ public final class HaMachine {
     }
 
     private void finishShutdown() {
-        files.kill();
+        files.stop();
         node.shutDown();
         SimulatedMultiplexer running = multiplexer();
         if (running == null) {
@@ -691,6 +691,12 @@ public final class HaMachine {
     boolean hasQuorum() {
         SimulatedPmxcfsProcess process = files.process();
         return process != null && !isSilent() && process.isQuorate();
+    }
+
+    /** Returns whether writes wait for an absent node. The invariants of the file system judge whether they may. */
+    boolean awaitsNewerFiles() {
+        SimulatedPmxcfsProcess process = files.process();
+        return process != null && !process.newerFilesOn().isEmpty();
     }
 
     boolean hasDeviceVote() {

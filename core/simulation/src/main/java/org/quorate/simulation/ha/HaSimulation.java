@@ -84,6 +84,9 @@ public final class HaSimulation {
             if (setup.wallClockLocks()) {
                 machine.ageLocksByWallClock();
             }
+            if (setup.policy() == HaPolicy.PROXMOX) {
+                machine.neverWait();
+            }
             machines.add(new HaMachine(this, machine, RandomSource.seeded(seeds.nextLong())));
         }
         configurations = new ConfigurationFiles(this);

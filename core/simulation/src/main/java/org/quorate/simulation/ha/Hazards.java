@@ -61,6 +61,9 @@ final class Hazards {
             if (!machine.hasQuorum()) {
                 withoutQuorum.add(machine);
             }
+            if (machine.hasQuorum() && machine.awaitsNewerFiles()) {
+                seen.add(kindOfMinority(machine));
+            }
             boolean hasWritten = noteVersion(machine);
             if (contact.hasSteadyWriters()) {
                 judge(machine, contact.writers());
@@ -98,19 +101,23 @@ final class Hazards {
             // The cluster is still forming, so it has no files that could be old.
             return;
         }
-        UnsafeSchedule kind = conf.isTwoNode()
-                ? UnsafeSchedule.TWO_NODE
-                : !machine.hasOnlyMajorityQuorums()
-                        ? UnsafeSchedule.LOWERED_VOTES
-                        : machine.hasDeviceVote()
-                                ? UnsafeSchedule.MOVED_DEVICE_VOTE
-                                : UnsafeSchedule.MINORITY_OF_FILE_SYSTEMS;
+        UnsafeSchedule kind = kindOfMinority(machine);
         if (Collections.disjoint(writers, upToDate)) {
             onOldFiles(kind);
         } else if (kind != UnsafeSchedule.MOVED_DEVICE_VOTE || withoutQuorum.contains(machine)) {
             seen.add(kind);
         }
         upToDate = writers;
+    }
+
+    private UnsafeSchedule kindOfMinority(HaMachine machine) {
+        return all.configurations().newest().isTwoNode()
+                ? UnsafeSchedule.TWO_NODE
+                : !machine.hasOnlyMajorityQuorums()
+                        ? UnsafeSchedule.LOWERED_VOTES
+                        : machine.hasDeviceVote()
+                                ? UnsafeSchedule.MOVED_DEVICE_VOTE
+                                : UnsafeSchedule.MINORITY_OF_FILE_SYSTEMS;
     }
 
     private boolean isColdStart(List<HaMachine> writers, CorosyncConf conf) {

@@ -10,7 +10,7 @@ public enum FaultProfile {
     NODES(false, true, false, false),
     /** Network and node faults, plus disks that lose, tear or reject writes. */
     ALL(true, true, true, false),
-    /** All of the above on nodes with cluster file systems, plus kills, pauses and full disks of those file systems. */
+    /** All of the above on nodes with cluster file systems, plus kills, pauses and sick disks of those file systems. */
     FILES(true, true, true, true);
 
     private final boolean network;

@@ -75,6 +75,9 @@ final class RandomHaEpisodes {
     private int restartWithOldFiles(int node) {
         List<Integer> others = isolate(0, node);
         int millis = takeoverMillis;
+        if (random.nextInt(2) == 0) {
+            add(0, FilesVerb.NEVER_WAITS, node);
+        }
         boolean losesRing = setup.nodes() == 2 && random.nextInt(2) == 0;
         steps.addAfter(millis + 3_000, new ScenarioAction.Heal());
         if (random.nextInt(2) == 0) {

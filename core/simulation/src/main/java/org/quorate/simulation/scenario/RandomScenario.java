@@ -257,6 +257,8 @@ public final class RandomScenario {
         ScenarioAction.FilesVerb[] verbs = {
             ScenarioAction.FilesVerb.KILLED,
             ScenarioAction.FilesVerb.KILLED,
+            ScenarioAction.FilesVerb.STOPPED,
+            ScenarioAction.FilesVerb.STARTED,
             ScenarioAction.FilesVerb.STARTED,
             ScenarioAction.FilesVerb.STARTED,
             ScenarioAction.FilesVerb.STARTED,
@@ -264,6 +266,11 @@ public final class RandomScenario {
             ScenarioAction.FilesVerb.RESUMED,
             ScenarioAction.FilesVerb.RESUMED,
             ScenarioAction.FilesVerb.FAILING,
+            ScenarioAction.FilesVerb.SLOW,
+            ScenarioAction.FilesVerb.HANGING,
+            ScenarioAction.FilesVerb.FROZEN,
+            ScenarioAction.FilesVerb.SOUND,
+            ScenarioAction.FilesVerb.SOUND,
             ScenarioAction.FilesVerb.SOUND
         };
         return new ScenarioAction.FileSystemAction(node(), verbs[random.nextInt(verbs.length)]);

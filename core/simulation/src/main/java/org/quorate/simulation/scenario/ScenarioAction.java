@@ -9,6 +9,7 @@ import org.quorate.simulation.SimulatedCluster;
 import org.quorate.simulation.SimulatedDisk;
 import org.quorate.simulation.SimulatedNode;
 import org.quorate.simulation.device.QdeviceSimulation;
+import org.quorate.simulation.files.DiskLatency;
 import org.quorate.simulation.files.SimulatedFileSystem;
 import org.quorate.simulation.ha.HaSimulation;
 
@@ -236,7 +237,7 @@ public sealed interface ScenarioAction {
             SimulatedNode node = run.cluster().node(nodeId);
             switch (verb) {
                 case KILL -> {
-                    run.ha().ifPresent(ha -> ha.machine(nodeId).powerOff());
+                    run.powerOff(nodeId);
                     if (node.isRunning()) {
                         node.crash();
                     }
@@ -445,13 +446,25 @@ public sealed interface ScenarioAction {
     enum FilesVerb {
         /** Its process gets SIGKILL. */
         KILLED,
+        /** Its process exits cleanly. */
+        STOPPED,
         STARTED,
         /** Its process gets SIGSTOP. */
         PAUSED,
         RESUMED,
         /** Every write to its disk fails. */
         FAILING,
+        /** Each sync of its disk takes 500 ms. */
+        SLOW,
+        /** No sync of its disk completes. */
+        HANGING,
+        /** Neither a sync nor a plain write completes. */
+        FROZEN,
         SOUND,
+        /** The operator runs {@code quorate fs accept-stale}. */
+        ACCEPT_STALE,
+        /** The operator does so whenever the file system waits. */
+        NEVER_WAITS,
         /** Its process is restarted as one without a commit log, like pmxcfs, which makes its group a mixed one. */
         DOWNGRADED,
         /** Its process is restarted as one with a commit log. */
@@ -468,11 +481,17 @@ public sealed interface ScenarioAction {
             }
             switch (verb) {
                 case KILLED -> files.kill();
+                case STOPPED -> files.stop();
                 case STARTED -> files.start();
                 case PAUSED -> files.pause();
                 case RESUMED -> files.resume();
                 case FAILING -> files.store().setFailing(true);
-                case SOUND -> files.store().setFailing(false);
+                case SLOW -> files.disk().setMode(DiskLatency.Mode.SLOW);
+                case HANGING -> files.disk().setMode(DiskLatency.Mode.HANGING);
+                case FROZEN -> files.disk().setMode(DiskLatency.Mode.FROZEN);
+                case SOUND -> files.repairDisk();
+                case ACCEPT_STALE -> files.acceptStaleFiles();
+                case NEVER_WAITS -> files.neverWait();
                 case DOWNGRADED -> files.restart(false);
                 case UPGRADED -> files.restart(true);
             }

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Converts between enum constants and the keywords of scripts and options, which are their names in lower case. */
+/** Converts between enum constants and the keywords of scripts and options, which are in lower case with hyphens. */
 public final class ScenarioKeywords {
     private ScenarioKeywords() {}
 
@@ -28,6 +28,6 @@ public final class ScenarioKeywords {
     }
 
     static String of(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -192,6 +192,15 @@ public final class ScenarioRun {
         return Optional.ofNullable(ha);
     }
 
+    /** Cuts the power of a machine's HA stack and file system, if it has them. */
+    void powerOff(int nodeId) {
+        if (ha != null) {
+            ha.machine(nodeId).powerOff();
+        } else if (files != null) {
+            files.powerLost(nodeId);
+        }
+    }
+
     void repairFiles() {
         if (files != null) {
             files.repair();

@@ -225,6 +225,7 @@ final class LeaseFailoverTest {
         HaSimulation ha = HaScripts.run(QDEVICE + servicesOn(2) + """
                 at 40s partition 1 | 2
                 at 80s check service vm:100 on 1
+                at 80s files 2 never-waits
                 at 80s qnetd 1 cut from 1
                 at 200s check service vm:100 down
                 duration 230s

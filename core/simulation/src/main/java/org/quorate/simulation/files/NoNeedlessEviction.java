@@ -1,0 +1,42 @@
+package org.quorate.simulation.files;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.message.DcdbExtensionMessage;
+import org.quorate.simulation.InvariantViolation;
+
+/**
+ * Checks that a healthy member is never evicted (docs/operating/guarantees.md). Each object watches one membership of
+ * one process, which must have been held up for nearly all of the 1.5 s after a probe, or must still be.
+ */
+final class NoNeedlessEviction {
+    /** The daemon's timeout, less the error of its clock and the latency of the answer. */
+    private static final long SILENT_NANOS = 1_300_000_000L;
+
+    private final FileSystemSimulation all;
+    private final SimulatedPmxcfsProcess process;
+    private boolean hasMissedProbe;
+
+    NoNeedlessEviction(FileSystemSimulation all, SimulatedPmxcfsProcess process) {
+        this.all = all;
+        this.process = process;
+    }
+
+    void delivered(byte[] message) {
+        if (ByteBuffer.wrap(message).order(ByteOrder.LITTLE_ENDIAN).getShort() == DcdbExtensionMessage.PROBE) {
+            all.schedule(SILENT_NANOS, () -> hasMissedProbe |= process.isHeldUp());
+        }
+    }
+
+    /** Checks the eviction that ends the membership. Returns the violation, or null if there is none. */
+    @Nullable
+    InvariantViolation evicted() {
+        return hasMissedProbe || process.isPaused()
+                ? null
+                : new InvariantViolation(
+                        "NoNeedlessEviction",
+                        "at %d ms, the healthy file system of node %d was evicted"
+                                .formatted(all.nowNanos() / 1_000_000, process.nodeId()));
+    }
+}

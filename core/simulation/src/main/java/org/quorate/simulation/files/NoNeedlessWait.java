@@ -1,0 +1,62 @@
+package org.quorate.simulation.files;
+
+import org.jspecify.annotations.Nullable;
+import org.quorate.simulation.InvariantViolation;
+
+/**
+ * Checks that a group does not wait for newer files that cannot exist (docs/operating/guarantees.md). It never waits
+ * if it has all nodes, if a member has been in a quorate group ever since it applied a change, or if it is a majority
+ * that has booted after a calm cluster lost power all at once.
+ */
+final class NoNeedlessWait {
+    /** After this time without a fault, every disk has the current term. */
+    private static final long CALM_NANOS = 2_000_000_000L;
+
+    private final FileSystemSimulation all;
+    private boolean wasCalm;
+    private long lastEndNanos = -1;
+    private boolean isAfterBlackout;
+
+    NoNeedlessWait(FileSystemSimulation all) {
+        this.all = all;
+    }
+
+    /** Is called before a process ends. */
+    void processEnds() {
+        if (lastEndNanos != all.nowNanos()) {
+            lastEndNanos = all.nowNanos();
+            wasCalm = all.isWhole() && all.progress().calmNanos() >= CALM_NANOS;
+        }
+        isAfterBlackout = wasCalm && all.cluster().nodes().stream().allMatch(all::isWithoutPower);
+    }
+
+    /** Records that a member has left a group, which may then go on without it. */
+    void memberLeft() {
+        isAfterBlackout = false;
+    }
+
+    /** Returns the violation, or null if there is none. */
+    @Nullable
+    InvariantViolation violation(SimulatedPmxcfsProcess process) {
+        String reason = process.newerFilesOn().isEmpty() ? null : reasonNotToWait(process);
+        return reason == null
+                ? null
+                : new InvariantViolation(
+                        "NoNeedlessWait",
+                        "at %d ms, node %d waits for nodes %s, although %s"
+                                .formatted(
+                                        all.nowNanos() / 1_000_000, process.nodeId(), process.newerFilesOn(), reason));
+    }
+
+    private @Nullable String reasonNotToWait(SimulatedPmxcfsProcess process) {
+        if (process.memberNodes().size() == all.machines().size()) {
+            return "all nodes are present";
+        }
+        if (process.isCurrent()) {
+            return "it has neither lost quorum nor left the group since its last change";
+        }
+        return isAfterBlackout && process.isQuorumArithmetic() && all.isMajority(process.members())
+                ? "a majority has booted after all nodes lost power together"
+                : null;
+    }
+}

@@ -1,0 +1,124 @@
+package org.quorate.simulation.files;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.base.RingId;
+import org.quorate.clusterfs.commit.CommitLog;
+import org.quorate.services.votequorum.VotequorumInfo;
+import org.quorate.simulation.files.TreeStateAncestry.TreeRevision;
+
+/** What one machine has stored, lost and missed. {@link SingleHistory} decides from it whether a loss is documented. */
+final class ReplicaHistory {
+    /** The documented 60 s, plus the time by which a process may hear late of the loss of quorum. */
+    private static final long DEVICE_VOTES_WITHIN_NANOS = 63_000_000_000L;
+
+    /** What a power loss has left on the disk. */
+    private record PowerLoss(long atNanos, TreeRevision tree, Set<Long> pending) {}
+
+    /** When each change was first in the commit log, by its hash. */
+    private final Map<Long, Long> loggedNanos = new HashMap<>();
+
+    private final List<PowerLoss> powerLosses = new ArrayList<>();
+    private final Set<StaleWriteCause> causes = EnumSet.noneOf(StaleWriteCause.class);
+    private boolean hasStoppedCleanly;
+    private boolean hasLentVote;
+    private boolean wasExcluded;
+    private RingId ring = RingId.NONE;
+    private boolean isQuorate;
+    private long deviceVotesUntilNanos = -1;
+
+    /** Returns the hashes of the changes that are pending in a log. */
+    static Set<Long> pendingIn(CommitLog log) {
+        Set<Long> hashes = new HashSet<>();
+        for (long position = log.applied() + 1; position <= log.end(); position++) {
+            hashes.add(log.hashAt(position));
+        }
+        return hashes;
+    }
+
+    void logged(long hash, long nowNanos) {
+        loggedNanos.putIfAbsent(hash, nowNanos);
+    }
+
+    boolean hasLogged(long hash) {
+        return loggedNanos.containsKey(hash);
+    }
+
+    void powerLost(long nowNanos, TreeRevision tree, CommitLog log) {
+        powerLosses.add(new PowerLoss(nowNanos, tree, pendingIn(log)));
+    }
+
+    /** Returns whether a power loss up to this time has taken a change from both the tree and the commit log. */
+    boolean hasForgotten(TreeRevision change, long hash, long byNanos) {
+        return powerLosses.stream()
+                .filter(loss -> loss.atNanos() >= loggedNanos.getOrDefault(hash, 0L) && loss.atNanos() <= byNanos)
+                .anyMatch(loss ->
+                        !loss.tree().comesFrom(change) && !loss.pending().contains(hash));
+    }
+
+    /** Returns the causes that have arisen since all machines last stored a change together. */
+    Set<StaleWriteCause> causes() {
+        return Collections.unmodifiableSet(causes);
+    }
+
+    void add(StaleWriteCause cause) {
+        causes.add(cause);
+    }
+
+    void allHaveCaughtUp() {
+        causes.clear();
+        hasLentVote = false;
+        wasExcluded = false;
+    }
+
+    void setStoppedCleanly(boolean isClean) {
+        hasStoppedCleanly = isClean;
+    }
+
+    /** Records that a group without this machine has made a change, in a ring with or without it. */
+    void missedChange(boolean isInRing) {
+        hasLentVote |= isInRing && !hasStoppedCleanly;
+        wasExcluded |= !isInRing;
+    }
+
+    void processEnded() {
+        isQuorate = false;
+        deviceVotesUntilNanos = -1;
+    }
+
+    /** Records the end of the cluster daemon, and the commit log that the next process will find. */
+    void engineEnded(CommitLog log) {
+        isQuorate = false;
+        if (hasLentVote && log.lastTerm().isOpen()) {
+            add(StaleWriteCause.UNRECORDED_DEPARTURE);
+        }
+    }
+
+    /** Records what the process has been told of its ring. */
+    void quorumHeard(
+            long nowNanos, boolean quorate, RingId heard, int ringSize, VotequorumInfo votes, int configuredVotes) {
+        if (isQuorate && !quorate) {
+            deviceVotesUntilNanos = nowNanos + DEVICE_VOTES_WITHIN_NANOS;
+        }
+        boolean sawNoBreak =
+                isQuorate ? !heard.equals(ring) : votes.qdeviceVotes() > 0 && nowNanos <= deviceVotesUntilNanos;
+        if (quorate && sawNoBreak && wasExcluded) {
+            add(StaleWriteCause.MOVED_VOTE);
+        }
+        ring = heard;
+        if (quorate && ringSize == 1 && votes.has(VotequorumInfo.TWO_NODE)) {
+            add(StaleWriteCause.TWO_NODE);
+        }
+        int allVotes = configuredVotes + votes.qdeviceVotes();
+        if (quorate && votes.highestExpected() < allVotes && 2 * votes.totalVotes() <= allVotes) {
+            add(StaleWriteCause.LOWERED_VOTES);
+        }
+        isQuorate = quorate;
+    }
+}

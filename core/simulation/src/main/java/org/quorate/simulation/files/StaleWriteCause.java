@@ -1,0 +1,27 @@
+package org.quorate.simulation.files;
+
+/** The documented reasons for which a node may write although it has missed commits (docs/operating/guarantees.md). */
+enum StaleWriteCause {
+    /** An operator has ended the wait with {@code quorate fs accept-stale}. */
+    OVERRIDE,
+    /** An operator or {@code last_man_standing} has lowered the expected votes. */
+    LOWERED_VOTES,
+    /** The node has been in a group with another release. */
+    MIXED_GROUP,
+    /** With {@code two_node}, the node has had quorum in a ring without its peer. */
+    TWO_NODE,
+    /**
+     * The deciding vote has moved from a partition that wrote to this node, which saw no break in its quorum. With a
+     * QDevice, up to 60 s without quorum are no break.
+     */
+    MOVED_VOTE,
+    /**
+     * The node's pmxcfs was killed or evicted, others committed with its vote, and its corosync ended before its disk
+     * showed that pmxcfs had left.
+     */
+    UNRECORDED_DEPARTURE;
+
+    boolean mayLoseSyncedWrites() {
+        return this != UNRECORDED_DEPARTURE;
+    }
+}

@@ -1,0 +1,133 @@
+package org.quorate.simulation;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.simulation.files.FileSystemSimulation;
+import org.quorate.simulation.files.WriteAcknowledgement;
+import org.quorate.simulation.scenario.ScenarioParser;
+import org.quorate.simulation.scenario.ScenarioRun;
+import org.quorate.simulation.scenario.ScenarioSyntaxException;
+
+/** Tests the file systems with sick disks, restarts in the wrong order, and power losses. */
+class SickNodeTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final String TWO_NODE = "nodes 2\nquorum two_node: 1\n";
+    private static final String QDEVICE = """
+            nodes 2
+            quorum device.model: net
+            quorum device.votes: 1
+            quorum device.net.host: first
+            quorum device.net.algorithm: ffsplit
+            """;
+
+    /** Node 1 writes alone for a while, and is the last to start again. */
+    private static final String WRONG_ORDER = """
+            at 10s files 3 %1$s
+            at 11s files 2 %1$s
+            at 16s files 1 %1$s
+            at 17s files 2 started
+            at 17s files 3 started
+            """;
+
+    static Stream<Arguments> sickMembers() {
+        return Stream.of(TWO_NODE, QDEVICE, "at 13s files 3 stopped\n", "at 13s leave 3\n")
+                .flatMap(
+                        cluster -> Stream.of("hanging", "frozen", "paused").map(fault -> Arguments.of(cluster, fault)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("sickMembers")
+    void aHealthyNodeWritesBesideASickOne(String cluster, String fault) throws ScenarioSyntaxException {
+        FileSystemSimulation files = run(cluster + "at 12s files 2 " + fault + "\nat 25s check quorate 1", 25);
+
+        assertThat(nodesOf(files.acknowledgements(), 18, 20)).contains(1);
+        assertThat(nodesOf(files.acknowledgements(), 23, 25)).contains(1);
+        assertThat(files.evictions()).isEqualTo(fault.equals("hanging") ? 0 : 1);
+        assertThat(files.conflictCopies()).isZero();
+    }
+
+    @Test
+    void aMemberWithASlowDiskStaysAndSyncs() throws ScenarioSyntaxException {
+        FileSystemSimulation files = run("""
+                at 8s files 2 slow
+                at 10s files 2 stopped
+                at 12s files 2 started
+                at 16s kill 3
+                """, 35);
+
+        assertThat(files.evictions()).isZero();
+        assertThat(nodesOf(files.syncs(), 20, 35)).containsExactly(1, 2);
+    }
+
+    @Test
+    void fsyncWaitsWhileOnlyOneOfThreeDisksWorks() throws ScenarioSyntaxException {
+        FileSystemSimulation files = run("at 8s kill 3\nat 14s files 2 hanging", 25);
+
+        assertThat(nodesOf(files.syncs(), 15, 25)).isEmpty();
+        assertThat(files.syncs()).anyMatch(sync -> sync.askedNanos() < 22 * SECOND && sync.atNanos() >= 25 * SECOND);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stopped", "killed"})
+    void oldFilesWaitForTheNodeThatWroteLast(String end) throws ScenarioSyntaxException {
+        FileSystemSimulation files = run(WRONG_ORDER.formatted(end) + """
+                at 52s check silent 1 named on 2
+                at 52s files 1 started
+                """, 58);
+
+        assertThat(nodesOf(files.acknowledgements(), 12, 52)).containsExactly(1);
+        assertThat(nodesOf(files.acknowledgements(), 52, 58)).containsExactly(1, 2, 3);
+        assertThat(files.conflictCopies()).isZero();
+    }
+
+    @Test
+    void anOperatorCanEndTheWaitAndTheLosingFilesAreKept() throws ScenarioSyntaxException {
+        FileSystemSimulation files = run(WRONG_ORDER.formatted("stopped") + "at 22s files 3 accept-stale", 26);
+
+        assertThat(nodesOf(files.acknowledgements(), 17, 22)).isEmpty();
+        assertThat(nodesOf(files.acknowledgements(), 22, 26)).containsExactly(2, 3);
+        assertThat(files.conflictCopies()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2", "1, 3", "2, 3"})
+    void anyMajorityWritesAfterAPowerLossOfAll(int first, int second) throws ScenarioSyntaxException {
+        FileSystemSimulation files = run("""
+                at 15s kill 1
+                at 15s kill 2
+                at 15s kill 3
+                at 16s start %d
+                at 17s start %d
+                """.formatted(first, second), 26);
+
+        assertThat(nodesOf(files.syncs(), 0, 15)).containsExactly(1, 2, 3);
+        assertThat(nodesOf(files.acknowledgements(), 16, 26)).containsExactly(first, second);
+    }
+
+    /** Runs a script with all invariants, and repairs the cluster at its end. */
+    private static FileSystemSimulation run(String script, int seconds) throws ScenarioSyntaxException {
+        ScenarioRun run = new ScenarioRun(ScenarioParser.parse("totem token: 1000\ntraffic none\nfiles 1\n" + script
+                + "\nat %1$ds repair\nduration %1$ds".formatted(seconds)));
+        run.run();
+        return requireNonNull(run.files());
+    }
+
+    /** Returns the nodes on which a call has succeeded between two times, which are in seconds. */
+    private static List<Integer> nodesOf(List<WriteAcknowledgement> calls, int from, int until) {
+        return calls.stream()
+                .filter(call -> call.atNanos() >= from * SECOND && call.atNanos() < until * SECOND)
+                .map(WriteAcknowledgement::nodeId)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}
