@@ -64,7 +64,7 @@ final class SelfSignedCertificate {
      */
     private static void keep(Path file, String text, OperatorConsole log) {
         try {
-            Files.createDirectories(file.getParent());
+            LinuxManagedHost.INSTANCE.files().createParents(file);
             LinuxManagedHost.INSTANCE.files().replace(file, text, "rw-------");
         } catch (IOException e) {
             log.warn("the certificate will change at the next start, because " + file + " cannot be written: "

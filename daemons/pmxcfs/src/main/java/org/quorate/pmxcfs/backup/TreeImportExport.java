@@ -1,5 +1,7 @@
 package org.quorate.pmxcfs.backup;
 
+import org.quorate.host.Subprocess;
+import org.quorate.posix.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -37,7 +39,13 @@ public final class TreeImportExport {
         Map<Long, List<Entry>> byParent = tree.entries().stream()
                 .filter(entry -> entry.inode() != Entry.ROOT_INODE)
                 .collect(Collectors.groupingBy(Entry::parent));
-        return export(byParent, tree.root(), directory);
+        int files = export(byParent, tree.root(), directory);
+        // One sync of the file system is much faster than one for each of thousands of files.
+        Subprocess.ProcessResult sync = Subprocess.run(Subprocess.builder(List.of("sync", "-f", "--", directory.toString())), new byte[0]);
+        if (sync.status() != 0) {
+            throw new IOException("the files are copied, but not yet durable: " + sync.errors());
+        }
+        return files;
     }
 
     private static int export(Map<Long, List<Entry>> byParent, Entry of, Path directory) throws IOException {

@@ -1,5 +1,6 @@
 package org.quorate.pmxcfs.control;
 
+import org.quorate.host.FsControlFrame;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -1,5 +1,6 @@
 package org.quorate.pmxcfs.control;
 
+import org.quorate.host.FsControlFrame;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;

@@ -194,7 +194,8 @@ public final class MountlessFileOperations {
             if (result.isOk()) {
                 result = service.change(new Operation.Rename(beside, path));
             }
-            if (!result.isOk()) {
+            // After a timeout, the removal would only wait as long again.
+            if (!result.isOk() && result.errno() != Errno.EBUSY) {
                 Result _ = service.change(new Operation.Delete(beside));
             }
             return result;

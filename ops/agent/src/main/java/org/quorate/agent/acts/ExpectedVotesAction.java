@@ -1,5 +1,6 @@
 package org.quorate.agent.acts;
 
+import org.quorate.management.host.Durability;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,5 +46,6 @@ final class ExpectedVotesAction implements DashboardAction {
     @Override
     public void run(ActionPlan plan, ValidatedParameters parameters, OperatorConsole operator) throws IOException {
         new ExpectedVotesOverride(LinuxManagedHost.INSTANCE).set(parameters.number("expected", 0), false, operator);
+Durability.BEST_EFFORT.ensure(LinuxManagedHost.INSTANCE.pmxcfs(), operator);
     }
 }

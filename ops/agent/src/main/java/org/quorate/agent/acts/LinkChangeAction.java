@@ -1,5 +1,6 @@
 package org.quorate.agent.acts;
 
+import org.quorate.management.host.StaleFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +87,10 @@ final class LinkChangeAction implements DashboardAction {
                 case "change" -> change.move(link, addresses(parameters));
                 default -> change.remove(link);
             }
-        }
+        } catch (IOException e) {
+throw StaleFiles.explain(e, LinuxManagedHost.INSTANCE.pmxcfs());
+}
+LinuxManagedHost.INSTANCE.etcPve().sync();
     }
 
     private static Map<String, String> addresses(ValidatedParameters parameters) throws OperationException {

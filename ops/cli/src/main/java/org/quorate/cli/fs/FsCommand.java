@@ -1,5 +1,6 @@
 package org.quorate.cli.fs;
 
+import org.quorate.management.spi.PmxcfsControl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -50,6 +51,7 @@ import picocli.CommandLine.Parameters;
             FsCommand.Backup.class,
             FsCommand.Restore.class,
             FsConflictsCommand.class,
+FsAcceptStaleCommand.class,
             FsCommand.Watch.class,
             FsCommand.Verify.class,
             HelpCommand.class
@@ -81,14 +83,22 @@ public final class FsCommand implements Callable<Integer> {
     /** The base class of the subcommands. It selects the file system and reports errors. */
     abstract static class FsSubcommand implements Callable<Integer> {
         @Mixin
-        private final PmxcfsTargetOptions target = new PmxcfsTargetOptions();
+        final PmxcfsTargetOptions target = new PmxcfsTargetOptions();
+
+        /** Runs an action that changes files, and succeeds once the changes are durable. */
+        final int change(ClientAction clientAction) throws CommandFailure, InterruptedException {
+            return run(client -> {
+                clientAction.with(client);
+                target.sync();
+            });
+        }
 
         final int run(ClientAction clientAction) throws CommandFailure, InterruptedException {
             try (FileSystemClient client = target.connect()) {
                 clientAction.with(client);
                 return ExitCode.OK;
             } catch (RefusedException | IOException failed) {
-                throw new CommandFailure(String.valueOf(failed.getMessage()));
+                throw target.failure(failed);
             }
         }
 
@@ -170,7 +180,7 @@ public final class FsCommand implements Callable<Integer> {
             } catch (IOException unreadable) {
                 throw new CommandFailure("cannot read the content: " + unreadable.getMessage());
             }
-            return run(client -> {
+            return change(client -> {
                 HaRestoreRules.requireReplaceable(TreeView.of(client), path(path));
                 client.put(path(path), content);
             });
@@ -185,7 +195,7 @@ public final class FsCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
-            return run(client -> client.makeDirectory(path(path)));
+            return change(client -> client.makeDirectory(path(path)));
         }
     }
 
@@ -197,7 +207,7 @@ public final class FsCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
-            return run(client -> {
+            return change(client -> {
                 for (String each : paths) {
                     client.remove(path(each));
                 }
@@ -216,7 +226,7 @@ public final class FsCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
-            return run(client -> {
+            return change(client -> {
                 HaRestoreRules.requireReplaceable(TreeView.of(client), path(to));
                 client.rename(path(from), path(to));
             });
@@ -384,6 +394,9 @@ public final class FsCommand implements Callable<Integer> {
                 List<String> written =
                         TreeImportExport.read(client, directory, dryRun, new HaRestoreRules(TreeView.of(client)));
                 written.forEach(System.out::println);
+if (!dryRun && !written.isEmpty()) {
+target.sync();
+}
                 System.out.println(written.size() + (dryRun ? " would be written" : " written"));
             });
         }
@@ -522,23 +535,24 @@ public final class FsCommand implements Callable<Integer> {
             description = "Verify a database file as pmxcfs does at startup (--database),"
                     + " or print the checksum of the running file"
                     + " system. Nodes with the same version must have the same checksum."
-                    + " Exit status 2 if the node is not quorate.")
+                    + " Exit status 2 if the node is not quorate, or waits for a node with newer files.")
     static final class Verify extends FsSubcommand {
         @Option(names = "--json", description = "Print one JSON document instead of text.")
         private boolean json;
 
         @Override
         public Integer call() throws CommandFailure {
-            boolean[] quorate = new boolean[1];
+            boolean[] isWritable = new boolean[1];
             int status = read(view -> {
                 TreeReport report = view.report();
-                quorate[0] = report.quorate();
+                List<PmxcfsControl.AwaitedNode> awaited = view.isRunning() ? target.control().awaitedNodes() : List.of();
+isWritable[0] = report.quorate() && awaited.isEmpty();
                 System.out.print(
                         json
-                                ? FsListingFormatter.json(report, view.isRunning())
-                                : FsListingFormatter.report(report, view.isRunning()));
+                                ? FsListingFormatter.json(report, view.isRunning(), awaited)
+                                : FsListingFormatter.report(report, view.isRunning(), awaited));
             });
-            return status == ExitCode.OK && !quorate[0] ? ExitCode.NOT_QUORATE : status;
+            return status == ExitCode.OK && !isWritable[0] ? ExitCode.NOT_QUORATE : status;
         }
     }
 }

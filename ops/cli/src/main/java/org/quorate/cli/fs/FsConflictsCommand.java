@@ -76,7 +76,7 @@ final class FsConflictsCommand implements Callable<Integer> {
             }
             return ExitCode.OK;
         } catch (RefusedException | IOException failed) {
-            throw new CommandFailure(String.valueOf(failed.getMessage()));
+            throw target.failure(failed);
         }
     }
 
@@ -132,6 +132,9 @@ final class FsConflictsCommand implements Callable<Integer> {
                         changes[0]++;
                         System.out.println(line);
                     });
+if (changes[0] > 0) {
+target.sync();
+}
             System.out.printf(
                     "%d %s made. Tree %d stays until you delete it with --discard.%n",
                     changes[0], changes[0] == 1 ? "change" : "changes", file.number());

@@ -1,5 +1,7 @@
 package org.quorate.cli.fs;
 
+import org.quorate.management.host.StaleFiles;
+import org.quorate.management.spi.PmxcfsControl.AwaitedNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -83,10 +85,13 @@ public final class FsListingFormatter {
     }
 
     /** Formats the result of {@code quorate fs verify}. */
-    public static String report(TreeReport report, boolean isRunning) {
+    public static String report(TreeReport report, boolean isRunning, List<AwaitedNode> awaited) {
         String state = !isRunning
                 ? "intact: pmxcfs can start with it"
                 : report.quorate() ? "quorate" : "NOT QUORATE: read-only";
+        if (!awaited.isEmpty()) {
+            state += ", but " + StaleFiles.problem(awaited) + "\nto fix    " + StaleFiles.REMEDY;
+        }
         return "state     %s%nversion   %s%nentries   %d%nbytes     %d%nchecksum  %s%n"
                 .formatted(
                         state,
@@ -97,7 +102,7 @@ public final class FsListingFormatter {
     }
 
     /** Formats the result of {@code quorate fs verify} as one {@code quorate.fs.state} document. */
-    public static String json(TreeReport report, boolean isRunning) {
+    public static String json(TreeReport report, boolean isRunning, List<AwaitedNode> awaited) {
         ObjectNode document = JsonOutput.begin("quorate.fs.state");
         document.put("running", isRunning);
         document.set("quorate", isRunning ? BooleanNode.valueOf(report.quorate()) : NullNode.instance);
@@ -105,6 +110,7 @@ public final class FsListingFormatter {
         document.put("entries", report.entries());
         document.put("bytes", report.bytes());
         document.put("checksum", report.checksum());
+awaited.stream().map(AwaitedNode::id).forEach(document.putArray("newer_files_on")::add);
         return document + "\n";
     }
 }

@@ -1,5 +1,10 @@
 package org.quorate.cli.fs;
 
+import org.quorate.management.host.Durability;
+import org.quorate.management.host.StaleFiles;
+import org.quorate.management.spi.PmxcfsControl;
+import org.quorate.management.linux.LinuxPmxcfsControl;
+import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,10 +59,30 @@ final class PmxcfsTargetOptions {
     }
 
     private FileSystemClient running() throws IOException, CommandFailure {
+        return connect(chosenSocket());
+    }
+
+    private Path chosenSocket() throws CommandFailure {
         if (node == null && socket != null) {
-            return connect(socket);
+            return socket;
         }
-        return connect(isMachines() ? machine.filesSocket() : files().socket());
+        return isMachines() ? machine.filesSocket() : files().socket();
+    }
+
+    PmxcfsControl control() throws CommandFailure {
+        return new LinuxPmxcfsControl(chosenSocket());
+    }
+
+    /** Waits until the changes of the command are durable. */
+    void sync() throws IOException, CommandFailure {
+        Durability.REQUIRED.ensure(control(), System.err::println);
+    }
+
+    /** Returns the failure of a command, with the nodes that are awaited if it has timed out for that reason. */
+    CommandFailure failure(Exception cause) throws CommandFailure {
+        boolean isTimeout = cause instanceof RefusedException refused && refused.errno() == Errno.EBUSY.number();
+        String notice = isTimeout ? StaleFiles.notice(control()).map(text -> '\n' + text).orElse("") : "";
+        return new CommandFailure(cause.getMessage() + notice);
     }
 
     private FileSystemClient connect(Path chosen) throws IOException, CommandFailure {

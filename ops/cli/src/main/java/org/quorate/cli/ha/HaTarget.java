@@ -1,5 +1,6 @@
 package org.quorate.cli.ha;
 
+import org.quorate.management.linux.LinuxPmxcfsControl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -109,7 +110,7 @@ public final class HaTarget {
                             : "create the local cluster with " + local.command("up --ha")));
         }
         return new HaHost(
-                daemon.files().clusterFileSystem(),
+                daemon.files().clusterFileSystem(), new LinuxPmxcfsControl(daemon.files().socket()),
                 LinuxManagedHost.INSTANCE.time(),
                 ZoneId.systemDefault(),
                 new PmxcfsClusterLogWriter(daemon.clientSockets().toString()),

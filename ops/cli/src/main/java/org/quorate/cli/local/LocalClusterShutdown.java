@@ -15,16 +15,10 @@ final class LocalClusterShutdown {
 
     private LocalClusterShutdown() {}
 
-    /** Stops all processes from the top of the stack down, and returns the number of nodes that were running. */
+    /** Stops all processes in the order of a machine's shutdown, and returns the number of nodes that were running. */
     static int of(LocalClusterDirectory directory) throws CommandFailure, InterruptedException {
         for (LocalClusterDaemon node : directory.nodes()) {
             LocalHaCluster.kill(node);
-        }
-        for (LocalClusterDaemon node : directory.nodes()) {
-            node.files().processes().forEach(ProcessHandle::destroy);
-        }
-        for (LocalClusterDaemon node : directory.nodes()) {
-            LocalClusterOption.stopPmxcfs(node, true, PATIENCE);
         }
         List<ProcessHandle> daemons = new ArrayList<>();
         for (LocalClusterDaemon node : directory.nodes()) {
@@ -38,6 +32,12 @@ final class LocalClusterShutdown {
                     throw new CommandFailure("process " + daemon.pid() + " could not be killed");
                 }
             }
+        }
+        for (LocalClusterDaemon node : directory.nodes()) {
+            node.files().processes().forEach(ProcessHandle::destroy);
+        }
+        for (LocalClusterDaemon node : directory.nodes()) {
+            LocalClusterOption.stopPmxcfs(node, true, PATIENCE);
         }
         return daemons.size();
     }

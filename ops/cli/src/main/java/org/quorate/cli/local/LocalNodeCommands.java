@@ -143,7 +143,6 @@ public final class LocalNodeCommands {
         void end(LocalClusterDaemon node, ProcessHandle daemon, LocalHaCluster ha)
                 throws CommandFailure, InterruptedException {
             ha.shutDown(node);
-            LocalClusterOption.stopPmxcfs(node, true, STOP_PATIENCE);
             // Without quorum, the node's watchdog may have ended the daemon by now.
             if (!LocalClusterDaemon.stop(daemon, STOP_PATIENCE) && daemon.isAlive()) {
                 throw new CommandFailure(
@@ -151,6 +150,8 @@ public final class LocalNodeCommands {
                         node.name() + " has not stopped after " + STOP_PATIENCE.toSeconds() + " s; kill it with "
                                 + local.command("kill " + id));
             }
+// pmxcfs is last, as at a shutdown. Otherwise the others could use its vote for writes that it misses.
+            LocalClusterOption.stopPmxcfs(node, true, STOP_PATIENCE);
             System.out.println(node.name() + " stopped");
         }
     }
@@ -171,10 +172,10 @@ public final class LocalNodeCommands {
         void end(LocalClusterDaemon node, ProcessHandle daemon, LocalHaCluster ha)
                 throws CommandFailure, InterruptedException {
             LocalHaCluster.kill(node);
-            LocalClusterOption.stopPmxcfs(node, false, STOP_PATIENCE);
             if (!LocalClusterDaemon.kill(daemon, STOP_PATIENCE)) {
                 throw new CommandFailure(node.name() + " could not be killed");
             }
+            LocalClusterOption.stopPmxcfs(node, false, STOP_PATIENCE);
             System.out.println(node.name() + " killed");
         }
     }

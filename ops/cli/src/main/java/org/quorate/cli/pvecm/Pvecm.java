@@ -1,5 +1,7 @@
 package org.quorate.cli.pvecm;
 
+import org.quorate.management.host.Durability;
+import org.quorate.management.host.StaleFiles;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -127,33 +129,33 @@ public final class Pvecm {
             case MTUNNEL -> MigrationTunnel.run(call, terminal);
             case API -> print(inAscii(api(validatedParameters)));
             case CATCHUP -> catchUp();
-            case INVITE -> invite(validatedParameters.number("minutes", INVITATION_MINUTES));
+            case INVITE -> change(verb, () -> invite(validatedParameters.number("minutes", INVITATION_MINUTES)));
             case EXPECTED ->
                 terminal.wantsClassic()
                         ? expectClassically(validatedParameters.text("expected"))
-                        : change(() -> new ExpectedVotesOverride(managedHost)
+                        : change(verb, () -> new ExpectedVotesOverride(managedHost)
                                 .set(
                                         validatedParameters.number("expected", 0),
                                         validatedParameters.isOn("others-are-off"),
                                         terminal));
             case KEYGEN ->
-                change(() -> new ClusterCreation(managedHost)
+                change(verb, () -> new ClusterCreation(managedHost)
                         .makeKey(Path.of(validatedParameters.text("filename")), terminal));
-            case CREATE -> change(() -> new ClusterCreation(managedHost).run(validatedParameters, terminal));
+            case CREATE -> change(verb, () -> new ClusterCreation(managedHost).run(validatedParameters, terminal));
             case ADD, REPLACE ->
-                change(
+                change(verb,
                         new JoinClient(managedHost, validatedParameters, verb == PvecmSubcommand.REPLACE, terminal)
                                 ::run);
-            case ADDNODE -> change(() -> new JoinServer(managedHost, terminal).addNode(validatedParameters));
-            case DELNODE -> change(() -> new NodeRemoval(managedHost).run(validatedParameters.text("node"), terminal));
-            case LEAVE -> change(() -> new ClusterLeave(managedHost).run(validatedParameters.isOn("yes"), terminal));
-            case RENAME -> change(() -> new NodeRename(managedHost).run(validatedParameters.text("name"), terminal));
-            case ROTATE_AUTHKEY -> change(() -> new AuthkeyRotation(managedHost).run(terminal));
-            case ROTATE_CA -> change(() -> new CaRotation(managedHost).run(terminal));
-            case UPDATECERTS -> change(() -> new CertificateUpdate(managedHost).run(validatedParameters, terminal));
-            case ADDRESS_ADD, ADDRESS_CHANGE, ADDRESS_REMOVE -> change(() -> changeLink(verb, call));
-            case QDEVICE_SETUP -> change(new QdeviceSetup(managedHost, validatedParameters, terminal)::setUp);
-            case QDEVICE_REMOVE -> change(new QdeviceSetup(managedHost, validatedParameters, terminal)::remove);
+            case ADDNODE -> change(verb, () -> new JoinServer(managedHost, terminal).addNode(validatedParameters));
+            case DELNODE -> change(verb, () -> new NodeRemoval(managedHost).run(validatedParameters.text("node"), terminal));
+            case LEAVE -> change(verb, () -> new ClusterLeave(managedHost).run(validatedParameters.isOn("yes"), terminal));
+            case RENAME -> change(verb, () -> new NodeRename(managedHost).run(validatedParameters.text("name"), terminal));
+            case ROTATE_AUTHKEY -> change(verb, () -> new AuthkeyRotation(managedHost).run(terminal));
+            case ROTATE_CA -> change(verb, () -> new CaRotation(managedHost).run(terminal));
+            case UPDATECERTS -> change(verb, () -> new CertificateUpdate(managedHost).run(validatedParameters, terminal));
+            case ADDRESS_ADD, ADDRESS_CHANGE, ADDRESS_REMOVE -> change(verb, () -> changeLink(verb, call));
+            case QDEVICE_SETUP -> change(verb, new QdeviceSetup(managedHost, validatedParameters, terminal)::setUp);
+            case QDEVICE_REMOVE -> change(verb, new QdeviceSetup(managedHost, validatedParameters, terminal)::remove);
             case QDEVICE_STATUS -> {
                 if (!managedHost.etcPve().requireCluster().hasQuorumDevice()) {
                     throw new OperationException("No QDevice configured!");
@@ -169,7 +171,7 @@ public final class Pvecm {
     }
 
     /** Runs an operation. Ctrl-C, SIGTERM or a lost terminal interrupts it, and the process exits only after the rollback. */
-    private static int change(Step step) throws IOException {
+    private int change(PvecmSubcommand verb, Step step) throws IOException {
         Thread worker = Thread.currentThread();
         Semaphore done = new Semaphore(0);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
@@ -180,10 +182,21 @@ public final class Pvecm {
         }));
         try {
             step.run();
+            durabilityOf(verb).ensure(managedHost.pmxcfs(), terminal);
             return 0;
+        } catch (IOException e) {
+            throw StaleFiles.explain(e, managedHost.pmxcfs());
         } finally {
             done.release();
         }
+    }
+
+    private static Durability durabilityOf(PvecmSubcommand change) {
+        return switch (change) {
+            case KEYGEN, UPDATECERTS -> Durability.NONE;
+            case ADDNODE, DELNODE, EXPECTED, QDEVICE_REMOVE -> Durability.BEST_EFFORT;
+            default -> Durability.REQUIRED;
+        };
     }
 
     private int print(String text) {
@@ -201,6 +214,7 @@ public final class Pvecm {
     private int status(boolean json) throws IOException {
         EditableCorosyncConf conf = managedHost.etcPve().requireCluster();
         new StartupConfigFetcher(managedHost).removal().ifPresent(terminal::warn);
+StaleFiles.notice(managedHost.pmxcfs()).ifPresent(terminal::warn);
         if (json) {
             return quorumtool("-s", "--json");
         }
@@ -270,13 +284,13 @@ public final class Pvecm {
     }
 
     /** Prints a join token. Only the token goes to standard output, so that scripts can read it. */
-    private int invite(int minutes) throws IOException {
+    private void invite(int minutes) throws IOException {
         String token = JoinToken.issue(managedHost, Duration.ofMinutes(minutes)).text();
         terminal.warn(
                 "This single-use join token is valid for " + minutes
                         + " minutes. Keep it as secret as root's password.\n"
                         + "On the new node, run 'pvecm add --invite -', or 'pvecm replace --invite -' to replace a dead node, and paste it:");
-        return print(token);
+        terminal.print(token);
     }
 
     private void changeLink(PvecmSubcommand verb, PvecmSubcommand.Call call) throws IOException {

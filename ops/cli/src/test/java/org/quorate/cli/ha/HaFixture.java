@@ -1,5 +1,6 @@
 package org.quorate.cli.ha;
 
+import org.quorate.management.spi.PmxcfsControl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -203,7 +204,7 @@ public final class HaFixture {
         };
         return new HaHost(
                 new MountedFileSystem(LinuxManagedHost.INSTANCE.files(), mount, LinuxManagedHost.INSTANCE.random()),
-                clock,
+pmxcfs(), clock,
                 ZoneOffset.UTC,
                 clusterLog::add,
                 () -> watchdogProblem,
@@ -211,6 +212,25 @@ public final class HaFixture {
                 agents(),
                 units,
                 () -> "boot-node1");
+    }
+
+    private PmxcfsControl pmxcfs() {
+        return new PmxcfsControl() {
+            @Override
+            public void sync(int timeoutSeconds) {
+                // These tests cut no power.
+            }
+
+            @Override
+            public List<AwaitedNode> awaitedNodes() {
+                return List.of();
+            }
+
+            @Override
+            public boolean acceptStaleFiles() {
+                return false;
+            }
+        };
     }
 
     private HaAgents agents() {

@@ -1,5 +1,7 @@
 package org.quorate.management.api;
 
+import org.quorate.management.host.Durability;
+import org.quorate.management.host.StaleFiles;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.HashMap;
@@ -44,18 +46,20 @@ public final class ClusterApi {
     private final EtcPve etcPve;
     private final RequestTable table = new RequestTable();
     private final ClusterQueries views;
+private final OperatorConsole log;
 
     public ClusterApi(ManagedHost managedHost, OperatorConsole log) {
         this.managedHost = managedHost;
+this.log = log;
         this.views = new ClusterQueries(managedHost);
         this.etcPve = managedHost.etcPve();
         ApiTaskRunner tasks = new ApiTaskRunner(managedHost, log);
         addViews();
-        addTokens(log);
+        addTokens();
         new DatacenterRequests(managedHost, views, tasks).addTo(table);
         new NodeRequests(managedHost, views, tasks).addTo(table);
         new HaRequests(managedHost, log).addTo(table);
-        addChanges(tasks, log);
+        addChanges(tasks);
         addOwn(new JoinServer(managedHost, log));
     }
 
@@ -87,7 +91,7 @@ public final class ClusterApi {
                         user, validatedParameters.has("node") ? validatedParameters.text("node") : managedHost.name()));
     }
 
-    private void addTokens(OperatorConsole log) {
+    private void addTokens() {
         ApiTokens tokens = new ApiTokens(managedHost);
         String all = "/access/users/{userid}/token";
         String one = all + "/{tokenid}";
@@ -101,8 +105,8 @@ public final class ClusterApi {
         });
     }
 
-    private void addChanges(ApiTaskRunner tasks, OperatorConsole log) {
-        table.add("POST /cluster/config", AccessLevel.ROOT, ClusterCreation.PARAMETERS, (validatedParameters, _) -> {
+    private void addChanges(ApiTaskRunner tasks) {
+        table.add("POST /cluster/config", AccessLevel.ROOT, Durability.NONE, ClusterCreation.PARAMETERS, (validatedParameters, _) -> {
             new ClusterCreation(managedHost).requireNoCluster();
             return tasks.start(
                     "clustercreate",
@@ -116,7 +120,7 @@ public final class ClusterApi {
                 .required("fingerprint", ParameterFormat.FINGERPRINT);
         table.add(
                 "POST /cluster/config/join",
-                AccessLevel.ROOT,
+                AccessLevel.ROOT, Durability.NONE,
                 join,
                 (validatedParameters, _) -> tasks.start(
                         "clusterjoin",
@@ -124,11 +128,11 @@ public final class ClusterApi {
                         operator -> new JoinClient(managedHost, validatedParameters, false, operator).run()));
         table.add(
                 "POST /cluster/config/nodes/{node}",
-                AccessLevel.ROOT,
+                AccessLevel.ROOT, Durability.BEST_EFFORT,
                 NodeAdditionPlanner.PARAMETERS,
                 (validatedParameters, _) -> new JoinServer(managedHost, log).addNode(validatedParameters));
         ParameterSchema node = ParameterSchema.NONE.required("node", ParameterFormat.NODE);
-        table.add("DELETE /cluster/config/nodes/{node}", AccessLevel.ROOT, node, (validatedParameters, _) -> {
+        table.add("DELETE /cluster/config/nodes/{node}", AccessLevel.ROOT, Durability.BEST_EFFORT, node, (validatedParameters, _) -> {
             new NodeRemoval(managedHost).run(validatedParameters.text("node"), log);
             return null;
         });
@@ -158,7 +162,7 @@ public final class ClusterApi {
                 (_, _) -> new ConfigRolloutVerifier(managedHost).answer());
         table.add(
                 "POST " + StagedAuthkey.STAGE_PATH,
-                AccessLevel.ROOT,
+                AccessLevel.ROOT, Durability.NONE,
                 StagedAuthkey.STAGE_PARAMETERS,
                 (validatedParameters, _) -> {
                     new StagedAuthkey(managedHost).stage(validatedParameters);
@@ -166,7 +170,7 @@ public final class ClusterApi {
                 });
         table.add(
                 "POST " + StagedAuthkey.INSTALL_PATH,
-                AccessLevel.ROOT,
+                AccessLevel.ROOT, Durability.NONE,
                 StagedAuthkey.INSTALL_PARAMETERS,
                 (validatedParameters, _) -> {
                     new StagedAuthkey(managedHost).install(validatedParameters);
@@ -174,17 +178,17 @@ public final class ClusterApi {
                 });
         table.add(
                 "POST " + StartupConfigFetcher.PATH,
-                AccessLevel.ANYBODY,
+                AccessLevel.ANYBODY, Durability.NONE,
                 StartupConfigFetcher.PARAMETERS,
                 (validatedParameters, _) -> new StartupConfigFetcher(managedHost).answer(validatedParameters));
         table.add(
                 "POST /quorate/join/check",
-                AccessLevel.INVITED,
+                AccessLevel.INVITED, Durability.NONE,
                 JoinServer.PARAMETERS,
                 (validatedParameters, _) -> joinServer.check(validatedParameters));
         table.add(
                 "POST /quorate/join/probe",
-                AccessLevel.INVITED,
+                AccessLevel.INVITED, Durability.NONE,
                 InboundLinkProbe.PARAMETERS,
                 (validatedParameters, _) -> validatedParameters.text("member").equals(managedHost.name())
                         ? new InboundLinkProbe(managedHost).send(validatedParameters)
@@ -197,13 +201,13 @@ public final class ClusterApi {
                                         validatedParameters.matching(".*")));
         table.add(
                 "POST /quorate/send",
-                AccessLevel.ROOT,
+                AccessLevel.ROOT, Durability.NONE,
                 InboundLinkProbe.PARAMETERS,
                 (validatedParameters, _) -> new InboundLinkProbe(managedHost).send(validatedParameters));
-        table.add("POST /quorate/join", AccessLevel.INVITED, JoinServer.PARAMETERS, joinServer::admit);
+        table.add("POST /quorate/join", AccessLevel.INVITED, Durability.BEST_EFFORT, JoinServer.PARAMETERS, joinServer::admit);
         table.add(
                 "DELETE /quorate/join/{attempt}",
-                AccessLevel.INVITED,
+                AccessLevel.INVITED, Durability.BEST_EFFORT,
                 ParameterSchema.NONE.required("attempt", ParameterFormat.NODE),
                 (validatedParameters, _) -> {
                     joinServer.withdraw(validatedParameters.text("attempt"));
@@ -246,7 +250,13 @@ public final class ClusterApi {
 
     private JsonNode invoke(String user, Route route, Map<String, String> parameters) throws IOException {
         admit(user, route.level());
-        return ApiJson.MAPPER.valueToTree(route.handler().answer(route.schema().check(parameters), user));
+        try {
+            Object answer = route.handler().answer(route.schema().check(parameters), user);
+            route.durability().ensure(managedHost.pmxcfs(), log);
+            return ApiJson.MAPPER.valueToTree(answer);
+        } catch (IOException e) {
+            throw route.durability() == Durability.NONE ? e : StaleFiles.explain(e, managedHost.pmxcfs());
+        }
     }
 
     /**

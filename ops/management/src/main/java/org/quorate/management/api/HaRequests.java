@@ -1,5 +1,6 @@
 package org.quorate.management.api;
 
+import org.quorate.management.host.Durability;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -42,7 +43,7 @@ final class HaRequests {
             table.add(
                     request.route(),
                     request.isOpenToAuditors() ? AccessLevel.AUDITOR : AccessLevel.ROOT,
-                    request.schema(),
+Durability.NONE, request.schema(),
                     (parameters, _) -> operations.run(request, parameters.matching(".*")));
         }
     }

@@ -1,5 +1,6 @@
 package org.quorate.management.api;
 
+import org.quorate.management.host.Durability;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Map;
@@ -28,14 +29,18 @@ final class RequestTable {
         Object answer(ValidatedParameters parameters, String user) throws IOException;
     }
 
-    record Route(String method, PathTemplate path, AccessLevel level, ParameterSchema schema, Handler handler) {}
+    record Route(String method, PathTemplate path, AccessLevel level, Durability durability, ParameterSchema schema, Handler handler) {}
 
     private final Map<String, Route> routes = new TreeMap<>();
 
-    /** Adds a request, such as {@code GET /nodes/{node}/status}. */
+    /** Adds a request, such as {@code GET /nodes/{node}/status}. Any other than a GET succeeds only once it is durable. */
     void add(String request, AccessLevel level, ParameterSchema schema, Handler handler) {
+        add(request, level, request.startsWith("GET ") ? Durability.NONE : Durability.REQUIRED, schema, handler);
+    }
+
+    void add(String request, AccessLevel level, Durability durability, ParameterSchema schema, Handler handler) {
         String[] parts = request.split(" ");
-        routes.put(request, new Route(parts[0], PathTemplate.withOptionalSlash(parts[1]), level, schema, handler));
+        routes.put(request, new Route(parts[0], PathTemplate.withOptionalSlash(parts[1]), level, durability, schema, handler));
     }
 
     /** Adds a GET for auditors. */

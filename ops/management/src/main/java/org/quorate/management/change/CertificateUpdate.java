@@ -1,5 +1,6 @@
 package org.quorate.management.change;
 
+import org.quorate.management.host.Durability;
 import java.io.IOException;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -51,6 +52,7 @@ public final class CertificateUpdate {
                     new SshKeys(managedHost).unmergeKnownHosts();
                 }
                 new NodeFileGenerator(managedHost).makeObservedDirectories(operator);
+Durability.BEST_EFFORT.ensure(managedHost.pmxcfs(), operator);
             }
         }
     }

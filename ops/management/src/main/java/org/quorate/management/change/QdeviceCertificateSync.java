@@ -22,6 +22,10 @@ public final class QdeviceCertificateSync {
     static final Path HOME = StandardPaths.QDEVICE_HOME;
 
     static final Path SHARED = EtcPve.PRIVATE.resolve("qdevice");
+
+    /** The command that makes the unit's link and the certificate stores durable. systemctl syncs nothing. */
+    static final String SYNC = "sync -f /etc /etc/corosync";
+
     private static final String UNIT = "corosync-qdevice";
 
     /**
@@ -120,6 +124,7 @@ public final class QdeviceCertificateSync {
             managedHost.deviceCertificates().install(server, files.read(authority(server)), identity(server));
         }
         managedHost.programs().must("systemctl", "enable", UNIT);
+managedHost.programs().must(SYNC.split(" "));
         managedHost.programs().must("systemctl", "restart", "--no-block", UNIT);
         files.replace(FOLLOWED, hash, "rw-r--r--");
     }
@@ -128,6 +133,7 @@ public final class QdeviceCertificateSync {
     void switchOff() throws IOException {
         if (files.exists(HOME)) {
             managedHost.programs().must("systemctl", "disable", "--now", UNIT);
+managedHost.programs().must(SYNC.split(" "));
             files.deleteTree(HOME);
         }
     }

@@ -1,5 +1,7 @@
 package org.quorate.management.change;
 
+import org.quorate.management.spi.PmxcfsControl;
+import org.quorate.management.host.StaleFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,6 +46,10 @@ public final class QdeviceSetup {
             .flag("second");
 
     private static final int VOTE_SECONDS = 60;
+
+    /** The time that pmxcfs gets to find out, after it has gained quorum, whether its files may be stale. */
+    private static final int EXCHANGE_SECONDS = 2;
+
 
     /**
      * A marker file that exists while {@link #remove} is unfinished. It lets a repeated command continue although
@@ -211,7 +217,7 @@ public final class QdeviceSetup {
         }
         for (RemoteHost node : nodes) {
             setup.heading("start and enable corosync qdevice daemon on node '" + node.name() + "'...");
-            run(node, "systemctl enable corosync-qdevice && systemctl restart corosync-qdevice");
+            run(node, "systemctl enable corosync-qdevice && systemctl restart corosync-qdevice && " + QdeviceCertificateSync.SYNC);
         }
     }
 
@@ -323,8 +329,9 @@ public final class QdeviceSetup {
                 share.dropFromTree();
             }
             for (RemoteHost node : managedHost.files().text(REMOVING).equals(SHARED) ? nodes.subList(0, 1) : nodes) {
-                run(node, "systemctl disable --now corosync-qdevice && rm -rf " + QdeviceCertificateSync.HOME);
+                run(node, "systemctl disable --now corosync-qdevice && rm -rf " + QdeviceCertificateSync.HOME + " && " + QdeviceCertificateSync.SYNC);
             }
+etcPve.syncIfPossible();
             managedHost.files().delete(REMOVING);
         }
         operator.print("\nRemoved Qdevice.");
@@ -339,6 +346,21 @@ public final class QdeviceSetup {
         if (own.totalVotes() < own.quorum()) {
             corosyncControl.setVotes(own.nodeId(), own.votes() + own.quorum() - own.totalVotes());
         }
+        giveUpFilesOfAbsentNodes();
         etcPve.awaitWritable(VOTE_SECONDS);
+    }
+
+    /** Does what lowered expected votes do: nodes that are declared to be off are not awaited for their files. */
+    private void giveUpFilesOfAbsentNodes() throws IOException {
+        PmxcfsControl pmxcfs = managedHost.pmxcfs();
+        if (corosyncControl.absent(conf).isEmpty()
+                || !managedHost.time().waitUntil(EXCHANGE_SECONDS, () -> !pmxcfs.awaitedNodes().isEmpty())) {
+            return;
+        }
+        List<PmxcfsControl.AwaitedNode> awaited = pmxcfs.awaitedNodes();
+        List<Integer> running = corosyncControl.members();
+        if (awaited.stream().noneMatch(node -> running.contains((int) node.id())) && pmxcfs.acceptStaleFiles()) {
+            operator.warn("going on without " + StaleFiles.names(awaited) + ", which may have newer files in " + EtcPve.ROOT);
+        }
     }
 }

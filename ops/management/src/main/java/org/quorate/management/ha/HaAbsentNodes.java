@@ -47,7 +47,7 @@ public final class HaAbsentNodes {
         try {
             for (NodelistEntry node : nodes) {
                 JsonNode _ = new HaOperations(HaHost.of(managedHost), operator)
-                        .run(HaRequest.CONFIRM_OFF, Map.of("node", node.name()));
+                        .runWithoutSync(HaRequest.CONFIRM_OFF, Map.of("node", node.name()));
                 operator.print(
                         "HA: node '" + node.name()
                                 + "' is confirmed to be off, so its services are recovered. Keep it off until it can reach this node.");

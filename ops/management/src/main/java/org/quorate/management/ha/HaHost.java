@@ -1,5 +1,6 @@
 package org.quorate.management.ha;
 
+import org.quorate.management.spi.PmxcfsControl;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -31,7 +32,7 @@ import org.quorate.management.spi.HostClock;
  */
 public record HaHost(
         ClusterFileSystem files,
-        HostClock time,
+PmxcfsControl pmxcfs, HostClock time,
         ZoneId zone,
         ClusterLogWriter clusterLog,
         Supplier<Optional<String>> watchdogProblem,
@@ -57,7 +58,7 @@ public record HaHost(
     public static HaHost of(ManagedHost machine) {
         return new HaHost(
                 new MountedFileSystem(machine.files(), EtcPve.ROOT, machine.random()),
-                machine.time(),
+                machine.pmxcfs(), machine.time(),
                 ZoneId.systemDefault(),
                 machine.clusterLog(),
                 WatchdogAvailability::problem,

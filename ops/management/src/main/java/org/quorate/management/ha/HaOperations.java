@@ -1,5 +1,8 @@
 package org.quorate.management.ha;
 
+import org.quorate.management.host.Durability;
+import org.quorate.management.host.StaleFiles;
+import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import org.quorate.management.OperationException;
@@ -32,8 +35,34 @@ public final class HaOperations {
         this.console = console;
     }
 
-    /** Validates the parameters, runs the operation, and returns the data of its answer. That of most changes is JSON's null. */
+    /**
+     * Validates the parameters, runs the operation, makes its changes durable, and returns the data of its answer. That
+     * of most changes is JSON's null.
+     */
     public JsonNode run(HaRequest request, Map<String, String> parameters) throws OperationException {
+        if (!request.isChange()) {
+            return runWithoutSync(request, parameters);
+        }
+        try {
+            JsonNode result = runWithoutSync(request, parameters);
+            if (!result.has("blocking-resources")) {
+                durabilityOf(request).ensure(host.pmxcfs(), console);
+            }
+            return result;
+        } catch (IOException e) {
+            throw StaleFiles.explain(e, host.pmxcfs());
+        }
+    }
+
+    private static Durability durabilityOf(HaRequest change) {
+        return switch (change) {
+            case CONFIRM_OFF, DISARM, ENABLE_MAINTENANCE, SHUTDOWN -> Durability.BEST_EFFORT;
+            default -> Durability.REQUIRED;
+        };
+    }
+
+    /** Runs an operation as a step of a command that syncs at its end. */
+    JsonNode runWithoutSync(HaRequest request, Map<String, String> parameters) throws OperationException {
         ValidatedParameters valid = request.check(parameters);
         return HaFiles.query(host, console, files -> {
             if (request.isChange()) {
@@ -48,7 +77,7 @@ public final class HaOperations {
         DryRunFileSystem files = new DryRunFileSystem(host.files());
         HaHost inMemory = new HaHost(
                 files,
-                host.time(),
+                host.pmxcfs(), host.time(),
                 host.zone(),
                 _ -> {},
                 host.watchdogProblem(),
@@ -56,7 +85,7 @@ public final class HaOperations {
                 host.agents(),
                 host.units(),
                 host.bootId());
-        return new DryRun(new HaOperations(inMemory, console).run(request, parameters), files.written());
+        return new DryRun(new HaOperations(inMemory, console).runWithoutSync(request, parameters), files.written());
     }
 
     /** Asks the master to move all services off a node, or to end that. */

@@ -62,6 +62,8 @@ public final class CorosyncConfTransaction implements AutoCloseable {
     /** Writes corosync.conf without using corosync.conf.new, where an operator may keep a draft. */
     private void write(EditableCorosyncConf conf) throws IOException {
         managedHost.etcPve().write(EtcPve.COROSYNC_CONF, conf.toBytes());
+        // Each node stores its own copy durably, and a power loss should not leave /etc/pve behind those copies.
+        managedHost.etcPve().syncIfPossible();
     }
 
     @Override

@@ -108,20 +108,26 @@ public final class EtcPve {
         return conf();
     }
 
-    /**
-     * Writes a file atomically and flushes it to this node's disk, so that the caller can then safely delete another
-     * copy of the data.
-     */
+    /** Writes a file atomically. The change is durable only after a {@link #sync} or the end of the command. */
     public void write(Path file, byte[] content) throws IOException {
         files.createParents(file);
         Path temporary = temporary(file);
         files.write(temporary, content);
         files.rename(temporary, file);
-        files.sync(file);
     }
 
     public void write(Path file, String text) throws IOException {
         write(file, text.getBytes(SurrogateEscape.CHARSET));
+    }
+
+    /** Makes all changes durable, so that the caller can delete a local copy of the data or the record of its work. */
+    public void sync() throws IOException {
+        Durability.REQUIRED.ensure(managedHost.pmxcfs(), _ -> {});
+    }
+
+    /** Does the same where quorum may be missing. The sync at the end of the command reports a lasting failure. */
+    public void syncIfPossible() throws IOException {
+        Durability.BEST_EFFORT.ensure(managedHost.pmxcfs(), _ -> {});
     }
 
     /**

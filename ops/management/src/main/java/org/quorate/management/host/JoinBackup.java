@@ -83,7 +83,7 @@ public final class JoinBackup {
             for (Path file : FILES) {
                 files.deleteTree(file);
             }
-            unmark(ASIDE);
+            files.deleteIfExists(ASIDE);
         }
         for (Path file : FILES) {
             files.discardUnfinished(file);
@@ -96,17 +96,17 @@ public final class JoinBackup {
         try {
             startServices();
         } finally {
-            unmark(BEGUN);
+            files.deleteIfExists(BEGUN);
         }
     }
 
     /** Deletes the files that were set aside. The backup of the database is kept. */
     public void discard() throws IOException {
-        unmark(BEGUN);
+        files.deleteIfExists(BEGUN);
         for (Path file : FILES) {
             files.deleteTree(aside(file));
         }
-        unmark(ASIDE);
+        files.deleteIfExists(ASIDE);
     }
 
     /** Starts pmxcfs, and corosync if there is a corosync.conf. Without that file, Debian's unit of corosync fails. */
@@ -161,7 +161,6 @@ public final class JoinBackup {
     private void moveIfThere(Path from, Path to) throws IOException {
         if (files.hasEntry(from)) {
             files.rename(from, to);
-            files.sync(Objects.requireNonNull(to.getParent()));
         }
     }
 
@@ -169,8 +168,4 @@ public final class JoinBackup {
         files.replace(mark, "", "rw-------");
     }
 
-    private void unmark(Path mark) throws IOException {
-        files.deleteIfExists(mark);
-        files.sync(StandardPaths.PMXCFS_STATE);
-    }
 }

@@ -1,5 +1,6 @@
 package org.quorate.management.host;
 
+import org.quorate.management.spi.PmxcfsControl;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
@@ -48,6 +49,7 @@ public record ManagedHost(
         KeyPairSource keys,
         CorosyncConfReader confReader,
         ClusterLogWriter clusterLog,
+ PmxcfsControl pmxcfs,
         QdeviceCertificates deviceCertificates) {
     public EtcPve etcPve() {
         return new EtcPve(this);

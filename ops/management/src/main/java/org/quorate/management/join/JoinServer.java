@@ -1,5 +1,7 @@
 package org.quorate.management.join;
 
+import org.quorate.management.spi.PmxcfsControl;
+import org.quorate.management.host.StaleFiles;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -98,6 +100,11 @@ public final class JoinServer {
                                 : mayProceed ? " gets quorum with the replacement" : " has no quorum"),
                 "start the missing nodes; 'pvecm status' on that node lists the members");
         if (!mayProceed) {
+            return answer;
+        }
+        List<PmxcfsControl.AwaitedNode> awaited = managedHost.pmxcfs().awaitedNodes();
+        if (isQuorate && !awaited.isEmpty()) {
+            table.fail("files", "on " + here + ", " + StaleFiles.problem(awaited), StaleFiles.REMEDY);
             return answer;
         }
         requireNoOtherJoin(parameters.text("node"));

@@ -1,5 +1,6 @@
 package org.quorate.management.keys;
 
+import org.quorate.management.OperationException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -52,6 +53,9 @@ public final class SshKeys {
     /** Marks the lines of known hosts that are generated, so that those of the operator are left alone. */
     private static final String HOST_KEY_COMMENT = "pvecm";
 
+    /** The exit status of ssh-keygen for a private key that it cannot use. */
+    private static final int KEY_NOT_LOADED = 255;
+
     private final ManagedHost managedHost;
     private final FileAccess files;
 
@@ -60,19 +64,50 @@ public final class SshKeys {
         this.files = managedHost.files();
     }
 
-    /** Creates root's ssh key and client settings if they are missing. */
+    /** Creates root's ssh key and client settings if they are missing. An empty half of the key counts as missing. */
     public void prepareClient() throws IOException {
         files.createPrivateDirectories(HOME);
-        if (!files.exists(IDENTITY)) {
-            managedHost
-                    .programs()
-                    .must("ssh-keygen", "-q", "-t", "rsa", "-b", "4096", "-N", "", "-f", IDENTITY.toString());
+        // A link whose target is missing may lead to a key on a volume that is not mounted.
+        if (isEmpty(IDENTITY) && !files.isLink(IDENTITY)) {
+            generatePrivateKey();
+        }
+        if (isEmpty(OWN_KEY)) {
+            derivePublicKey();
         }
         if (!files.exists(HOME.resolve("config"))) {
             files.replace(
                     HOME.resolve("config"),
                     "Ciphers aes128-ctr,aes192-ctr,aes256-ctr,aes128-gcm@openssh.com,aes256-gcm@openssh.com,chacha20-poly1305@openssh.com\n",
                     "rw-r-----");
+        }
+    }
+
+    /** A power loss leaves a new file without data, or filled with zeros. */
+    private boolean isEmpty(Path file) throws IOException {
+        return files.text(file).replace("\0", "").isBlank();
+    }
+
+    /** ssh-keygen syncs nothing, so the key gets its name only when it is on the disk. */
+    private void generatePrivateKey() throws IOException {
+        Path fresh = HOME.resolve("id_rsa.pvecm-new");
+        files.deleteIfExists(fresh);
+        managedHost.programs().must("ssh-keygen", "-q", "-t", "rsa", "-b", "4096", "-N", "", "-f", fresh.toString());
+        files.sync(fresh);
+        files.delete(Path.of(fresh + ".pub"));
+        if (!isEmpty(OWN_KEY)) {
+            // It does not fit the new key, but an ssh agent may hold its private half.
+            files.rename(OWN_KEY, Path.of(OWN_KEY + ".pvecm-former"));
+        }
+        files.rename(fresh, IDENTITY);
+    }
+
+    /** Leaves a private key alone that has a passphrase or cannot be read. */
+    private void derivePublicKey() throws IOException {
+        Subprocess.ProcessResult result = managedHost.programs().run(new byte[0], List.of("ssh-keygen", "-y", "-P", "", "-f", IDENTITY.toString()));
+        if (result.status() == 0) {
+            files.replace(OWN_KEY, result.output(), "rw-r--r--");
+        } else if (result.status() != KEY_NOT_LOADED) {
+            throw new OperationException("command 'ssh-keygen -y' failed: exit code " + result.status() + '\n' + result.errors());
         }
     }
 
@@ -122,6 +157,10 @@ public final class SshKeys {
         prepareClient();
         try (ClusterWideLock _ = lock(operator)) {
             String own = ownKey(managedHost.name());
+            if (own.isEmpty()) {
+                operator.warn("root cannot log in to the other nodes, because " + OWN_KEY + " has no key. Run 'ssh-keygen -y -f "
+                        + IDENTITY + " >" + OWN_KEY + "', or delete both files if the key is damaged. Then run 'pvecm updatecerts'.");
+            }
             merge(
                     SHARED,
                     new InheritedSshKeys(managedHost)
@@ -352,6 +391,10 @@ public final class SshKeys {
     }
 
     void link(Path file, Path target) throws IOException {
+        if (files.exists(file) && !files.isLink(file)) {
+            // From now on, only the target has the lines of this file.
+            managedHost.etcPve().sync();
+        }
         Path next = file.resolveSibling(file.getFileName() + ".pvecm-link");
         files.deleteIfExists(next);
         files.createLink(next, target);

@@ -1,5 +1,6 @@
 package org.quorate.management.linux;
 
+import org.quorate.host.StandardPaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -125,37 +126,49 @@ final class LinuxFiles implements FileAccess {
     @Override
     public void createFile(Path file) throws IOException {
         Files.createFile(file);
+syncNames(file);
     }
 
     @Override
     public void createDirectory(Path directory) throws IOException {
         Files.createDirectory(directory);
+syncNames(directory);
     }
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        Files.createDirectories(directory);
+        if (isOnDisk(directory)) {
+DurableFile.createDirectories(directory);
+} else {
+Files.createDirectories(directory);
+}
     }
 
     @Override
     public void createPrivateDirectories(Path directory) throws IOException {
-        Files.createDirectories(
+        DurableFile.createDirectories(
                 directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
     @Override
     public void createLink(Path link, Path target) throws IOException {
         Files.createSymbolicLink(link, target);
+syncNames(link);
     }
 
     @Override
     public void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+syncNames(to, from);
     }
 
     @Override
     public void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
+if (isOnDisk(to)) {
+sync(to);
+}
+syncNames(to, from);
     }
 
     @Override
@@ -166,12 +179,32 @@ final class LinuxFiles implements FileAccess {
     @Override
     public void delete(Path path) throws IOException {
         Files.delete(path);
+syncNames(path);
     }
 
     @Override
     public void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
+        DurableFile.sync(path);
+    }
+
+    /** A sync in {@code /etc/pve} waits for other nodes, which a lock or a single step must never do. */
+    private static boolean isOnDisk(Path path) {
+        return !path.toAbsolutePath().normalize().startsWith(StandardPaths.ETC_PVE);
+    }
+
+    private static void syncNames(Path... paths) throws IOException {
+        // An interrupted command still cleans up, but a channel fails in a thread that is marked as interrupted.
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            for (Path path : paths) {
+                if (isOnDisk(path)) {
+                    DurableFile.syncName(path);
+                }
+            }
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

@@ -18,7 +18,7 @@ public final class LinuxManagedHost {
             new LinuxRandom(),
             type -> KeyPairSource.of(new SecureRandom()).generate(type),
             new LinuxCorosyncConfReader(),
-            new PmxcfsClusterLogWriter(null),
+            new PmxcfsClusterLogWriter(null), LinuxPmxcfsControl.OF_THE_MACHINE,
             new NssQdeviceCertificates());
 
     private LinuxManagedHost() {}

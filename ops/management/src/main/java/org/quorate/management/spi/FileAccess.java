@@ -14,6 +14,8 @@ import org.quorate.base.wire.SurrogateEscape;
 /**
  * The files of a machine, including {@code /etc/pve}. Paths are only names. Errors are the exceptions of {@code java.nio.file}. Unlike
  * there, a test for existence throws when it cannot tell, because an I/O error must not pass for a missing key or marker.
+ *
+ * <p>Outside {@code /etc/pve}, each creation, renaming and removal is durable when its method returns.
  */
 public interface FileAccess {
     /** The type of a directory entry. */
@@ -87,7 +89,7 @@ public interface FileAccess {
     /** Deletes a file, a link or an empty directory. */
     void delete(Path path) throws IOException;
 
-    /** Flushes a file, or the entries of a directory, to the disk. */
+    /** Flushes a file that another program has written to the disk. */
     void sync(Path path) throws IOException;
 
     /** Returns null if the lock is held, even by this process. */

@@ -78,7 +78,9 @@ final class FakeFiles implements FileAccess {
         if (!isInTree(path)) {
             change.accept(node.disk);
             node.cluster.onDiskChange(path);
-        } else if (node.pmxcfs.isWritable()) {
+        } else if (!node.pmxcfs.awaited.isEmpty()) {
+throw new FileSystemException(path, null, "Device or resource busy");
+} else if (node.pmxcfs.isWritable()) {
             node.pmxcfs.change(change);
         } else {
             throw new AccessDeniedException(path);

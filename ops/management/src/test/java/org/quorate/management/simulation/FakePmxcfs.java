@@ -1,5 +1,7 @@
 package org.quorate.management.simulation;
 
+import org.quorate.management.spi.PmxcfsControl;
+import java.io.IOException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.Comparator;
@@ -18,7 +20,7 @@ import org.quorate.management.simulation.FakeFileEntry.Tree;
 import org.quorate.management.spi.FileAccess;
 
 /** The pmxcfs of a simulated machine (spec 60 §1.3, §8.3). A change reaches all members of the ring at once. */
-final class FakePmxcfs {
+final class FakePmxcfs implements PmxcfsControl {
     static final String DATABASE = "/var/lib/pve-cluster/config.db";
     static final String CLUSTER_MARKER = "/var/lib/pve-cluster/cluster";
 
@@ -27,12 +29,42 @@ final class FakePmxcfs {
     private static final Duration RELOAD_DELAY = Duration.ofSeconds(1);
     private static final Duration TAKEOVER_DELAY = Duration.ofSeconds(15);
 
+    /** While this is not empty, changes fail. */
+    List<AwaitedNode> awaited = List.of();
+
+    boolean isDiskHanging;
+    long syncedVersion;
+
     private final FakeNode node;
     private @Nullable Tree tree;
     private boolean isInClusterMode;
 
     FakePmxcfs(FakeNode node) {
         this.node = node;
+    }
+
+    @Override
+    public void sync(int timeoutSeconds) throws IOException {
+        if (!isWritable()) {
+            throw new IOException("no quorum");
+        }
+        if (isDiskHanging) {
+            node.cluster.advance(Duration.ofSeconds(timeoutSeconds));
+            throw new IOException("a disk hangs");
+        }
+        syncedVersion = tree().version();
+    }
+
+    @Override
+    public List<AwaitedNode> awaitedNodes() {
+        return awaited;
+    }
+
+    @Override
+    public boolean acceptStaleFiles() {
+        boolean wasWaiting = !awaited.isEmpty();
+        awaited = List.of();
+        return wasWaiting;
     }
 
     boolean isMounted() {

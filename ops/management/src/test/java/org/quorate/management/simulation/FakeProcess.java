@@ -1,5 +1,6 @@
 package org.quorate.management.simulation;
 
+import org.quorate.management.spi.PmxcfsControl;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.reflect.InvocationHandler;
@@ -111,7 +112,7 @@ final class FakeProcess {
                 cluster.random,
                 cluster.keys,
                 intercept(CorosyncConfReader.class, node.environment),
-                intercept(ClusterLogWriter.class, node.console(false)::print),
+                intercept(ClusterLogWriter.class, node.console(false)::print), intercept(PmxcfsControl.class, node.pmxcfs),
                 intercept(QdeviceCertificates.class, new FakeQdeviceCertificates(node)));
         node.processes.add(this);
     }

@@ -43,9 +43,17 @@ record FakeProgramRunner(FakeNode node) implements ProgramRunner {
             }
             case "hostname" -> node.hostName = words.getLast();
             case "rm" -> node.files.deleteTree(Path.of(words.getLast()));
+            case "sync" -> {
+                // The simulated disk has no cache.
+            }
             case "ssh-keygen" -> {
-                node.put(words.getLast(), "private key of " + node.label);
-                node.put(PUBLIC_KEY.toString(), "ssh-rsa AAAA" + node.label + " root@" + node.hostName + '\n');
+                String privateKey = "private key of " + node.label;
+                String publicKey = "ssh-rsa AAAA" + node.label + " root@" + node.hostName + '\n';
+                if (words.contains("-y")) {
+                    return node.files.content(Path.of(words.getLast())).startsWith(privateKey) ? exit(0, publicKey) : exit(SSH_FAILED, "");
+                }
+                node.put(words.getLast(), privateKey);
+                node.put(words.getLast() + ".pub", publicKey);
             }
             default -> throw new AssertionError(words + " is not simulated");
         }

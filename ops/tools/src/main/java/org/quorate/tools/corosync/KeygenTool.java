@@ -1,5 +1,6 @@
 package org.quorate.tools.corosync;
 
+import org.quorate.posix.file.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -122,10 +123,11 @@ public final class KeygenTool {
                 while (bytes.hasRemaining()) {
                     channel.write(bytes);
                 }
-                channel.force(true);
-            }
-            Files.setPosixFilePermissions(unfinished, OWNER_READS);
+Files.setPosixFilePermissions(unfinished, OWNER_READS);
+ channel.force(true);
+}
             Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+DurableFile.syncName(file);
         } finally {
             Files.deleteIfExists(unfinished);
         }

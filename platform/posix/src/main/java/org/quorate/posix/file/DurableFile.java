@@ -97,8 +97,27 @@ public final class DurableFile {
 
     /** Makes creations, renames and removals in the directory durable. */
     public static void syncDirectory(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+        sync(directory);
+    }
+
+    /** Makes the content and the attributes of a file durable, whichever program has written it, but not its name. */
+    public static void sync(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             channel.force(true);
+        }
+    }
+
+    /** Makes the creation, renaming or removal of this path durable. */
+    public static void syncName(Path path) throws IOException {
+        sync(directoryOf(path));
+    }
+
+    /** Does what {@link Files#createDirectories} does, durably. */
+    public static void createDirectories(Path directory, FileAttribute<?>... attributes) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            createDirectories(directoryOf(directory), attributes);
+            Files.createDirectories(directory, attributes);
+            syncName(directory);
         }
     }
 

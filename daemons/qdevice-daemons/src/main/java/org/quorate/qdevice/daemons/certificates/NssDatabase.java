@@ -53,6 +53,9 @@ public record NssDatabase(Path directory) {
      */
     private static final String KEY_COPY = "quorate-key.der";
 
+    /** The commands of certutil and pk12util that list and export. */
+    private static final Set<String> READ_COMMANDS = Set.of("-L", "-o");
+
     public Path file(String name) {
         return directory.resolve(name);
     }
@@ -64,7 +67,7 @@ public record NssDatabase(Path directory) {
     void create(boolean isGroupWritable, Consumer<String> progress) throws IOException {
         if (!Files.isDirectory(directory)) {
             progress.accept("Creating " + directory);
-            Files.createDirectories(directory);
+            DurableFile.createDirectories(directory);
             handOver(directory, isGroupWritable ? "rwxrwx---" : "rwxr-x---");
         }
         String mode = isGroupWritable ? "rw-rw----" : "rw-r-----";
@@ -102,6 +105,7 @@ public record NssDatabase(Path directory) {
             handOver(each, "rw-rw----");
         }
         Files.setPosixFilePermissions(directory, mode);
+DurableFile.sync(directory);
         return true;
     }
 
@@ -119,6 +123,7 @@ public record NssDatabase(Path directory) {
             view.setOwner(around.owner());
             view.setGroup(around.group());
         }
+DurableFile.sync(path);
     }
 
     // ---- NSS tools
@@ -181,6 +186,10 @@ public record NssDatabase(Path directory) {
                             .replace("password file contains no data", "")
                             .strip()
                             .replace('\n', ' '));
+        }
+        if (!READ_COMMANDS.contains(arguments[0])) {
+            // SQLite syncs its databases, but not the removal of its journal, which would roll the change back.
+            DurableFile.syncDirectory(directory);
         }
         return processResult.output();
     }

@@ -1,5 +1,6 @@
 package org.quorate.qdevice.daemons.certificates;
 
+import org.quorate.posix.file.DurableFile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -92,7 +93,8 @@ public record QnetdCertificateAuthority(NssDatabase store) {
         Path home = store.directory().resolveSibling("");
         OptionalInt user = UnixAccounts.uidOf("coroqnetd");
         if (equals(USUAL) && !Files.exists(home) && user.isPresent()) {
-            Files.setAttribute(Files.createDirectories(home), "unix:uid", user.getAsInt());
+            DurableFile.createDirectories(home);
+Files.setAttribute(home, "unix:uid", user.getAsInt());
             Files.setAttribute(home, "unix:gid", UnixAccounts.gidOf("coroqnetd").orElse(0));
         }
     }
@@ -173,9 +175,9 @@ public record QnetdCertificateAuthority(NssDatabase store) {
                 server,
                 CertificateEnrollment.fingerprint(store.certificate(NssDatabase.AUTHORITY)),
                 CertificateEnrollment.randomWord());
-        Files.setLastModifiedTime(
-                store.write(invitationFile(cluster, invitation.secret()), new byte[0], "rw-------"),
-                FileTime.from(end));
+Path file = store.write(invitationFile(cluster, invitation.secret()), new byte[0], "rw-------");
+Files.setLastModifiedTime(file, FileTime.from(end));
+DurableFile.sync(file);
         return invitation;
     }
 
@@ -183,7 +185,11 @@ public record QnetdCertificateAuthority(NssDatabase store) {
     public boolean redeem(String cluster, String secret) throws IOException {
         Path file = store.file(invitationFile(cluster, secret));
         boolean isInTime = file.toFile().lastModified() > System.currentTimeMillis();
-        return Files.deleteIfExists(file) && isInTime;
+        if (!Files.deleteIfExists(file)) {
+return false;
+}
+DurableFile.syncName(file);
+return isInTime;
     }
 
     /**

@@ -1,4 +1,4 @@
-package org.quorate.pmxcfs.control;
+package org.quorate.host;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A request or response on the control socket. It consists of a word, a number, texts and bytes.
+ * A request or response on the control socket of pmxcfs. It consists of a word, a number, texts and bytes.
  *
  * <pre>
  * u8 1   UTF word   i32 number   u8 count, UTF each   i32 length, bytes
@@ -18,38 +18,38 @@ import java.util.List;
  * @param texts at most 255
  * @param data must not be modified afterwards
  */
-record FsControlFrame(String word, int number, List<String> texts, byte[] data) {
+public record FsControlFrame(String word, int number, List<String> texts, byte[] data) {
     private static final int VERSION = 1;
     private static final int MOST_TEXTS = 255;
 
     /** The maximum size of a response, which may list a whole tree. A request carries at most one file. */
-    static final int LARGEST_ANSWER = 1 << 28;
+    public static final int LARGEST_ANSWER = 1 << 28;
 
-    static final int LARGEST_REQUEST = 1 << 21;
+    public static final int LARGEST_REQUEST = 1 << 21;
 
     private static final byte[] NOTHING = {};
 
-    FsControlFrame {
+    public FsControlFrame {
         texts = List.copyOf(texts);
     }
 
-    static FsControlFrame request(String word, String... texts) {
+    public static FsControlFrame request(String word, String... texts) {
         return new FsControlFrame(word, 0, List.of(texts), NOTHING);
     }
 
-    static FsControlFrame request(byte[] data, String word, String... texts) {
+    public static FsControlFrame request(byte[] data, String word, String... texts) {
         return new FsControlFrame(word, 0, List.of(texts), data);
     }
 
-    static FsControlFrame answer(byte[] data, String... texts) {
+    public static FsControlFrame answer(byte[] data, String... texts) {
         return new FsControlFrame("", 0, List.of(texts), data);
     }
 
-    static FsControlFrame refusal(int errno, String reason) {
+    public static FsControlFrame refusal(int errno, String reason) {
         return new FsControlFrame(reason, errno, List.of(), NOTHING);
     }
 
-    void write(DataOutputStream out) throws IOException {
+    public void write(DataOutputStream out) throws IOException {
         out.writeByte(VERSION);
         out.writeUTF(word);
         out.writeInt(number);
@@ -63,7 +63,7 @@ record FsControlFrame(String word, int number, List<String> texts, byte[] data) 
     }
 
     /** Reads the next frame, and fails if it has another protocol version or is too large. */
-    static FsControlFrame read(DataInputStream in, int largest) throws IOException {
+    public static FsControlFrame read(DataInputStream in, int largest) throws IOException {
         int version = in.readUnsignedByte();
         if (version != VERSION) {
             throw new IOException("the peer uses version " + version + " of the control protocol, not " + VERSION);

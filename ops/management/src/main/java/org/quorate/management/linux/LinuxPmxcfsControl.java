@@ -1,0 +1,135 @@
+package org.quorate.management.linux;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.quorate.host.FsControlFrame;
+import org.quorate.host.StandardPaths;
+import org.quorate.management.OperationException;
+import org.quorate.management.peer.ApiJson;
+import org.quorate.management.spi.PmxcfsControl;
+import org.quorate.posix.Errno;
+import org.quorate.posix.file.DurableFile;
+
+/**
+ * Sends requests to the control socket of pmxcfs. Unlike an fsync on the mount, they can time out, hold no lock of the
+ * kernel, and are refused with a reason.
+ */
+public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
+    static final LinuxPmxcfsControl OF_THE_MACHINE = new LinuxPmxcfsControl(StandardPaths.PMXCFS_RUN.resolve("control.sock"));
+
+    private static final int QUERY_SECONDS = 3;
+    private static final int CHANGE_SECONDS = 30;
+
+    @Override
+    public void sync(int timeoutSeconds) throws IOException {
+        boolean _ = within(timeoutSeconds, () -> {
+            // Another pmxcfs of an earlier release has no known mount. It syncs by itself within a second.
+            if (ask("sync").isEmpty() && equals(OF_THE_MACHINE)) {
+                syncWithoutSocket();
+            }
+            return true;
+        });
+    }
+
+    private static void syncWithoutSocket() throws IOException {
+        // An earlier release syncs all changes at the fsync of any file. This one exists whenever pmxcfs is mounted.
+        DurableFile.sync(StandardPaths.ETC_PVE.resolve(".version"));
+        // Proxmox's pmxcfs ignores fsync, and has its latest changes in SQLite's log.
+        Path log = StandardPaths.PMXCFS_STATE.resolve("config.db-wal");
+        if (Files.exists(log)) {
+            DurableFile.sync(log);
+        }
+    }
+
+    @Override
+    public List<AwaitedNode> awaitedNodes() throws IOException {
+        return within(QUERY_SECONDS, () -> {
+            List<Long> ids = ask("health").stream()
+                    .flatMap(String::lines)
+                    .filter(line -> line.startsWith("newer-files-on "))
+                    .flatMap(line -> Stream.of(line.split(" ")).skip(1))
+                    .map(Long::valueOf)
+                    .toList();
+            if (ids.isEmpty()) {
+                return List.of();
+            }
+            JsonNode nodes = ApiJson.MAPPER.readTree(ask("members").orElse("")).path("nodelist");
+            return ids.stream().map(id -> new AwaitedNode(id, nameOf(id, nodes))).toList();
+        });
+    }
+
+    private static String nameOf(long id, JsonNode nodes) {
+        return nodes.propertyStream()
+                .filter(node -> node.getValue().path("id").asInt() == (int) id)
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse("");
+    }
+
+    @Override
+    public boolean acceptStaleFiles() throws IOException {
+        return within(CHANGE_SECONDS, () -> ask("accept-stale").equals(Optional.of("true")));
+    }
+
+    /** Returns the answer, or nothing if the pmxcfs is Proxmox's or does not know the request. */
+    private Optional<String> ask(String request) throws IOException {
+        SocketChannel channel;
+        try {
+            channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
+        } catch (SocketException nobodyListens) {
+            if (equals(OF_THE_MACHINE) && Files.isSymbolicLink(StandardPaths.ETC_PVE.resolve("local"))) {
+                return Optional.empty();
+            }
+            throw new IOException("pmxcfs is not running (" + socket + ": " + nobodyListens.getMessage() + ')', nobodyListens);
+        }
+        try (channel) {
+            FsControlFrame.request(request).write(new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel))));
+            FsControlFrame answer = FsControlFrame.read(new DataInputStream(Channels.newInputStream(channel)), FsControlFrame.LARGEST_ANSWER);
+            return switch (answer.number()) {
+                case 0 -> Optional.of(new String(answer.data(), UTF_8));
+                case Errno.ENOSYS -> Optional.empty();
+                default -> throw new OperationException(answer.word());
+            };
+        } catch (EOFException closed) {
+            throw new IOException("pmxcfs has stopped", closed);
+        }
+    }
+
+    private static <T> T within(int seconds, Callable<T> exchange) throws IOException {
+        FutureTask<T> task = new FutureTask<>(exchange);
+        Thread.ofPlatform().daemon().name("pmxcfs request").start(task);
+        try {
+            return task.get(seconds, TimeUnit.SECONDS);
+        } catch (TimeoutException late) {
+            throw new IOException("pmxcfs has not answered within " + seconds + " s; a node's disk may hang", late);
+        } catch (InterruptedException e) {
+            throw LinuxThreads.interrupted();
+        } catch (ExecutionException e) {
+            throw OperationException.of(e.getCause() instanceof Exception cause ? cause : e);
+        } finally {
+            // The interrupt closes the channel.
+            task.cancel(true);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package org.quorate.management.spi;
+
+import java.io.IOException;
+import java.util.List;
+
+/** The requests to a running pmxcfs that are not operations on files. */
+public interface PmxcfsControl {
+    /**
+     * A node that may have newer files than this one.
+     *
+     * @param name empty if corosync.conf does not list the node
+     */
+    record AwaitedNode(long id, String name) {}
+
+    /**
+     * Waits until all changes that this node has seen would survive a power loss. Proxmox's pmxcfs and earlier releases
+     * can promise that only for this node's disk.
+     *
+     * @throws IOException with the reason, if that fails or takes longer than the timeout
+     */
+    void sync(int timeoutSeconds) throws IOException;
+
+    /** Returns the nodes for whose files all writes wait. The list is empty if they do not wait for that reason. */
+    List<AwaitedNode> awaitedNodes() throws IOException;
+
+    /** Ends the wait for the {@link #awaitedNodes}, and returns whether there was one. */
+    boolean acceptStaleFiles() throws IOException;
+}
