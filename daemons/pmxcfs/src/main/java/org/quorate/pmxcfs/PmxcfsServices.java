@@ -275,11 +275,11 @@ final class PmxcfsServices implements AutoCloseable {
         };
         if (!isOfCluster(tree, options.local(), log)) {
             Writing treeWriter = new StoreTickingTreeWriter(
-                    new LocalModeTreeWriter(tree, WallClock.SYSTEM), upkeep, WallClock.SYSTEM);
+                    new LocalModeTreeWriter(tree, backgroundSync, WallClock.SYSTEM), upkeep, WallClock.SYSTEM);
             return new PmxcfsServices(
                     log,
                     storage,
-                    new FileSystemThread(tree, status, treeWriter, WallClock.SYSTEM, database::sync, failure::set)
+                    new FileSystemThread(tree, status, treeWriter, WallClock.SYSTEM, failure::set)
                             .afterEachTask(heap::limitGrowth)
                             .start(),
                     null,
@@ -305,7 +305,6 @@ final class PmxcfsServices implements AutoCloseable {
                 status,
                 new StoreTickingTreeWriter(writing, upkeep, WallClock.SYSTEM),
                 WallClock.SYSTEM,
-                database::sync,
                 failure::set);
         ConnectOptions connecting = ConnectOptions.DEFAULT
                 .withPid(pid)

@@ -45,6 +45,11 @@ public final class SingleNodeTreeWriter implements Writing {
     }
 
     @Override
+    public void sync(Consumer<Result> caller) {
+        caller.accept(Result.OK);
+    }
+
+    @Override
     public void tellOthers(int subtype, byte[] body) {}
 
     @Override

@@ -252,4 +252,38 @@ final class FsCommandTest {
         assertThat(fs("log")).isZero();
         assertThat(console.out()).contains("starting cluster log");
     }
+
+    @Test
+    void aChangeThatCannotBeSyncedFailsAndSaysThatItIsMade() throws Exception {
+        served.close();
+        served = InProcessPmxcfs.onDisk(directory, done -> done.accept(false));
+        Path imported = Files.createDirectory(directory.resolve("imported"));
+        Path file = Files.writeString(imported.resolve("c"), "text");
+        for (String line : List.of("mkdir d", "put a " + file, "mv a b", "rm d", "import " + imported)) {
+            String[] words = line.split(" ", 2);
+            assertThat(fs(words[0], words[1].split(" "))).as(line).isOne();
+            assertThat(console.err()).contains("the change is made, but it is not yet durable", "disk has failed");
+        }
+        assertThat(fs("cat", "b", "c")).isZero();
+        assertThat(fs("lock", "name", "--", "true")).as("a lock needs no sync").isZero();
+    }
+
+    @Test
+    void aWaitForNewerFilesIsNamedAndEndsOnlyWithAConfirmation() throws Exception {
+        served.close();
+        served = InProcessPmxcfs.awaitingNode3(directory);
+        assertThat(fs("mkdir", "d")).isOne();
+        assertThat(console.err()).contains("wait for node 3", "accept-stale");
+
+        System.setIn(InputStream.nullInputStream());
+        assertThat(fs("accept-stale")).isOne();
+        assertThat(console.err()).contains("wait for node 3", "pass --yes");
+        assertThat(fs("verify", "--json")).isEqualTo(2);
+        assertThat(console.out()).contains("\"newer_files_on\":[3]");
+
+        assertThat(fs("accept-stale", "--yes")).isZero();
+        assertThat(fs("verify")).isZero();
+        assertThat(fs("accept-stale")).isZero();
+        assertThat(console.out()).contains("nothing was changed");
+    }
 }

@@ -3,9 +3,15 @@ package org.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.quorate.clusterfs.commit.BackgroundSync;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.node.Writing;
+import org.quorate.clusterfs.replication.ReplicationProgress;
+import org.quorate.clusterfs.replication.SyncMode;
 import org.quorate.clusterfs.status.NodeStatus;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
@@ -31,17 +37,13 @@ final class InProcessPmxcfs implements AutoCloseable {
     private final FileSystemThread thread;
     private final ControlServer server;
 
-    private InProcessPmxcfs(Path directory, WallClock clock, boolean quorate) throws Exception {
+    private InProcessPmxcfs(Path directory, WallClock clock, Function<Tree, Writing> writing) throws Exception {
         lock = ExclusiveFileLock.open(directory.resolve(".pmxcfs.lockfile"));
         assertThat(lock.tryLock()).isZero();
         database = WalBackedDatabase.open(database(directory), WalBackedDatabase.Settings.DEFAULT, LogSink.NONE);
         Tree tree = database.loadTree(new Stamp(0, 1, 0));
         thread = new FileSystemThread(
-                        tree,
-                        new NodeStatus("n", 1, 1, LogSink.NONE),
-                        quorate ? new LocalModeTreeWriter(tree, clock) : new NoQuorum(),
-                        clock,
-                        failure -> {
+                        tree, new NodeStatus("n", 1, 1, LogSink.NONE), writing.apply(tree), clock, failure -> {
                             throw new AssertionError(failure);
                         })
                 .start();
@@ -50,19 +52,54 @@ final class InProcessPmxcfs implements AutoCloseable {
     }
 
     static InProcessPmxcfs in(Path directory) throws Exception {
-        return new InProcessPmxcfs(directory, WallClock.SYSTEM, true);
+        return in(directory, WallClock.SYSTEM);
     }
 
     static InProcessPmxcfs in(Path directory, WallClock clock) throws Exception {
-        return new InProcessPmxcfs(directory, clock, true);
+        return new InProcessPmxcfs(directory, clock, tree -> new LocalModeTreeWriter(tree, clock));
     }
 
     static InProcessPmxcfs withoutQuorum(Path directory) throws Exception {
-        return new InProcessPmxcfs(directory, WallClock.SYSTEM, false);
+        return new InProcessPmxcfs(directory, WallClock.SYSTEM, _ -> new NoQuorum());
+    }
+
+    static InProcessPmxcfs onDisk(Path directory, BackgroundSync disk) throws Exception {
+        return new InProcessPmxcfs(
+                directory, WallClock.SYSTEM, tree -> new LocalModeTreeWriter(tree, disk, WallClock.SYSTEM));
+    }
+
+    static InProcessPmxcfs awaitingNode3(Path directory) throws Exception {
+        return new InProcessPmxcfs(directory, WallClock.SYSTEM, _ -> new Stale());
+    }
+
+    /** Lets every change time out, as a quorate node does that waits for newer files. */
+    private static final class Stale extends NoQuorum {
+        private List<Integer> awaited = List.of(3);
+
+        @Override
+        public boolean isQuorate() {
+            return true;
+        }
+
+        @Override
+        public void change(Operation operation, Consumer<Result> caller) {
+            caller.accept(Result.refused(Errno.EBUSY));
+        }
+
+        @Override
+        public Optional<ReplicationProgress> progress() {
+            return Optional.of(new ReplicationProgress(SyncMode.SYNCED, 1, "", awaited, 1, awaited));
+        }
+
+        @Override
+        public boolean acceptStaleFiles() {
+            awaited = List.of();
+            return true;
+        }
     }
 
     /** Refuses every change, as a node in a minority does. */
-    private static final class NoQuorum implements Writing {
+    private static class NoQuorum implements Writing {
         @Override
         public boolean isQuorate() {
             return false;
@@ -76,6 +113,11 @@ final class InProcessPmxcfs implements AutoCloseable {
         @Override
         public void append(TreePath path, byte[] data, Consumer<Result> caller) {
             caller.accept(Result.refused(Errno.EACCES));
+        }
+
+        @Override
+        public void sync(Consumer<Result> caller) {
+            caller.accept(Result.refused(Errno.EBUSY));
         }
 
         @Override

@@ -44,9 +44,7 @@ public interface Writing {
      * @param caller receives EIO if the changes cannot be stored or were lost in a merge, and EBUSY without quorum or if
      *     too few disks have them after 30 s
      */
-    default void sync(Consumer<Result> caller) {
-        caller.accept(Result.OK);
-    }
+    void sync(Consumer<Result> caller);
 
     /** Ends the wait for absent nodes that may have newer files, and returns whether writes were waiting for any. */
     default boolean acceptStaleFiles() {

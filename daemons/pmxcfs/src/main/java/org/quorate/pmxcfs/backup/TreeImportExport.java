@@ -1,7 +1,5 @@
 package org.quorate.pmxcfs.backup;
 
-import org.quorate.host.Subprocess;
-import org.quorate.posix.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -18,6 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.host.RawFileNames;
+import org.quorate.host.Subprocess;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.control.RefusedException;
@@ -41,7 +40,8 @@ public final class TreeImportExport {
                 .collect(Collectors.groupingBy(Entry::parent));
         int files = export(byParent, tree.root(), directory);
         // One sync of the file system is much faster than one for each of thousands of files.
-        Subprocess.ProcessResult sync = Subprocess.run(Subprocess.builder(List.of("sync", "-f", "--", directory.toString())), new byte[0]);
+        Subprocess.ProcessResult sync =
+                Subprocess.run(Subprocess.builder(List.of("sync", "-f", "--", directory.toString())), new byte[0]);
         if (sync.status() != 0) {
             throw new IOException("the files are copied, but not yet durable: " + sync.errors());
         }

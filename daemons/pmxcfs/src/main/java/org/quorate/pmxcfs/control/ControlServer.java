@@ -1,6 +1,5 @@
 package org.quorate.pmxcfs.control;
 
-import org.quorate.host.FsControlFrame;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -22,6 +21,8 @@ import org.quorate.base.log.Level;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.tree.Errno;
+import org.quorate.host.ChannelRetry;
+import org.quorate.host.FsControlFrame;
 import org.quorate.pmxcfs.files.FileService;
 import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
@@ -72,7 +73,13 @@ public final class ControlServer implements AutoCloseable {
         try {
             while (true) {
                 free.acquire();
-                SocketChannel tool = listener.accept();
+                SocketChannel tool = ChannelRetry.whileOpen(
+                        listener,
+                        listener::accept,
+                        e -> log.log(
+                                Domain.MAIN,
+                                Level.WARNING,
+                                "the control socket cannot accept a connection; retrying: " + e.getMessage()));
                 Thread.ofPlatform().daemon().name("tool").start(() -> serve(tool));
             }
         } catch (IOException closed) {

@@ -1,6 +1,5 @@
 package org.quorate.pmxcfs.control;
 
-import org.quorate.host.FsControlFrame;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedInputStream;
@@ -20,6 +19,7 @@ import org.quorate.clusterfs.journal.PathHistory;
 import org.quorate.clusterfs.message.EntryUpdateCodec;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
+import org.quorate.host.FsControlFrame;
 
 /** The client of a running file system's control socket. It is confined to one thread. */
 public final class FileSystemClient implements AutoCloseable {

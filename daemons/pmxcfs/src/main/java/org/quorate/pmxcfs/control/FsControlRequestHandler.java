@@ -1,6 +1,5 @@
 package org.quorate.pmxcfs.control;
 
-import org.quorate.host.FsControlFrame;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -14,12 +13,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.clusterfs.message.EntryUpdateCodec;
+import org.quorate.clusterfs.replication.ReplicationProgress;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.host.FsControlFrame;
 import org.quorate.pmxcfs.files.FileService;
+import org.quorate.pmxcfs.files.Intent;
 import org.quorate.pmxcfs.files.MountedFiles;
 import org.quorate.pmxcfs.files.MountlessFileOperations;
 import org.quorate.pmxcfs.store.FileVersionReader;
@@ -54,6 +56,8 @@ final class FsControlRequestHandler {
             case "remove" -> answer(files.remove(path(first)), first);
             case "rename" -> answer(files.rename(path(first), path(second)), first);
             case "time" -> answer(files.setTime(path(first), Long.parseLong(second)), first);
+            case "sync" -> sync();
+            case "accept-stale" -> acceptStaleFiles();
             case "log" ->
                 text(view -> view.status().clusterLogText(Integer.parseInt(first), SurrogateEscape.encode(second)));
             case "history" -> history(files.follow(path(first)));
@@ -68,6 +72,34 @@ final class FsControlRequestHandler {
                         Errno.ENOSYS.number(),
                         "the running pmxcfs does not support the request '" + request.word() + "'");
         };
+    }
+
+    private FsControlFrame sync() {
+        Errno errno = service.await(Intent.SYNC).errno();
+        if (errno == null) {
+            return FsControlFrame.answer(new byte[0]);
+        }
+        String reason = errno == Errno.EBUSY
+                ? service.ask(FsControlRequestHandler::obstacleToSync)
+                : "this node's disk has failed, or a merge has replaced its files; see the log of pmxcfs";
+        return FsControlFrame.refusal(errno.number(), reason);
+    }
+
+    private static String obstacleToSync(FileService.View view) {
+        if (!view.quorate()) {
+            return "this node has no quorum";
+        }
+        return view.progress()
+                .map(ReplicationProgress::reason)
+                .filter(reason -> !reason.isEmpty())
+                .orElse("too few disks have stored it in time; see the log of pmxcfs, or run 'quorate doctor'");
+    }
+
+    /** Answers whether writes were waiting. */
+    private FsControlFrame acceptStaleFiles() {
+        Result result = service.await((writing, caller) ->
+                caller.accept(writing.acceptStaleFiles() ? Result.OK : Result.refused(Errno.EINVAL)));
+        return FsControlFrame.answer(Boolean.toString(result.isOk()).getBytes(UTF_8));
     }
 
     private static TreePath path(String path) {

@@ -2,6 +2,7 @@ package org.quorate.pmxcfs.control;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -32,9 +33,8 @@ final class HealthReport {
             lines.put("stalled", Long.toString(progress.stalledSeconds()));
             lines.put("unchanged", Long.toString(progress.unchangedSeconds()));
             lines.put("reason", progress.reason());
-            lines.put(
-                    "awaited",
-                    progress.awaited().stream().map(Integer::toUnsignedString).collect(Collectors.joining(" ")));
+            lines.put("awaited", ids(progress.awaited()));
+            lines.put("newer-files-on", ids(progress.newerFilesOn()));
         });
         view.status()
                 .value(view.status().node(), "corosync-conf")
@@ -43,5 +43,9 @@ final class HealthReport {
         return lines.entrySet().stream()
                 .map(line -> line.getKey() + ' ' + line.getValue().replaceAll("\\p{Cc}", " ") + '\n')
                 .collect(Collectors.joining());
+    }
+
+    private static String ids(List<Integer> nodes) {
+        return nodes.stream().map(Integer::toUnsignedString).collect(Collectors.joining(" "));
     }
 }

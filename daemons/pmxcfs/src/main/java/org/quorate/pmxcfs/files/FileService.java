@@ -89,13 +89,6 @@ public interface FileService {
     void watch(TreeWatcher watcher);
 
     /**
-     * Syncs all completed changes to this node's disk, which may take a while.
-     *
-     * @return whether that succeeded
-     */
-    boolean sync();
-
-    /**
      * Sets a status key of this node, and sends it to all nodes without waiting.
      *
      * @param key one character per byte, at most 255

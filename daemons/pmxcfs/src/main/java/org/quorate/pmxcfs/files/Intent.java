@@ -12,6 +12,9 @@ import org.quorate.clusterfs.tree.Result;
  */
 @FunctionalInterface
 public interface Intent {
+    /** Makes all changes that this node has applied durable. */
+    Intent SYNC = Writing::sync;
+
     /** Begins the change. The caller receives the result now or later. */
     void carryOut(Writing writing, Consumer<Result> caller);
 

@@ -322,11 +322,6 @@ public final class MountedFiles {
         return new Result(FileModeRules.chown(uid == owner.user() ? Owner.ROOT : uid, gid, owner.group()), 0);
     }
 
-    /** Implements fsync(2): all completed changes are on this node's disk afterwards. */
-    public Result sync() {
-        return service.sync() ? Result.OK : Result.refused(Errno.EIO);
-    }
-
     /** Returns the space that the tree uses. */
     public Usage usage() {
         return service.ask(view -> view.tree().usage());

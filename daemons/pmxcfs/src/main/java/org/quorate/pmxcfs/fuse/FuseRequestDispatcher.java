@@ -36,7 +36,6 @@ final class FuseRequestDispatcher {
 
     private final MountedFiles files;
     private final FuseReplies fuseReplies;
-    private final Executor waiting;
     private final Consumer<String> problems;
     private final FuseNodeTable nodes;
     private final FuseReadOperations fuseReadOperations;
@@ -50,7 +49,6 @@ final class FuseRequestDispatcher {
     FuseRequestDispatcher(MountedFiles files, FuseReplies fuseReplies, Executor waiting, Consumer<String> problems) {
         this.files = files;
         this.fuseReplies = fuseReplies;
-        this.waiting = waiting;
         this.problems = problems;
         this.nodes = new FuseNodeTable(fuseReplies);
         this.fuseReadOperations = new FuseReadOperations(files, nodes, fuseReplies);
@@ -98,8 +96,8 @@ final class FuseRequestDispatcher {
             case FuseRequest.FORGET -> inTurn(request, () -> nodes.forget(request.node(), request.longAt(0)));
             case FuseRequest.BATCH_FORGET -> inTurn(request, () -> forgetAll(request));
             case FuseRequest.STATFS -> inTurn(request, () -> fuseReplies.usage(request, files.usage()));
-            case FuseRequest.FSYNC, FuseRequest.FSYNCDIR ->
-                waiting.execute(() -> guarded(request, () -> fuseReplies.result(request, files.sync())));
+            case FuseRequest.FSYNC -> inTurn(request, () -> fuseWriteOperations.sync(request));
+            case FuseRequest.FSYNCDIR -> inTurn(request, () -> fuseWriteOperations.syncDirectory(request));
             case FuseRequest.GETATTR -> attributes(request, nodes.get(request.node()));
             case FuseRequest.READ -> read(request, nodes.get(request.node()));
             case FuseRequest.RELEASE, FuseRequest.RELEASEDIR -> release(request, nodes.get(request.node()));

@@ -27,7 +27,7 @@ final class FuseSession implements AutoCloseable {
     private final Thread thread;
     private volatile boolean stopping;
 
-    /** Provides a thread for each caller that waits for the disk or for corosync. */
+    /** Provides a thread for each caller that waits for corosync. */
     private final ExecutorService waiting = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("caller of the mount ", 1).factory());
 

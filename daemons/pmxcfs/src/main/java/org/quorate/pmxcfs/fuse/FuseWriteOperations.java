@@ -1,7 +1,9 @@
 package org.quorate.pmxcfs.fuse;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.quorate.clusterfs.tree.FileName;
 import org.quorate.clusterfs.tree.Result;
@@ -18,6 +20,12 @@ import org.quorate.posix.Errno;
 final class FuseWriteOperations {
     /** The flag O_APPEND of open(2). */
     private static final int APPEND = 02000;
+
+    /** The flag O_DSYNC, which O_SYNC includes. With direct I/O, the kernel sends no FSYNC for it. */
+    private static final int DATA_SYNC = 010000;
+
+    /** The longest wait of a directory's fsync, during which the kernel lets no program change that directory. */
+    private static final int DIRECTORY_SYNC_SECONDS = 5;
 
     private static final int TYPE = 0170000;
     private static final int REGULAR = 0100000;
@@ -112,7 +120,28 @@ final class FuseWriteOperations {
         Intent intent = (request.intAt(32) & APPEND) != 0
                 ? files.append(node.path(), request.offset(), data)
                 : files.write(node.path(), request.offset(), data);
-        begin(request, intent, result -> fuseReplies.written(request, result.count()));
+        boolean isSynchronous = (request.intAt(32) & DATA_SYNC) != 0 && !node.isGenerated;
+        begin(request, intent, result -> {
+            if (isSynchronous) {
+                afterwards(() -> begin(request, Intent.SYNC, _ -> fuseReplies.written(request, result.count())));
+            } else {
+                fuseReplies.written(request, result.count());
+            }
+        });
+    }
+
+    void sync(FuseRequest request) {
+        files.service().begin(Intent.SYNC, result -> fuseReplies.result(request, result));
+    }
+
+    void syncDirectory(FuseRequest request) {
+        CompletableFuture<Result> answer = new CompletableFuture<>();
+        CompletableFuture<Void> _ = answer.completeOnTimeout(
+                        Result.refused(org.quorate.clusterfs.tree.Errno.EBUSY),
+                        DIRECTORY_SYNC_SECONDS,
+                        TimeUnit.SECONDS)
+                .thenAccept(result -> fuseReplies.result(request, result));
+        files.service().begin(Intent.SYNC, answer::complete);
     }
 
     void setAttributes(FuseRequest request, FuseNode node) {

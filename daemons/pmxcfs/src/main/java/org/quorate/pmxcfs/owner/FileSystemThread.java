@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -65,38 +64,20 @@ public final class FileSystemThread implements FileService, AutoCloseable {
     private final View view;
     private final Writing treeWriter;
     private final WallClock clock;
-    private final BooleanSupplier disk;
     private final Consumer<Throwable> onFailure;
     private final Thread thread;
     private volatile boolean stopping;
     private volatile @Nullable Throwable failure;
 
     /**
-     * Creates the thread for a tree without a disk, and does not start it.
+     * Creates the thread without starting it.
      *
      * @param onFailure is notified of an internal error, after which the file system does no more work
      */
     public FileSystemThread(
             Tree tree, NodeStatus status, Writing treeWriter, WallClock clock, Consumer<Throwable> onFailure) {
-        this(tree, status, treeWriter, clock, () -> true, onFailure);
-    }
-
-    /**
-     * Creates the thread without starting it.
-     *
-     * @param disk syncs the stored changes to disk and returns whether that succeeded; any thread may call it
-     * @param onFailure is notified of an internal error, after which the file system does no more work
-     */
-    public FileSystemThread(
-            Tree tree,
-            NodeStatus status,
-            Writing treeWriter,
-            WallClock clock,
-            BooleanSupplier disk,
-            Consumer<Throwable> onFailure) {
         this.treeWriter = treeWriter;
         this.clock = clock;
-        this.disk = disk;
         this.onFailure = onFailure;
         this.view = new OwnView(tree, status, new GeneratedTextCache(tree, status), treeWriter, clock);
         this.thread = Thread.ofPlatform().daemon().name("file system").unstarted(this::run);
@@ -330,11 +311,6 @@ public final class FileSystemThread implements FileService, AutoCloseable {
         CompletableFuture<Result> answer = new CompletableFuture<>();
         execute(() -> request.carryOut(treeWriter, answer::complete), answer);
         return await(answer);
-    }
-
-    @Override
-    public boolean sync() {
-        return disk.getAsBoolean();
     }
 
     @Override

@@ -1,7 +1,11 @@
 package org.quorate.pmxcfs.owner;
 
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.function.Consumer;
+import org.quorate.clusterfs.commit.BackgroundSync;
 import org.quorate.clusterfs.node.Writing;
+import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Stamp;
@@ -12,10 +16,22 @@ import org.quorate.clusterfs.tree.TreePath;
 public final class LocalModeTreeWriter implements Writing {
     private static final int NO_NODE = 0;
 
-    private final Tree tree;
-    private final WallClock clock;
+    private static final int SYNC_TIMEOUT_SECONDS = 30;
 
+    private record PendingSync(long deadline, Consumer<Result> caller) {}
+
+    private final Tree tree;
+    private final BackgroundSync disk;
+    private final WallClock clock;
+    private final Queue<PendingSync> syncs = new ArrayDeque<>();
+
+    /** Creates the writer of a tree that has no disk. */
     public LocalModeTreeWriter(Tree tree, WallClock clock) {
+        this(tree, done -> done.accept(true), clock);
+    }
+
+    public LocalModeTreeWriter(Tree tree, BackgroundSync disk, WallClock clock) {
+        this.disk = disk;
         this.tree = tree;
         this.clock = clock;
     }
@@ -37,13 +53,26 @@ public final class LocalModeTreeWriter implements Writing {
     }
 
     @Override
+    public void sync(Consumer<Result> caller) {
+        PendingSync sync = new PendingSync(clock.now().elapsed() + SYNC_TIMEOUT_SECONDS, caller);
+        syncs.add(sync);
+        disk.start(isSynced -> {
+            if (syncs.remove(sync)) {
+                caller.accept(isSynced ? Result.OK : Result.refused(Errno.EIO));
+            }
+        });
+    }
+
+    @Override
     public void tellOthers(int subtype, byte[] body) {
         // There are no other nodes.
     }
 
     @Override
     public void tick() {
-        // The only periodic work is to check whether a failed disk accepts changes again.
+        while (!syncs.isEmpty() && syncs.element().deadline <= clock.now().elapsed()) {
+            syncs.remove().caller.accept(Result.refused(Errno.EBUSY));
+        }
         boolean _ = tree.tryStoreAgain();
     }
 }

@@ -47,6 +47,16 @@ public final class StoreTickingTreeWriter implements Writing {
     }
 
     @Override
+    public void sync(Consumer<Result> caller) {
+        writing.sync(caller);
+    }
+
+    @Override
+    public boolean acceptStaleFiles() {
+        return writing.acceptStaleFiles();
+    }
+
+    @Override
     public void tellOthers(int subtype, byte[] body) {
         writing.tellOthers(subtype, body);
     }

@@ -6,16 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.TreePath;
+import org.quorate.posix.file.DurableFile;
 
 /** Tests on a real mount the behavior that the recordings do not cover. */
 class FuseMountTest {
@@ -246,20 +252,48 @@ class FuseMountTest {
     }
 
     @Test
-    void fsyncWaitsForTheDiskAndTellsIfItFails() throws Exception {
-        try (MountedTree mounted = MountedTree.local(place, "n", GROUP)) {
-            try (FileChannel file =
-                    FileChannel.open(place.resolve("f"), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                file.write(ByteBuffer.wrap(new byte[10]));
-                assertThat(mounted.timesForced()).isZero();
-                file.force(false);
-                assertThat(mounted.timesForced()).isEqualTo(1);
-                mounted.failDisk();
-                assertThatThrownBy(() -> file.force(true)).hasMessage("Input/output error");
-            }
-            try (FileChannel top = FileChannel.open(place, StandardOpenOption.READ)) {
-                assertThatThrownBy(() -> top.force(true)).hasMessage("Input/output error");
+    void syncsWaitForTheDiskAndBlockNoOtherRequest() throws Exception {
+        BlockingQueue<Consumer<Boolean>> syncs = new LinkedBlockingQueue<>();
+        Path file = place.resolve("f");
+        List<Callable<?>> calls = List.of(
+                () -> Files.writeString(file, "a", StandardOpenOption.SYNC),
+                () -> Files.writeString(file, "b", StandardOpenOption.DSYNC),
+                () -> synced(file),
+                () -> synced(place.resolve("d")));
+        try (ExecutorService caller = Executors.newSingleThreadExecutor();
+                MountedTree mounted = MountedTree.onDisk(place, syncs::add)) {
+            Files.createFile(file);
+            Files.createDirectory(place.resolve("d"));
+            for (Callable<?> call : calls) {
+                for (boolean isSynced : List.of(true, false)) {
+                    Future<?> waiting = caller.submit(call);
+                    Consumer<Boolean> done = Objects.requireNonNull(syncs.poll(20, TimeUnit.SECONDS), "no sync began");
+                    Files.delete(Files.writeString(place.resolve("other"), "plain"));
+                    assertThat(waiting).isNotDone();
+                    assertThat(syncs).isEmpty();
+                    mounted.onOwnerThread(() -> done.accept(isSynced));
+                    if (isSynced) {
+                        assertThat(waiting.get()).isNotNull();
+                    } else {
+                        assertThatThrownBy(waiting::get).hasMessageContaining("Input/output error");
+                    }
+                }
             }
         }
+    }
+
+    @Test
+    void aHangingDiskLocksADirectoryOnlyBriefly() throws Exception {
+        try (MountedTree mounted = MountedTree.onDisk(place, _ -> {})) {
+            long start = System.nanoTime();
+            assertThatThrownBy(() -> synced(mounted.directory())).hasMessage("Device or resource busy");
+            assertThat(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start))
+                    .isBetween(4L, 20L);
+        }
+    }
+
+    private static Path synced(Path path) throws IOException {
+        DurableFile.sync(path);
+        return path;
     }
 }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
+import org.quorate.clusterfs.commit.BackgroundSync;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.node.Writing;
 import org.quorate.clusterfs.replication.ClockReading;
@@ -35,15 +35,13 @@ final class MountedTree implements AutoCloseable {
     private final FuseMount mount;
     private final List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
     private final List<String> lines;
-    private final AtomicInteger forced = new AtomicInteger();
-    private volatile boolean diskFails;
 
     private MountedTree(Tree tree, Writing writing, Path directory, String node, int group, List<String> lines)
             throws MountException {
         this.lines = lines;
         this.writing = writing;
         NodeStatus status = new NodeStatus(node, 1795332920L, 24897, LogSink.NONE);
-        thread = new FileSystemThread(tree, status, writing, WallClock.SYSTEM, this::forced, failures::add).start();
+        thread = new FileSystemThread(tree, status, writing, WallClock.SYSTEM, failures::add).start();
         MountedFiles files = new MountedFiles(thread, node, new Owner(Owner.ROOT, group), new Switch());
         mount = FuseMount.at(directory, files, (domain, level, text) -> lines.add(text));
     }
@@ -99,18 +97,20 @@ final class MountedTree implements AutoCloseable {
                 Collections.synchronizedList(new ArrayList<>()));
     }
 
-    private boolean forced() {
-        forced.incrementAndGet();
-        return !diskFails;
+    /** Mounts a tree whose syncs the test completes with {@link #onOwnerThread}. */
+    static MountedTree onDisk(Path directory, BackgroundSync disk) throws Exception {
+        Tree tree = newTree();
+        return new MountedTree(
+                tree,
+                new LocalModeTreeWriter(tree, disk, WallClock.SYSTEM),
+                directory,
+                "n",
+                0,
+                Collections.synchronizedList(new ArrayList<>()));
     }
 
-    /** Returns how often a sync to disk was requested. */
-    int timesForced() {
-        return forced.get();
-    }
-
-    void failDisk() {
-        diskFails = true;
+    void onOwnerThread(Runnable task) {
+        thread.execute(task);
     }
 
     /** Returns the paths of all entries. */

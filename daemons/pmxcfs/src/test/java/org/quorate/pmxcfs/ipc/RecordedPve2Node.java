@@ -143,6 +143,11 @@ final class RecordedPve2Node implements AutoCloseable {
         }
 
         @Override
+        public void sync(Consumer<Result> caller) {
+            caller.accept(Result.OK);
+        }
+
+        @Override
         public void tellOthers(int subtype, byte[] body) {
             sent.add(new Sent(subtype, body));
         }

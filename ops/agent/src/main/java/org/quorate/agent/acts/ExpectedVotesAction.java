@@ -1,6 +1,5 @@
 package org.quorate.agent.acts;
 
-import org.quorate.management.host.Durability;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.quorate.management.ParameterSchema;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.change.ExpectedVotesOverride;
 import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.host.Durability;
 import org.quorate.management.linux.LinuxManagedHost;
 
 /** Sets the expected votes, as {@code pvecm expected} does. */
@@ -46,6 +46,6 @@ final class ExpectedVotesAction implements DashboardAction {
     @Override
     public void run(ActionPlan plan, ValidatedParameters parameters, OperatorConsole operator) throws IOException {
         new ExpectedVotesOverride(LinuxManagedHost.INSTANCE).set(parameters.number("expected", 0), false, operator);
-Durability.BEST_EFFORT.ensure(LinuxManagedHost.INSTANCE.pmxcfs(), operator);
+        Durability.BEST_EFFORT.ensure(LinuxManagedHost.INSTANCE.pmxcfs(), operator);
     }
 }

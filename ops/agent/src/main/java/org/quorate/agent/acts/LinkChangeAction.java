@@ -1,6 +1,5 @@
 package org.quorate.agent.acts;
 
-import org.quorate.management.host.StaleFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import org.quorate.management.ValidatedParameters;
 import org.quorate.management.change.LinkChange;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.host.StaleFiles;
 import org.quorate.management.linux.LinuxManagedHost;
 
 /** Adds, changes or removes a link, as {@code pvecm address} does. */
@@ -88,9 +88,9 @@ final class LinkChangeAction implements DashboardAction {
                 default -> change.remove(link);
             }
         } catch (IOException e) {
-throw StaleFiles.explain(e, LinuxManagedHost.INSTANCE.pmxcfs());
-}
-LinuxManagedHost.INSTANCE.etcPve().sync();
+            throw StaleFiles.explain(e, LinuxManagedHost.INSTANCE.pmxcfs());
+        }
+        LinuxManagedHost.INSTANCE.etcPve().sync();
     }
 
     private static Map<String, String> addresses(ValidatedParameters parameters) throws OperationException {

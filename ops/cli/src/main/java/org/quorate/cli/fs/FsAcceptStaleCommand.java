@@ -31,7 +31,8 @@ final class FsAcceptStaleCommand extends FsCommand.FsSubcommand {
     public Integer call() throws CommandFailure, InterruptedException {
         return run(client -> {
             if (!client.state().quorate()) {
-                throw new CommandFailure(ExitCode.NOT_QUORATE,
+                throw new CommandFailure(
+                        ExitCode.NOT_QUORATE,
                         "this node has no quorum, which this command cannot replace; see 'pvecm status'. Nothing was changed.");
             }
             accept(target.control(), new TerminalConsole(false));
@@ -43,15 +44,20 @@ final class FsAcceptStaleCommand extends FsCommand.FsSubcommand {
         if (!awaited.isEmpty()) {
             confirm(awaited, console);
             if (!awaited.containsAll(pmxcfs.awaitedNodes())) {
-                throw new CommandFailure("this node now waits for other nodes, so nothing was changed; run the command again");
+                throw new CommandFailure(
+                        "this node now waits for other nodes, so nothing was changed; run the command again");
             }
         }
         if (awaited.isEmpty() || !pmxcfs.acceptStaleFiles()) {
             console.print("This node does not wait for newer files, so nothing was changed.");
             return;
         }
-        if (!LinuxManagedHost.INSTANCE.time().waitUntil(EXCHANGE_SECONDS, () -> pmxcfs.awaitedNodes().isEmpty())) {
-            throw new CommandFailure(ExitCode.TIMEOUT, "writes still wait after " + EXCHANGE_SECONDS + " s; see 'journalctl -u pve-cluster'");
+        if (!LinuxManagedHost.INSTANCE
+                .time()
+                .waitUntil(EXCHANGE_SECONDS, () -> pmxcfs.awaitedNodes().isEmpty())) {
+            throw new CommandFailure(
+                    ExitCode.TIMEOUT,
+                    "writes still wait after " + EXCHANGE_SECONDS + " s; see 'journalctl -u pve-cluster'");
         }
         console.print("Writes no longer wait for " + StaleFiles.names(awaited) + '.');
     }

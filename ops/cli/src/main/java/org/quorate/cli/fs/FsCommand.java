@@ -1,6 +1,5 @@
 package org.quorate.cli.fs;
 
-import org.quorate.management.spi.PmxcfsControl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -14,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.command.HelpCommand;
+import org.quorate.management.spi.PmxcfsControl;
 import org.quorate.pmxcfs.backup.BackupRestorer;
 import org.quorate.pmxcfs.backup.BackupWriter;
 import org.quorate.pmxcfs.backup.TreeImportExport;
@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
             FsCommand.Backup.class,
             FsCommand.Restore.class,
             FsConflictsCommand.class,
-FsAcceptStaleCommand.class,
+            FsAcceptStaleCommand.class,
             FsCommand.Watch.class,
             FsCommand.Verify.class,
             HelpCommand.class
@@ -394,9 +394,9 @@ public final class FsCommand implements Callable<Integer> {
                 List<String> written =
                         TreeImportExport.read(client, directory, dryRun, new HaRestoreRules(TreeView.of(client)));
                 written.forEach(System.out::println);
-if (!dryRun && !written.isEmpty()) {
-target.sync();
-}
+                if (!dryRun && !written.isEmpty()) {
+                    target.sync();
+                }
                 System.out.println(written.size() + (dryRun ? " would be written" : " written"));
             });
         }
@@ -545,8 +545,9 @@ target.sync();
             boolean[] isWritable = new boolean[1];
             int status = read(view -> {
                 TreeReport report = view.report();
-                List<PmxcfsControl.AwaitedNode> awaited = view.isRunning() ? target.control().awaitedNodes() : List.of();
-isWritable[0] = report.quorate() && awaited.isEmpty();
+                List<PmxcfsControl.AwaitedNode> awaited =
+                        view.isRunning() ? target.control().awaitedNodes() : List.of();
+                isWritable[0] = report.quorate() && awaited.isEmpty();
                 System.out.print(
                         json
                                 ? FsListingFormatter.json(report, view.isRunning(), awaited)

@@ -132,9 +132,9 @@ final class FsConflictsCommand implements Callable<Integer> {
                         changes[0]++;
                         System.out.println(line);
                     });
-if (changes[0] > 0) {
-target.sync();
-}
+            if (changes[0] > 0) {
+                target.sync();
+            }
             System.out.printf(
                     "%d %s made. Tree %d stays until you delete it with --discard.%n",
                     changes[0], changes[0] == 1 ? "change" : "changes", file.number());

@@ -1,7 +1,5 @@
 package org.quorate.cli.fs;
 
-import org.quorate.management.host.StaleFiles;
-import org.quorate.management.spi.PmxcfsControl.AwaitedNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -15,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.management.host.StaleFiles;
+import org.quorate.management.spi.PmxcfsControl.AwaitedNode;
 import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.control.TreeReport;
 import org.quorate.tools.output.JsonOutput;
@@ -110,7 +110,7 @@ public final class FsListingFormatter {
         document.put("entries", report.entries());
         document.put("bytes", report.bytes());
         document.put("checksum", report.checksum());
-awaited.stream().map(AwaitedNode::id).forEach(document.putArray("newer_files_on")::add);
+        awaited.stream().map(AwaitedNode::id).forEach(document.putArray("newer_files_on")::add);
         return document + "\n";
     }
 }

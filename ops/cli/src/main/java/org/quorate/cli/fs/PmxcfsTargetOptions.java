@@ -1,10 +1,5 @@
 package org.quorate.cli.fs;
 
-import org.quorate.management.host.Durability;
-import org.quorate.management.host.StaleFiles;
-import org.quorate.management.spi.PmxcfsControl;
-import org.quorate.management.linux.LinuxPmxcfsControl;
-import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +10,10 @@ import org.quorate.cli.playground.LocalPmxcfsProcess;
 import org.quorate.cli.selection.HostClusterDetector;
 import org.quorate.cli.selection.LocalClusterOption;
 import org.quorate.clusterfs.tree.Errno;
+import org.quorate.management.host.Durability;
+import org.quorate.management.host.StaleFiles;
+import org.quorate.management.linux.LinuxPmxcfsControl;
+import org.quorate.management.spi.PmxcfsControl;
 import org.quorate.pmxcfs.backup.TreeView;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.RefusedException;
@@ -81,7 +80,9 @@ final class PmxcfsTargetOptions {
     /** Returns the failure of a command, with the nodes that are awaited if it has timed out for that reason. */
     CommandFailure failure(Exception cause) throws CommandFailure {
         boolean isTimeout = cause instanceof RefusedException refused && refused.errno() == Errno.EBUSY.number();
-        String notice = isTimeout ? StaleFiles.notice(control()).map(text -> '\n' + text).orElse("") : "";
+        String notice = isTimeout
+                ? StaleFiles.notice(control()).map(text -> '\n' + text).orElse("")
+                : "";
         return new CommandFailure(cause.getMessage() + notice);
     }
 

@@ -1,6 +1,5 @@
 package org.quorate.cli.ha;
 
-import org.quorate.management.linux.LinuxPmxcfsControl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -28,6 +27,7 @@ import org.quorate.management.OperationException;
 import org.quorate.management.ha.HaHost;
 import org.quorate.management.linux.LinuxHaAgents;
 import org.quorate.management.linux.LinuxManagedHost;
+import org.quorate.management.linux.LinuxPmxcfsControl;
 import org.quorate.management.linux.PmxcfsClusterLogWriter;
 import org.quorate.posix.process.UnixAccounts;
 
@@ -110,7 +110,8 @@ public final class HaTarget {
                             : "create the local cluster with " + local.command("up --ha")));
         }
         return new HaHost(
-                daemon.files().clusterFileSystem(), new LinuxPmxcfsControl(daemon.files().socket()),
+                daemon.files().clusterFileSystem(),
+                new LinuxPmxcfsControl(daemon.files().socket()),
                 LinuxManagedHost.INSTANCE.time(),
                 ZoneId.systemDefault(),
                 new PmxcfsClusterLogWriter(daemon.clientSockets().toString()),

@@ -150,7 +150,7 @@ public final class LocalNodeCommands {
                         node.name() + " has not stopped after " + STOP_PATIENCE.toSeconds() + " s; kill it with "
                                 + local.command("kill " + id));
             }
-// pmxcfs is last, as at a shutdown. Otherwise the others could use its vote for writes that it misses.
+            // pmxcfs is last, as at a shutdown. Otherwise the others could use its vote for writes that it misses.
             LocalClusterOption.stopPmxcfs(node, true, STOP_PATIENCE);
             System.out.println(node.name() + " stopped");
         }

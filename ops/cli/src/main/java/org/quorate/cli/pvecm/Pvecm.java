@@ -1,7 +1,5 @@
 package org.quorate.cli.pvecm;
 
-import org.quorate.management.host.Durability;
-import org.quorate.management.host.StaleFiles;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -27,9 +25,11 @@ import org.quorate.management.change.NodeRemoval;
 import org.quorate.management.change.NodeRename;
 import org.quorate.management.change.QdeviceSetup;
 import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.host.Durability;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.host.StaleFiles;
 import org.quorate.management.join.JoinClient;
 import org.quorate.management.join.JoinRecoveryLog;
 import org.quorate.management.join.JoinServer;
@@ -133,26 +133,35 @@ public final class Pvecm {
             case EXPECTED ->
                 terminal.wantsClassic()
                         ? expectClassically(validatedParameters.text("expected"))
-                        : change(verb, () -> new ExpectedVotesOverride(managedHost)
-                                .set(
-                                        validatedParameters.number("expected", 0),
-                                        validatedParameters.isOn("others-are-off"),
-                                        terminal));
+                        : change(
+                                verb,
+                                () -> new ExpectedVotesOverride(managedHost)
+                                        .set(
+                                                validatedParameters.number("expected", 0),
+                                                validatedParameters.isOn("others-are-off"),
+                                                terminal));
             case KEYGEN ->
-                change(verb, () -> new ClusterCreation(managedHost)
-                        .makeKey(Path.of(validatedParameters.text("filename")), terminal));
+                change(
+                        verb,
+                        () -> new ClusterCreation(managedHost)
+                                .makeKey(Path.of(validatedParameters.text("filename")), terminal));
             case CREATE -> change(verb, () -> new ClusterCreation(managedHost).run(validatedParameters, terminal));
             case ADD, REPLACE ->
-                change(verb,
+                change(
+                        verb,
                         new JoinClient(managedHost, validatedParameters, verb == PvecmSubcommand.REPLACE, terminal)
                                 ::run);
             case ADDNODE -> change(verb, () -> new JoinServer(managedHost, terminal).addNode(validatedParameters));
-            case DELNODE -> change(verb, () -> new NodeRemoval(managedHost).run(validatedParameters.text("node"), terminal));
-            case LEAVE -> change(verb, () -> new ClusterLeave(managedHost).run(validatedParameters.isOn("yes"), terminal));
-            case RENAME -> change(verb, () -> new NodeRename(managedHost).run(validatedParameters.text("name"), terminal));
+            case DELNODE ->
+                change(verb, () -> new NodeRemoval(managedHost).run(validatedParameters.text("node"), terminal));
+            case LEAVE ->
+                change(verb, () -> new ClusterLeave(managedHost).run(validatedParameters.isOn("yes"), terminal));
+            case RENAME ->
+                change(verb, () -> new NodeRename(managedHost).run(validatedParameters.text("name"), terminal));
             case ROTATE_AUTHKEY -> change(verb, () -> new AuthkeyRotation(managedHost).run(terminal));
             case ROTATE_CA -> change(verb, () -> new CaRotation(managedHost).run(terminal));
-            case UPDATECERTS -> change(verb, () -> new CertificateUpdate(managedHost).run(validatedParameters, terminal));
+            case UPDATECERTS ->
+                change(verb, () -> new CertificateUpdate(managedHost).run(validatedParameters, terminal));
             case ADDRESS_ADD, ADDRESS_CHANGE, ADDRESS_REMOVE -> change(verb, () -> changeLink(verb, call));
             case QDEVICE_SETUP -> change(verb, new QdeviceSetup(managedHost, validatedParameters, terminal)::setUp);
             case QDEVICE_REMOVE -> change(verb, new QdeviceSetup(managedHost, validatedParameters, terminal)::remove);
@@ -214,7 +223,7 @@ public final class Pvecm {
     private int status(boolean json) throws IOException {
         EditableCorosyncConf conf = managedHost.etcPve().requireCluster();
         new StartupConfigFetcher(managedHost).removal().ifPresent(terminal::warn);
-StaleFiles.notice(managedHost.pmxcfs()).ifPresent(terminal::warn);
+        StaleFiles.notice(managedHost.pmxcfs()).ifPresent(terminal::warn);
         if (json) {
             return quorumtool("-s", "--json");
         }

@@ -1,6 +1,5 @@
 package org.quorate.cli.ha;
 
-import org.quorate.management.spi.PmxcfsControl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -37,6 +36,7 @@ import org.quorate.management.ha.MountedFileSystem;
 import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.management.spi.HaAgents;
 import org.quorate.management.spi.HostClock;
+import org.quorate.management.spi.PmxcfsControl;
 
 /** Runs ha-manager on node1 of three, with a directory as /etc/pve. The guests and the time are those of the recording. */
 public final class HaFixture {
@@ -204,7 +204,8 @@ public final class HaFixture {
         };
         return new HaHost(
                 new MountedFileSystem(LinuxManagedHost.INSTANCE.files(), mount, LinuxManagedHost.INSTANCE.random()),
-pmxcfs(), clock,
+                pmxcfs(),
+                clock,
                 ZoneOffset.UTC,
                 clusterLog::add,
                 () -> watchdogProblem,

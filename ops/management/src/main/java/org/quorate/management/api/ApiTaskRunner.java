@@ -72,7 +72,7 @@ final class ApiTaskRunner {
         managedHost.threads().start(type, () -> {
             try {
                 work.run(operator);
-managedHost.etcPve().sync();
+                managedHost.etcPve().sync();
                 operator.print("TASK OK");
                 task.end.complete("OK");
             } catch (IOException | RuntimeException e) {

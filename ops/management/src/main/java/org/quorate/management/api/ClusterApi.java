@@ -1,7 +1,5 @@
 package org.quorate.management.api;
 
-import org.quorate.management.host.Durability;
-import org.quorate.management.host.StaleFiles;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.HashMap;
@@ -22,8 +20,10 @@ import org.quorate.management.change.ClusterCreation;
 import org.quorate.management.change.ConfigRolloutVerifier;
 import org.quorate.management.change.NodeRemoval;
 import org.quorate.management.conf.NodeAdditionPlanner;
+import org.quorate.management.host.Durability;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.host.StaleFiles;
 import org.quorate.management.join.InboundLinkProbe;
 import org.quorate.management.join.JoinClient;
 import org.quorate.management.join.JoinServer;
@@ -46,11 +46,11 @@ public final class ClusterApi {
     private final EtcPve etcPve;
     private final RequestTable table = new RequestTable();
     private final ClusterQueries views;
-private final OperatorConsole log;
+    private final OperatorConsole log;
 
     public ClusterApi(ManagedHost managedHost, OperatorConsole log) {
         this.managedHost = managedHost;
-this.log = log;
+        this.log = log;
         this.views = new ClusterQueries(managedHost);
         this.etcPve = managedHost.etcPve();
         ApiTaskRunner tasks = new ApiTaskRunner(managedHost, log);
@@ -106,13 +106,18 @@ this.log = log;
     }
 
     private void addChanges(ApiTaskRunner tasks) {
-        table.add("POST /cluster/config", AccessLevel.ROOT, Durability.NONE, ClusterCreation.PARAMETERS, (validatedParameters, _) -> {
-            new ClusterCreation(managedHost).requireNoCluster();
-            return tasks.start(
-                    "clustercreate",
-                    validatedParameters.text("clustername"),
-                    operator -> new ClusterCreation(managedHost).run(validatedParameters, operator));
-        });
+        table.add(
+                "POST /cluster/config",
+                AccessLevel.ROOT,
+                Durability.NONE,
+                ClusterCreation.PARAMETERS,
+                (validatedParameters, _) -> {
+                    new ClusterCreation(managedHost).requireNoCluster();
+                    return tasks.start(
+                            "clustercreate",
+                            validatedParameters.text("clustername"),
+                            operator -> new ClusterCreation(managedHost).run(validatedParameters, operator));
+                });
         ParameterSchema join = ParameterSchema.ofNode(0)
                 .flag("force")
                 .required("hostname", ParameterFormat.ADDRESS)
@@ -120,7 +125,8 @@ this.log = log;
                 .required("fingerprint", ParameterFormat.FINGERPRINT);
         table.add(
                 "POST /cluster/config/join",
-                AccessLevel.ROOT, Durability.NONE,
+                AccessLevel.ROOT,
+                Durability.NONE,
                 join,
                 (validatedParameters, _) -> tasks.start(
                         "clusterjoin",
@@ -128,14 +134,20 @@ this.log = log;
                         operator -> new JoinClient(managedHost, validatedParameters, false, operator).run()));
         table.add(
                 "POST /cluster/config/nodes/{node}",
-                AccessLevel.ROOT, Durability.BEST_EFFORT,
+                AccessLevel.ROOT,
+                Durability.BEST_EFFORT,
                 NodeAdditionPlanner.PARAMETERS,
                 (validatedParameters, _) -> new JoinServer(managedHost, log).addNode(validatedParameters));
         ParameterSchema node = ParameterSchema.NONE.required("node", ParameterFormat.NODE);
-        table.add("DELETE /cluster/config/nodes/{node}", AccessLevel.ROOT, Durability.BEST_EFFORT, node, (validatedParameters, _) -> {
-            new NodeRemoval(managedHost).run(validatedParameters.text("node"), log);
-            return null;
-        });
+        table.add(
+                "DELETE /cluster/config/nodes/{node}",
+                AccessLevel.ROOT,
+                Durability.BEST_EFFORT,
+                node,
+                (validatedParameters, _) -> {
+                    new NodeRemoval(managedHost).run(validatedParameters.text("node"), log);
+                    return null;
+                });
         ParameterSchema task = node.required("upid", ParameterFormat.TEXT)
                 .optional("start", ParameterFormat.atLeast(0))
                 .optional("limit", ParameterFormat.atLeast(0));
@@ -162,7 +174,8 @@ this.log = log;
                 (_, _) -> new ConfigRolloutVerifier(managedHost).answer());
         table.add(
                 "POST " + StagedAuthkey.STAGE_PATH,
-                AccessLevel.ROOT, Durability.NONE,
+                AccessLevel.ROOT,
+                Durability.NONE,
                 StagedAuthkey.STAGE_PARAMETERS,
                 (validatedParameters, _) -> {
                     new StagedAuthkey(managedHost).stage(validatedParameters);
@@ -170,7 +183,8 @@ this.log = log;
                 });
         table.add(
                 "POST " + StagedAuthkey.INSTALL_PATH,
-                AccessLevel.ROOT, Durability.NONE,
+                AccessLevel.ROOT,
+                Durability.NONE,
                 StagedAuthkey.INSTALL_PARAMETERS,
                 (validatedParameters, _) -> {
                     new StagedAuthkey(managedHost).install(validatedParameters);
@@ -178,17 +192,20 @@ this.log = log;
                 });
         table.add(
                 "POST " + StartupConfigFetcher.PATH,
-                AccessLevel.ANYBODY, Durability.NONE,
+                AccessLevel.ANYBODY,
+                Durability.NONE,
                 StartupConfigFetcher.PARAMETERS,
                 (validatedParameters, _) -> new StartupConfigFetcher(managedHost).answer(validatedParameters));
         table.add(
                 "POST /quorate/join/check",
-                AccessLevel.INVITED, Durability.NONE,
+                AccessLevel.INVITED,
+                Durability.NONE,
                 JoinServer.PARAMETERS,
                 (validatedParameters, _) -> joinServer.check(validatedParameters));
         table.add(
                 "POST /quorate/join/probe",
-                AccessLevel.INVITED, Durability.NONE,
+                AccessLevel.INVITED,
+                Durability.NONE,
                 InboundLinkProbe.PARAMETERS,
                 (validatedParameters, _) -> validatedParameters.text("member").equals(managedHost.name())
                         ? new InboundLinkProbe(managedHost).send(validatedParameters)
@@ -201,13 +218,20 @@ this.log = log;
                                         validatedParameters.matching(".*")));
         table.add(
                 "POST /quorate/send",
-                AccessLevel.ROOT, Durability.NONE,
+                AccessLevel.ROOT,
+                Durability.NONE,
                 InboundLinkProbe.PARAMETERS,
                 (validatedParameters, _) -> new InboundLinkProbe(managedHost).send(validatedParameters));
-        table.add("POST /quorate/join", AccessLevel.INVITED, Durability.BEST_EFFORT, JoinServer.PARAMETERS, joinServer::admit);
+        table.add(
+                "POST /quorate/join",
+                AccessLevel.INVITED,
+                Durability.BEST_EFFORT,
+                JoinServer.PARAMETERS,
+                joinServer::admit);
         table.add(
                 "DELETE /quorate/join/{attempt}",
-                AccessLevel.INVITED, Durability.BEST_EFFORT,
+                AccessLevel.INVITED,
+                Durability.BEST_EFFORT,
                 ParameterSchema.NONE.required("attempt", ParameterFormat.NODE),
                 (validatedParameters, _) -> {
                     joinServer.withdraw(validatedParameters.text("attempt"));

@@ -1,6 +1,5 @@
 package org.quorate.management.api;
 
-import org.quorate.management.host.Durability;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -12,6 +11,7 @@ import org.quorate.management.ha.HaHost;
 import org.quorate.management.ha.HaOperations;
 import org.quorate.management.ha.HaRequest;
 import org.quorate.management.ha.UnitReports;
+import org.quorate.management.host.Durability;
 import org.quorate.management.host.ManagedHost;
 
 /** The routes of the HA manager (spec 75 §14.1). What needs the privilege Sys.Console on Proxmox VE is reserved to root here. */
@@ -43,7 +43,8 @@ final class HaRequests {
             table.add(
                     request.route(),
                     request.isOpenToAuditors() ? AccessLevel.AUDITOR : AccessLevel.ROOT,
-Durability.NONE, request.schema(),
+                    Durability.NONE,
+                    request.schema(),
                     (parameters, _) -> operations.run(request, parameters.matching(".*")));
         }
     }

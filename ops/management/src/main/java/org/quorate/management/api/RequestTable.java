@@ -1,6 +1,5 @@
 package org.quorate.management.api;
 
-import org.quorate.management.host.Durability;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.management.ParameterSchema;
 import org.quorate.management.ValidatedParameters;
+import org.quorate.management.host.Durability;
 
 /** The requests of the API, each with its parameters and with who may make it. */
 final class RequestTable {
@@ -29,7 +29,13 @@ final class RequestTable {
         Object answer(ValidatedParameters parameters, String user) throws IOException;
     }
 
-    record Route(String method, PathTemplate path, AccessLevel level, Durability durability, ParameterSchema schema, Handler handler) {}
+    record Route(
+            String method,
+            PathTemplate path,
+            AccessLevel level,
+            Durability durability,
+            ParameterSchema schema,
+            Handler handler) {}
 
     private final Map<String, Route> routes = new TreeMap<>();
 
@@ -40,7 +46,9 @@ final class RequestTable {
 
     void add(String request, AccessLevel level, Durability durability, ParameterSchema schema, Handler handler) {
         String[] parts = request.split(" ");
-        routes.put(request, new Route(parts[0], PathTemplate.withOptionalSlash(parts[1]), level, durability, schema, handler));
+        routes.put(
+                request,
+                new Route(parts[0], PathTemplate.withOptionalSlash(parts[1]), level, durability, schema, handler));
     }
 
     /** Adds a GET for auditors. */

@@ -1,11 +1,11 @@
 package org.quorate.management.change;
 
-import org.quorate.management.host.Durability;
 import java.io.IOException;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ParameterSchema;
 import org.quorate.management.ValidatedParameters;
+import org.quorate.management.host.Durability;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.NodeFileGenerator;
@@ -52,7 +52,7 @@ public final class CertificateUpdate {
                     new SshKeys(managedHost).unmergeKnownHosts();
                 }
                 new NodeFileGenerator(managedHost).makeObservedDirectories(operator);
-Durability.BEST_EFFORT.ensure(managedHost.pmxcfs(), operator);
+                Durability.BEST_EFFORT.ensure(managedHost.pmxcfs(), operator);
             }
         }
     }

@@ -95,7 +95,7 @@ public final class ClusterCreation {
             }
             operator.print("Writing corosync config to " + EtcPve.COROSYNC_CONF);
             etcPve.write(EtcPve.COROSYNC_CONF, conf.toBytes());
- etcPve.sync();
+            etcPve.sync();
             start(conf, operator);
         }
     }

@@ -134,7 +134,7 @@ public final class ClusterLeave {
                 }
             }
             new NodeFileGenerator(managedHost).update(true, "", operator);
- etcPve.sync();
+            etcPve.sync();
         } catch (IOException | RuntimeException e) {
             managedHost.threads().clearInterrupt();
             joinBackup.restore();

@@ -74,7 +74,7 @@ public final class NodeRename {
             manager.resume();
             new NodeFileGenerator(managedHost).update(true, "", operator);
             new SshKeys(managedHost).forgetFormerName(old, operator);
- etcPve.sync();
+            etcPve.sync();
             files.delete(FORMER);
             operator.print("node '" + old + "' is now '" + name
                     + "'. Other files that refer to the old name, such as storage.cfg, were not changed.");

@@ -124,7 +124,7 @@ public final class QdeviceCertificateSync {
             managedHost.deviceCertificates().install(server, files.read(authority(server)), identity(server));
         }
         managedHost.programs().must("systemctl", "enable", UNIT);
-managedHost.programs().must(SYNC.split(" "));
+        managedHost.programs().must(SYNC.split(" "));
         managedHost.programs().must("systemctl", "restart", "--no-block", UNIT);
         files.replace(FOLLOWED, hash, "rw-r--r--");
     }
@@ -133,7 +133,7 @@ managedHost.programs().must(SYNC.split(" "));
     void switchOff() throws IOException {
         if (files.exists(HOME)) {
             managedHost.programs().must("systemctl", "disable", "--now", UNIT);
-managedHost.programs().must(SYNC.split(" "));
+            managedHost.programs().must(SYNC.split(" "));
             files.deleteTree(HOME);
         }
     }

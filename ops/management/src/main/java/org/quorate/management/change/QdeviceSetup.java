@@ -1,7 +1,5 @@
 package org.quorate.management.change;
 
-import org.quorate.management.spi.PmxcfsControl;
-import org.quorate.management.host.StaleFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,9 +22,11 @@ import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.host.StaleFiles;
 import org.quorate.management.peer.SshPeerApi;
 import org.quorate.management.spi.CorosyncControl;
 import org.quorate.management.spi.FileAccess;
+import org.quorate.management.spi.PmxcfsControl;
 import org.quorate.qdevice.daemons.certificates.QdeviceCertificateStore;
 import org.quorate.qdevice.daemons.certificates.QnetdInvitation;
 import org.quorate.qdevice.daemons.certificates.SshCertificateSetup;
@@ -49,7 +49,6 @@ public final class QdeviceSetup {
 
     /** The time that pmxcfs gets to find out, after it has gained quorum, whether its files may be stale. */
     private static final int EXCHANGE_SECONDS = 2;
-
 
     /**
      * A marker file that exists while {@link #remove} is unfinished. It lets a repeated command continue although
@@ -217,7 +216,10 @@ public final class QdeviceSetup {
         }
         for (RemoteHost node : nodes) {
             setup.heading("start and enable corosync qdevice daemon on node '" + node.name() + "'...");
-            run(node, "systemctl enable corosync-qdevice && systemctl restart corosync-qdevice && " + QdeviceCertificateSync.SYNC);
+            run(
+                    node,
+                    "systemctl enable corosync-qdevice && systemctl restart corosync-qdevice && "
+                            + QdeviceCertificateSync.SYNC);
         }
     }
 
@@ -329,9 +331,12 @@ public final class QdeviceSetup {
                 share.dropFromTree();
             }
             for (RemoteHost node : managedHost.files().text(REMOVING).equals(SHARED) ? nodes.subList(0, 1) : nodes) {
-                run(node, "systemctl disable --now corosync-qdevice && rm -rf " + QdeviceCertificateSync.HOME + " && " + QdeviceCertificateSync.SYNC);
+                run(
+                        node,
+                        "systemctl disable --now corosync-qdevice && rm -rf " + QdeviceCertificateSync.HOME + " && "
+                                + QdeviceCertificateSync.SYNC);
             }
-etcPve.syncIfPossible();
+            etcPve.syncIfPossible();
             managedHost.files().delete(REMOVING);
         }
         operator.print("\nRemoved Qdevice.");
@@ -354,13 +359,17 @@ etcPve.syncIfPossible();
     private void giveUpFilesOfAbsentNodes() throws IOException {
         PmxcfsControl pmxcfs = managedHost.pmxcfs();
         if (corosyncControl.absent(conf).isEmpty()
-                || !managedHost.time().waitUntil(EXCHANGE_SECONDS, () -> !pmxcfs.awaitedNodes().isEmpty())) {
+                || !managedHost
+                        .time()
+                        .waitUntil(
+                                EXCHANGE_SECONDS, () -> !pmxcfs.awaitedNodes().isEmpty())) {
             return;
         }
         List<PmxcfsControl.AwaitedNode> awaited = pmxcfs.awaitedNodes();
         List<Integer> running = corosyncControl.members();
         if (awaited.stream().noneMatch(node -> running.contains((int) node.id())) && pmxcfs.acceptStaleFiles()) {
-            operator.warn("going on without " + StaleFiles.names(awaited) + ", which may have newer files in " + EtcPve.ROOT);
+            operator.warn(
+                    "going on without " + StaleFiles.names(awaited) + ", which may have newer files in " + EtcPve.ROOT);
         }
     }
 }

@@ -1,6 +1,5 @@
 package org.quorate.management.ha;
 
-import org.quorate.management.spi.PmxcfsControl;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -22,6 +21,7 @@ import org.quorate.management.linux.LinuxHaAgents;
 import org.quorate.management.spi.ClusterLogWriter;
 import org.quorate.management.spi.HaAgents;
 import org.quorate.management.spi.HostClock;
+import org.quorate.management.spi.PmxcfsControl;
 
 /**
  * What the HA operations need from a node.
@@ -32,7 +32,8 @@ import org.quorate.management.spi.HostClock;
  */
 public record HaHost(
         ClusterFileSystem files,
-PmxcfsControl pmxcfs, HostClock time,
+        PmxcfsControl pmxcfs,
+        HostClock time,
         ZoneId zone,
         ClusterLogWriter clusterLog,
         Supplier<Optional<String>> watchdogProblem,
@@ -58,7 +59,8 @@ PmxcfsControl pmxcfs, HostClock time,
     public static HaHost of(ManagedHost machine) {
         return new HaHost(
                 new MountedFileSystem(machine.files(), EtcPve.ROOT, machine.random()),
-                machine.pmxcfs(), machine.time(),
+                machine.pmxcfs(),
+                machine.time(),
                 ZoneId.systemDefault(),
                 machine.clusterLog(),
                 WatchdogAvailability::problem,

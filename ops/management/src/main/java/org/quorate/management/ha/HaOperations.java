@@ -1,13 +1,13 @@
 package org.quorate.management.ha;
 
-import org.quorate.management.host.Durability;
-import org.quorate.management.host.StaleFiles;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.util.Map;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
+import org.quorate.management.host.Durability;
+import org.quorate.management.host.StaleFiles;
 import org.quorate.management.peer.ApiJson;
 
 /**
@@ -77,7 +77,8 @@ public final class HaOperations {
         DryRunFileSystem files = new DryRunFileSystem(host.files());
         HaHost inMemory = new HaHost(
                 files,
-                host.pmxcfs(), host.time(),
+                host.pmxcfs(),
+                host.time(),
                 host.zone(),
                 _ -> {},
                 host.watchdogProblem(),

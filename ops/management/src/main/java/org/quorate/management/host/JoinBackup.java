@@ -3,7 +3,6 @@ package org.quorate.management.host;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.OperationException;
@@ -167,5 +166,4 @@ public final class JoinBackup {
     private void mark(Path mark) throws IOException {
         files.replace(mark, "", "rw-------");
     }
-
 }

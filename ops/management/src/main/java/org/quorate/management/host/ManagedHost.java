@@ -1,6 +1,5 @@
 package org.quorate.management.host;
 
-import org.quorate.management.spi.PmxcfsControl;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
@@ -27,6 +26,7 @@ import org.quorate.management.spi.FileAccess;
 import org.quorate.management.spi.HostClock;
 import org.quorate.management.spi.HttpsConnector;
 import org.quorate.management.spi.NetworkAccess;
+import org.quorate.management.spi.PmxcfsControl;
 import org.quorate.management.spi.ProgramRunner;
 import org.quorate.management.spi.QdeviceCertificates;
 import org.quorate.management.spi.ThreadRunner;
@@ -49,7 +49,7 @@ public record ManagedHost(
         KeyPairSource keys,
         CorosyncConfReader confReader,
         ClusterLogWriter clusterLog,
- PmxcfsControl pmxcfs,
+        PmxcfsControl pmxcfs,
         QdeviceCertificates deviceCertificates) {
     public EtcPve etcPve() {
         return new EtcPve(this);

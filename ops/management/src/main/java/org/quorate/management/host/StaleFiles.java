@@ -10,7 +10,8 @@ import org.quorate.management.spi.PmxcfsControl.AwaitedNode;
 
 /** Tells the operator that a quorate node accepts no writes, because an absent node may have newer files. */
 public final class StaleFiles {
-    public static final String REMEDY = "start pve-cluster and corosync there, or run 'quorate fs accept-stale' to go on without those files";
+    public static final String REMEDY =
+            "start pve-cluster and corosync there, or run 'quorate fs accept-stale' to go on without those files";
 
     private StaleFiles() {}
 

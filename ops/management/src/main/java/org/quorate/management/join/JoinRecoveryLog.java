@@ -208,7 +208,7 @@ public final class JoinRecoveryLog {
                 && !managedHost.programs().succeeds("systemctl", "reload-or-restart", "pvedaemon", "pveproxy")) {
             operator.warn("pvedaemon and pveproxy did not restart; see 'systemctl status pvedaemon pveproxy'");
         }
-managedHost.etcPve().sync();
+        managedHost.etcPve().sync();
         new JoinBackup(managedHost).discard();
         end(managedHost);
         operator.print("successfully added node '" + name + "' to cluster.");

@@ -1,7 +1,5 @@
 package org.quorate.management.join;
 
-import org.quorate.management.spi.PmxcfsControl;
-import org.quorate.management.host.StaleFiles;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -26,12 +24,14 @@ import org.quorate.management.host.CorosyncConfTransaction;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.host.StaleFiles;
 import org.quorate.management.host.VoteChange;
 import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.spi.FileAccess;
+import org.quorate.management.spi.PmxcfsControl;
 
 /** Implements the cluster's side of a join. */
 public final class JoinServer {

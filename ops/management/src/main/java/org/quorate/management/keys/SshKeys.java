@@ -1,6 +1,5 @@
 package org.quorate.management.keys;
 
-import org.quorate.management.OperationException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.base.wire.SurrogateEscape;
 import org.quorate.host.AuthorizedKeysCopy;
 import org.quorate.host.Subprocess;
+import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodelistEntry;
@@ -103,11 +103,14 @@ public final class SshKeys {
 
     /** Leaves a private key alone that has a passphrase or cannot be read. */
     private void derivePublicKey() throws IOException {
-        Subprocess.ProcessResult result = managedHost.programs().run(new byte[0], List.of("ssh-keygen", "-y", "-P", "", "-f", IDENTITY.toString()));
+        Subprocess.ProcessResult result = managedHost
+                .programs()
+                .run(new byte[0], List.of("ssh-keygen", "-y", "-P", "", "-f", IDENTITY.toString()));
         if (result.status() == 0) {
             files.replace(OWN_KEY, result.output(), "rw-r--r--");
         } else if (result.status() != KEY_NOT_LOADED) {
-            throw new OperationException("command 'ssh-keygen -y' failed: exit code " + result.status() + '\n' + result.errors());
+            throw new OperationException(
+                    "command 'ssh-keygen -y' failed: exit code " + result.status() + '\n' + result.errors());
         }
     }
 
@@ -158,8 +161,9 @@ public final class SshKeys {
         try (ClusterWideLock _ = lock(operator)) {
             String own = ownKey(managedHost.name());
             if (own.isEmpty()) {
-                operator.warn("root cannot log in to the other nodes, because " + OWN_KEY + " has no key. Run 'ssh-keygen -y -f "
-                        + IDENTITY + " >" + OWN_KEY + "', or delete both files if the key is damaged. Then run 'pvecm updatecerts'.");
+                operator.warn("root cannot log in to the other nodes, because " + OWN_KEY
+                        + " has no key. Run 'ssh-keygen -y -f " + IDENTITY + " >" + OWN_KEY
+                        + "', or delete both files if the key is damaged. Then run 'pvecm updatecerts'.");
             }
             merge(
                     SHARED,

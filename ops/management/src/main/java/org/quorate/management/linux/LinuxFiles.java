@@ -1,9 +1,7 @@
 package org.quorate.management.linux;
 
-import org.quorate.host.StandardPaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -20,6 +18,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.host.StandardPaths;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.posix.Errno;
 import org.quorate.posix.file.DurableFile;
@@ -126,22 +125,22 @@ final class LinuxFiles implements FileAccess {
     @Override
     public void createFile(Path file) throws IOException {
         Files.createFile(file);
-syncNames(file);
+        syncNames(file);
     }
 
     @Override
     public void createDirectory(Path directory) throws IOException {
         Files.createDirectory(directory);
-syncNames(directory);
+        syncNames(directory);
     }
 
     @Override
     public void createDirectories(Path directory) throws IOException {
         if (isOnDisk(directory)) {
-DurableFile.createDirectories(directory);
-} else {
-Files.createDirectories(directory);
-}
+            DurableFile.createDirectories(directory);
+        } else {
+            Files.createDirectories(directory);
+        }
     }
 
     @Override
@@ -153,22 +152,22 @@ Files.createDirectories(directory);
     @Override
     public void createLink(Path link, Path target) throws IOException {
         Files.createSymbolicLink(link, target);
-syncNames(link);
+        syncNames(link);
     }
 
     @Override
     public void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-syncNames(to, from);
+        syncNames(to, from);
     }
 
     @Override
     public void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
-if (isOnDisk(to)) {
-sync(to);
-}
-syncNames(to, from);
+        if (isOnDisk(to)) {
+            sync(to);
+        }
+        syncNames(to, from);
     }
 
     @Override
@@ -179,7 +178,7 @@ syncNames(to, from);
     @Override
     public void delete(Path path) throws IOException {
         Files.delete(path);
-syncNames(path);
+        syncNames(path);
     }
 
     @Override

@@ -18,7 +18,8 @@ public final class LinuxManagedHost {
             new LinuxRandom(),
             type -> KeyPairSource.of(new SecureRandom()).generate(type),
             new LinuxCorosyncConfReader(),
-            new PmxcfsClusterLogWriter(null), LinuxPmxcfsControl.OF_THE_MACHINE,
+            new PmxcfsClusterLogWriter(null),
+            LinuxPmxcfsControl.OF_THE_MACHINE,
             new NssQdeviceCertificates());
 
     private LinuxManagedHost() {}

@@ -36,7 +36,8 @@ import org.quorate.posix.file.DurableFile;
  * kernel, and are refused with a reason.
  */
 public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
-    static final LinuxPmxcfsControl OF_THE_MACHINE = new LinuxPmxcfsControl(StandardPaths.PMXCFS_RUN.resolve("control.sock"));
+    static final LinuxPmxcfsControl OF_THE_MACHINE =
+            new LinuxPmxcfsControl(StandardPaths.PMXCFS_RUN.resolve("control.sock"));
 
     private static final int QUERY_SECONDS = 3;
     private static final int CHANGE_SECONDS = 30;
@@ -75,7 +76,9 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
                 return List.of();
             }
             JsonNode nodes = ApiJson.MAPPER.readTree(ask("members").orElse("")).path("nodelist");
-            return ids.stream().map(id -> new AwaitedNode(id, nameOf(id, nodes))).toList();
+            return ids.stream()
+                    .map(id -> new AwaitedNode(id, nameOf(id, nodes)))
+                    .toList();
         });
     }
 
@@ -101,11 +104,14 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
             if (equals(OF_THE_MACHINE) && Files.isSymbolicLink(StandardPaths.ETC_PVE.resolve("local"))) {
                 return Optional.empty();
             }
-            throw new IOException("pmxcfs is not running (" + socket + ": " + nobodyListens.getMessage() + ')', nobodyListens);
+            throw new IOException(
+                    "pmxcfs is not running (" + socket + ": " + nobodyListens.getMessage() + ')', nobodyListens);
         }
         try (channel) {
-            FsControlFrame.request(request).write(new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel))));
-            FsControlFrame answer = FsControlFrame.read(new DataInputStream(Channels.newInputStream(channel)), FsControlFrame.LARGEST_ANSWER);
+            FsControlFrame.request(request)
+                    .write(new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel))));
+            FsControlFrame answer = FsControlFrame.read(
+                    new DataInputStream(Channels.newInputStream(channel)), FsControlFrame.LARGEST_ANSWER);
             return switch (answer.number()) {
                 case 0 -> Optional.of(new String(answer.data(), UTF_8));
                 case Errno.ENOSYS -> Optional.empty();

@@ -79,8 +79,8 @@ final class FakeFiles implements FileAccess {
             change.accept(node.disk);
             node.cluster.onDiskChange(path);
         } else if (!node.pmxcfs.awaited.isEmpty()) {
-throw new FileSystemException(path, null, "Device or resource busy");
-} else if (node.pmxcfs.isWritable()) {
+            throw new FileSystemException(path, null, "Device or resource busy");
+        } else if (node.pmxcfs.isWritable()) {
             node.pmxcfs.change(change);
         } else {
             throw new AccessDeniedException(path);

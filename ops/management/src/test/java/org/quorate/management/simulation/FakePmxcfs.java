@@ -1,8 +1,7 @@
 package org.quorate.management.simulation;
 
-import org.quorate.management.spi.PmxcfsControl;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.simulation.FakeFileEntry.Tree;
 import org.quorate.management.spi.FileAccess;
+import org.quorate.management.spi.PmxcfsControl;
 
 /** The pmxcfs of a simulated machine (spec 60 §1.3, §8.3). A change reaches all members of the ring at once. */
 final class FakePmxcfs implements PmxcfsControl {

@@ -1,6 +1,5 @@
 package org.quorate.management.simulation;
 
-import org.quorate.management.spi.PmxcfsControl;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.reflect.InvocationHandler;
@@ -31,6 +30,7 @@ import org.quorate.management.spi.HostClock;
 import org.quorate.management.spi.HttpsConnector;
 import org.quorate.management.spi.NetworkAccess;
 import org.quorate.management.spi.PeerApi;
+import org.quorate.management.spi.PmxcfsControl;
 import org.quorate.management.spi.ProgramRunner;
 import org.quorate.management.spi.QdeviceCertificates;
 import org.quorate.management.spi.ThreadRunner;
@@ -112,7 +112,8 @@ final class FakeProcess {
                 cluster.random,
                 cluster.keys,
                 intercept(CorosyncConfReader.class, node.environment),
-                intercept(ClusterLogWriter.class, node.console(false)::print), intercept(PmxcfsControl.class, node.pmxcfs),
+                intercept(ClusterLogWriter.class, node.console(false)::print),
+                intercept(PmxcfsControl.class, node.pmxcfs),
                 intercept(QdeviceCertificates.class, new FakeQdeviceCertificates(node)));
         node.processes.add(this);
     }

@@ -50,7 +50,9 @@ record FakeProgramRunner(FakeNode node) implements ProgramRunner {
                 String privateKey = "private key of " + node.label;
                 String publicKey = "ssh-rsa AAAA" + node.label + " root@" + node.hostName + '\n';
                 if (words.contains("-y")) {
-                    return node.files.content(Path.of(words.getLast())).startsWith(privateKey) ? exit(0, publicKey) : exit(SSH_FAILED, "");
+                    return node.files.content(Path.of(words.getLast())).startsWith(privateKey)
+                            ? exit(0, publicKey)
+                            : exit(SSH_FAILED, "");
                 }
                 node.put(words.getLast(), privateKey);
                 node.put(words.getLast() + ".pub", publicKey);

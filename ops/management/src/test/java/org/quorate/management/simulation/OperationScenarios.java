@@ -359,7 +359,7 @@ final class OperationScenarios {
         return on("a", (managedHost, operator) -> new CaRotation(managedHost).run(operator));
     }
 
-    private static Operation updatecerts(String... options) {
+    static Operation updatecerts(String... options) {
         return on("a", (managedHost, operator) -> new CertificateUpdate(managedHost).run(given(options), operator));
     }
 

@@ -1,6 +1,5 @@
 package org.quorate.tools.corosync;
 
-import org.quorate.posix.file.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.quorate.config.host.DefaultPaths;
+import org.quorate.posix.file.DurableFile;
 
 /** Implements corosync-keygen (spec 50 §18), which writes an authkey of random bytes with mode 0400. */
 public final class KeygenTool {
@@ -123,11 +123,11 @@ public final class KeygenTool {
                 while (bytes.hasRemaining()) {
                     channel.write(bytes);
                 }
-Files.setPosixFilePermissions(unfinished, OWNER_READS);
- channel.force(true);
-}
+                Files.setPosixFilePermissions(unfinished, OWNER_READS);
+                channel.force(true);
+            }
             Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-DurableFile.syncName(file);
+            DurableFile.syncName(file);
         } finally {
             Files.deleteIfExists(unfinished);
         }

@@ -105,7 +105,7 @@ public record NssDatabase(Path directory) {
             handOver(each, "rw-rw----");
         }
         Files.setPosixFilePermissions(directory, mode);
-DurableFile.sync(directory);
+        DurableFile.sync(directory);
         return true;
     }
 
@@ -123,7 +123,7 @@ DurableFile.sync(directory);
             view.setOwner(around.owner());
             view.setGroup(around.group());
         }
-DurableFile.sync(path);
+        DurableFile.sync(path);
     }
 
     // ---- NSS tools

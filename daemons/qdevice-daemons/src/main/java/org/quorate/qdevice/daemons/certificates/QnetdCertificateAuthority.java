@@ -1,6 +1,5 @@
 package org.quorate.qdevice.daemons.certificates;
 
-import org.quorate.posix.file.DurableFile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -14,6 +13,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import org.quorate.posix.file.DurableFile;
 import org.quorate.posix.process.UnixAccounts;
 import org.quorate.qdevice.QdeviceAdvancedSettings;
 import org.quorate.qdevice.device.QnetdAddress;
@@ -94,7 +94,7 @@ public record QnetdCertificateAuthority(NssDatabase store) {
         OptionalInt user = UnixAccounts.uidOf("coroqnetd");
         if (equals(USUAL) && !Files.exists(home) && user.isPresent()) {
             DurableFile.createDirectories(home);
-Files.setAttribute(home, "unix:uid", user.getAsInt());
+            Files.setAttribute(home, "unix:uid", user.getAsInt());
             Files.setAttribute(home, "unix:gid", UnixAccounts.gidOf("coroqnetd").orElse(0));
         }
     }
@@ -175,9 +175,9 @@ Files.setAttribute(home, "unix:uid", user.getAsInt());
                 server,
                 CertificateEnrollment.fingerprint(store.certificate(NssDatabase.AUTHORITY)),
                 CertificateEnrollment.randomWord());
-Path file = store.write(invitationFile(cluster, invitation.secret()), new byte[0], "rw-------");
-Files.setLastModifiedTime(file, FileTime.from(end));
-DurableFile.sync(file);
+        Path file = store.write(invitationFile(cluster, invitation.secret()), new byte[0], "rw-------");
+        Files.setLastModifiedTime(file, FileTime.from(end));
+        DurableFile.sync(file);
         return invitation;
     }
 
@@ -186,10 +186,10 @@ DurableFile.sync(file);
         Path file = store.file(invitationFile(cluster, secret));
         boolean isInTime = file.toFile().lastModified() > System.currentTimeMillis();
         if (!Files.deleteIfExists(file)) {
-return false;
-}
-DurableFile.syncName(file);
-return isInTime;
+            return false;
+        }
+        DurableFile.syncName(file);
+        return isInTime;
     }
 
     /**

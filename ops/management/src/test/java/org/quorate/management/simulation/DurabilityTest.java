@@ -1,0 +1,125 @@
+package org.quorate.management.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.management.simulation.OperationScenarios.add;
+import static org.quorate.management.simulation.OperationScenarios.after;
+import static org.quorate.management.simulation.OperationScenarios.firstMachine;
+import static org.quorate.management.simulation.OperationScenarios.inviteDevice;
+import static org.quorate.management.simulation.OperationScenarios.on;
+import static org.quorate.management.simulation.OperationScenarios.removeDevice;
+import static org.quorate.management.simulation.OperationScenarios.replace;
+import static org.quorate.management.simulation.OperationScenarios.switchedOff;
+import static org.quorate.management.simulation.OperationScenarios.updatecerts;
+import static org.quorate.management.simulation.OperationScenarios.withHaGuest;
+import static org.quorate.management.simulation.OperationScenarios.withMachine;
+import static org.quorate.management.simulation.OperationScenarios.write;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.management.api.ClusterApi;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.keys.LoginTickets;
+import org.quorate.management.simulation.OperationScenario.Operation;
+import org.quorate.management.spi.PmxcfsControl.AwaitedNode;
+
+/** Tests how operations sync, repair what a power loss has emptied, and report a wait for newer files. */
+class DurabilityTest {
+    private static final FakeCluster ONE = after(firstMachine(), OperationScenarios.create());
+    private static final FakeCluster TWO = after(withMachine(ONE, "b", "b", 2), add("b"));
+    private static final List<AwaitedNode> NODE_B = List.of(new AwaitedNode(2, "b"));
+    private static final String KEY = "/root/.ssh/id_rsa";
+
+    private static Operation request(String line, Map<String, String> parameters) {
+        String[] words = line.split(" ", 2);
+        return on(
+                "a",
+                (host, log) -> new ClusterApi(host, log).answer(LoginTickets.ROOT, words[0], words[1], parameters));
+    }
+
+    private static void assertRun(FakeCluster cluster, Operation operation, boolean succeeds, String... output) {
+        assertThat(operation.run(cluster)).as("%s", cluster.transcript).isEqualTo(succeeds);
+        for (String text : output) {
+            assertThat(cluster.transcript).anyMatch(line -> line.contains(text));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POST /access/users/root@pam/token/monitor", "DELETE /cluster/ha/resources/vm:500"})
+    void aRequestSucceedsOnlyWhenItsLastChangeIsSynced(String line) {
+        FakeCluster healthy = withHaGuest(TWO, "a");
+        FakeCluster sick = healthy.copy();
+        FakeCluster stale = healthy.copy();
+        Operation change = request(line, Map.of());
+
+        assertRun(healthy, change, true);
+        FakePmxcfs pmxcfs = healthy.node("a").pmxcfs;
+        assertThat(pmxcfs.syncedVersion).isEqualTo(pmxcfs.tree().version());
+
+        sick.node("a").pmxcfs.isDiskHanging = true;
+        assertRun(sick, change, false, "the change is made, but it is not yet durable", "a disk hangs");
+
+        stale.node("a").pmxcfs.awaited = NODE_B;
+        assertRun(stale, change, false, "wait for node 2 (b)");
+    }
+
+    @Test
+    void addingASecondVoteSucceedsAlthoughItEndsQuorum() {
+        assertRun(
+                ONE.copy(),
+                request("POST /cluster/config/nodes/b", Map.of("link0", "10.0.0.2", "link1", "10.0.1.2")),
+                true,
+                "not yet durable");
+    }
+
+    @Test
+    void aNodeIsRemovedQuicklyAlthoughADiskHangs() {
+        FakeCluster cluster = TWO.copy();
+        cluster.node("a").pmxcfs.isDiskHanging = true;
+        Instant start = cluster.now();
+        assertRun(cluster, request("DELETE /cluster/config/nodes/b", Map.of()), true, "not yet durable");
+        assertThat(cluster.now()).isBefore(start.plusSeconds(30));
+    }
+
+    @Test
+    void aWaitingNodeAdmitsNoReplacementButCanGiveUpItsPeer() {
+        FakeCluster cluster = withMachine(switchedOff(after(TWO, inviteDevice()), "b"), "new-b", "b", 2);
+        cluster.idle();
+        cluster.node("a").pmxcfs.awaited = NODE_B;
+        assertRun(cluster, replace("new-b"), false, "wait for node 2 (b)", "accept-stale");
+        assertRun(cluster, removeDevice("others-are-off", "1"), true, "going on without node 2 (b)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\0\0\0", "private key of a, made earlier"})
+    void updatecertsCompletesRootsKey(String privateKey) {
+        FakeCluster cluster = ONE.copy();
+        FakeNode node = cluster.node("a");
+        node.put(KEY, privateKey);
+        node.put(KEY + ".pub", "");
+        assertRun(cluster, updatecerts(), true);
+        assertThat(node.files.content(Path.of(KEY)))
+                .isEqualTo(privateKey.contains("key") ? privateKey : "private key of a");
+        assertThat(node.files.content(Path.of(KEY + ".pub"))).startsWith("ssh-rsa ");
+    }
+
+    @Test
+    void updatecertsKeepsAKeyThatItCannotRead() {
+        FakeCluster cluster = ONE.copy();
+        cluster.node("a").put(KEY, "encrypted");
+        cluster.node("a").put(KEY + ".pub", "");
+        assertRun(cluster, updatecerts(), true, "ssh-keygen -y");
+        assertThat(cluster.node("a").files.content(Path.of(KEY))).isEqualTo("encrypted");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nodes/a/pve-ssl.pem", "nodes/a/pve-ssl.key", "pve-root-ca.pem", "authkey.pub"})
+    void updatecertsReplacesAnEmptyFile(String file) {
+        FakeCluster cluster = after(ONE, write("a", file, ""), updatecerts());
+        assertThat(cluster.node("a").files.content(EtcPve.ROOT.resolve(file))).startsWith("-----BEGIN");
+    }
+}
