@@ -22,6 +22,7 @@ FuseMount\.obstacle           fuse3
 /usr/bin/certutil             libnss3-tools
 "qemu-x86_64"                 qemu-user
 "qemu-system-x86_64"          qemu-system-x86 busybox-static cpio
+class.Gfs2InQemuTest          corosync
 /usr/bin/qemu-io              qemu-utils
 "shellcheck"                  shellcheck
 "lintian"                     lintian

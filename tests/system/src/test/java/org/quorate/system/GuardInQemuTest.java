@@ -1,10 +1,8 @@
 package org.quorate.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,8 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("soak")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GuardInQemuTest {
-    private static final int LIMIT_SECONDS = 1200;
-
     /** The reset follows the last sign of life by at most this time. The guest gives one every 20 ms. */
     private static final long PULSE_GAP_MILLIS = 250;
 
@@ -67,8 +63,7 @@ class GuardInQemuTest {
         }
     }
 
-    private String kernel = "";
-    private String initramfs = "";
+    private GuestImage image;
 
     static Stream<Driver> drivers() {
         return ShardPart.of(Stream.of(Driver.values()));
@@ -76,23 +71,9 @@ class GuardInQemuTest {
 
     @BeforeAll
     void makeGuest(@TempDir Path directory) {
-        assumeTrue(
-                System.getProperty("os.arch").equals("amd64"), "the guest runs the package of this machine on amd64");
-        for (String program : List.of("qemu-system-x86_64", "busybox", "cpio", "apt-get")) {
-            assumeTrue(
-                    ExternalCommand.of("sh", "-c", "command -v " + program)
-                            .run()
-                            .succeeded(),
-                    "this test needs " + program);
-        }
-        kernel = run(List.of("src/main/sh/make-guest-kernel")).strip();
-        initramfs = directory.resolve("initramfs").toString();
-        run(List.of(
-                "src/main/sh/make-guard-initramfs",
-                MachinePool.debianPackage().toString(),
-                kernel,
-                "target/test-classes",
-                initramfs));
+        GuestImage.requireQemu();
+        image = GuestImage.make(
+                directory, "make-guard-initramfs", MachinePool.debianPackage().toString(), "target/test-classes");
     }
 
     @ParameterizedTest
@@ -143,25 +124,14 @@ class GuardInQemuTest {
 
     /** Boots a guest without a network. qemu exits when the guest is reset. */
     private Console boot(Driver driver, String story) {
-        String options =
-                "qemu-system-x86_64 -accel tcg -icount shift=0,sleep=off -m 1024 -nodefaults -display none -serial stdio -no-reboot "
-                        + driver.qemuOptions;
-        List<String> words = new ArrayList<>(List.of(options.strip().split(" ", -1)));
-        words.addAll(List.of("-kernel", kernel + "/vmlinuz", "-initrd", initramfs));
-        words.addAll(List.of(
-                "-append", "console=ttyS0 quiet panic=-1 mitigations=off DRIVER=" + driver.module + " STORY=" + story));
-        Console console = new Console(run(words));
+        String options = "-icount shift=0,sleep=off -serial stdio " + driver.qemuOptions;
+        List<String> words = image.bootCommand(
+                "quiet DRIVER=" + driver.module + " STORY=" + story,
+                List.of(options.strip().split(" ", -1)));
+        Console console = new Console(GuestImage.run(words));
         console.assertAlways("driver", driver.identity);
         console.assertAlways("has_watchdog", "true");
         console.assertAlways("timeout", "3");
         return console;
-    }
-
-    private static String run(List<String> words) {
-        ExternalCommand.Outcome outcome = new ExternalCommand(words).run(LIMIT_SECONDS);
-        assertThat(outcome.exit())
-                .as("%s:%n%s%s", words, outcome.stdout(), outcome.stderr())
-                .isZero();
-        return outcome.stdout();
     }
 }
