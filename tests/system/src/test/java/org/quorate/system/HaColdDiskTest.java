@@ -1,0 +1,68 @@
+package org.quorate.system;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import java.util.List;
+import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.HashMap;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import java.io.Closeable;
+/** The second machine has everything but Debian's base system on a disk that is dropped from the page cache. */
+@Tag("soak")
+class HaColdDiskTest extends HaLeaseTestBase {
+    private static final List<String> TOOLS = List.of("corosync-cfgtool -s", "corosync-cfgtool -n", "corosync-cfgtool -R", "corosync-cfgtool -L",
+            "corosync-quorumtool -s", "corosync-cmapctl", "corosync-cmapctl -m stats", "corosync-cpgtool", "corosync-blackbox",
+            "pvecm status", "ha-manager status", "quorate status || :", "quorate doctor || :");
+
+    @Test
+    @MachineTestStep(from = "fiveUnits")
+    void theRealTimeThreadsReadNothingAndOutlastAHangingDisk() throws IOException {
+        LoopDisk disk = LoopDisk.create();
+        room.<Closeable>attach(disk::close);
+        bootSecondMachineFrom(disk);
+        addServices();
+        Map<Path, RealTimeThreads> before = new HashMap<>();
+        for (String unit : List.of("corosync", "watchdog-mux")) {
+            String pid = two.output(mainPid(unit)).strip();
+            Path process = two.processes().getFirst().resolveSibling(pid);
+            before.put(process, RealTimeThreads.of(process));
+        }
+        note(two.output("ps -o rss,pss,comm -C corosync,watchdog-mux,pmxcfs"));
+
+        for (String tool : TOOLS) {
+            disk.dropCaches();
+            two.output(tool);
+        }
+        disk.dropCaches();
+        editCorosyncConf("s/^totem \\{/$&\\n  knet_compression_model: zlib/");
+        two.await("corosync-cmapctl -g totem.knet_compression_model | grep zlib");
+
+        // The first machine keeps its quorum and its lease only if the second one goes on voting.
+        disk.dropCaches();
+        assertRecovered("power loss while another machine's disk hangs", three, () -> {
+            Duration stall = Duration.ofSeconds(25);
+            disk.hang(stall);
+            three.pullThePlug();
+            Deadline.in(stall.minusSeconds(5)).elapse();
+            assertThat(one.output("corosync-quorumtool -s")).containsPattern("Nodes: +2");
+        });
+        assertNothingWasContained();
+        before.forEach((process, earlier) -> RealTimeThreads.of(process).assertNoReadsSince(earlier));
+        assertThat(two.output("cat /var/lib/corosync/history")).contains("hangs or is very slow").doesNotContain("Consider token timeout increase");
+    }
+
+    private void bootSecondMachineFrom(LoopDisk disk) throws IOException {
+        two.pullThePlug();
+        for (String layer : List.of("upper", "work")) {
+            Path usual = two.shared().resolveSibling("m2").resolve(layer);
+            ExternalCommand.of("mv", usual.toString(), disk.root().toString()).output();
+            Files.createSymbolicLink(usual, disk.root().resolve(layer));
+        }
+        two.bootAgain();
+        assertOneCluster(one, two, three);
+    }
+}
