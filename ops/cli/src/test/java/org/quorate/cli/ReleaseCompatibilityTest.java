@@ -173,6 +173,14 @@ final class ReleaseCompatibilityTest {
         assertThat(console.out()).contains("identical outputs: all");
     }
 
+    /** Layout 9, written by the daemon of commit 2fd675ec after a reload. */
+    @Test
+    void aRecordingOfAReloadRunsAgain() {
+        Path file = FIRST_RELEASE.resolveSibling("2fd675ec/reload.rec");
+        assertThat(Main.execute("replay", file.toString())).isZero();
+        assertThat(console.out()).contains("identical outputs: all");
+    }
+
     /** Layout 8, written by a simulated node of commit 318791b3 while it and another node wrote to the file system. */
     @Test
     void aRecordingOfTwoWritersRunsAgain() {

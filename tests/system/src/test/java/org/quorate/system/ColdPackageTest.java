@@ -1,15 +1,17 @@
 package org.quorate.system;
 
-import java.io.IOException;
-import org.junit.jupiter.api.Tag;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
+
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 /** Node 2 has its program, its configuration and its state on a disk that is not in the page cache, and that hangs. */
 @Tag("soak")
 @Tag("machines")
@@ -24,8 +26,10 @@ class ColdPackageTest extends InteropTest {
         static ColdDaemon start(ClusterNode node, LoopDisk disk, String program) throws IOException {
             Path config = disk.root().resolve("corosync.conf");
             Files.writeString(config, Files.readString(node.config()).replace("sched_rr: no", "sched_rr: yes"));
-            String script = "mount -t tmpfs shm /dev/shm && mount -t tmpfs run /run && exec " + program + " -f -c " + config;
-            return new ColdDaemon(new ProcessBuilder(ExternalCommand.asService(node.namespace().inside(List.of("unshare", "-m", "sh", "-c", script))))
+            String script =
+                    "mount -t tmpfs shm /dev/shm && mount -t tmpfs run /run && exec " + program + " -f -c " + config;
+            return new ColdDaemon(new ProcessBuilder(ExternalCommand.asService(
+                            node.namespace().inside(List.of("unshare", "-m", "sh", "-c", script))))
                     .redirectErrorStream(true)
                     .redirectOutput(node.directory().resolve("stdout").toFile())
                     .start());
@@ -33,7 +37,8 @@ class ColdPackageTest extends InteropTest {
 
         /** Runs one of Debian's tools, which come from the host's disk. */
         ExternalCommand.Outcome tool(String line) {
-            return ExternalCommand.of("nsenter", "-t", Long.toString(process.pid()), "-m", "-n", "sh", "-c", line).run();
+            return ExternalCommand.of("nsenter", "-t", Long.toString(process.pid()), "-m", "-n", "sh", "-c", line)
+                    .run();
         }
 
         RealTimeThreads threads() {
@@ -52,15 +57,28 @@ class ColdPackageTest extends InteropTest {
     }
 
     private static Cluster cluster(String name) {
-        return Cluster.of(name, RingSettings.defaults(), NodeImplementation.REAL, NodeImplementation.REAL, NodeImplementation.QUORATE);
+        return Cluster.of(
+                name,
+                RingSettings.defaults(),
+                NodeImplementation.REAL,
+                NodeImplementation.REAL,
+                NodeImplementation.QUORATE);
     }
 
     private static void form(Cluster cluster) {
         cluster.node(1).start();
         cluster.node(3).start();
-        Deadline.in(LIMIT).await("the ring", () -> cluster.node(1).log().lastMembership().filter(ring -> ring.members().size() == 3).isPresent(), cluster::describe);
-cluster.node(1).awaitTakesClients();
-Deadline.in(LIMIT).await("quorum", cluster.node(1)::isQuorate);
+        Deadline.in(LIMIT)
+                .await(
+                        "the ring",
+                        () -> cluster.node(1)
+                                .log()
+                                .lastMembership()
+                                .filter(ring -> ring.members().size() == 3)
+                                .isPresent(),
+                        cluster::describe);
+        cluster.node(1).awaitTakesClients();
+        Deadline.in(LIMIT).await("quorum", cluster.node(1)::isQuorate);
     }
 
     private static void assertFirstStatusCallIsHarmless(Cluster cluster, ColdDaemon daemon) {
@@ -76,7 +94,8 @@ Deadline.in(LIMIT).await("quorum", cluster.node(1)::isQuorate);
     void corosyncStaysInTheRing() throws IOException {
         try (Cluster cluster = cluster("cold-corosync")) {
             LoopDisk disk = cluster.node(2).attachDisk();
-            ExternalCommand.of("cp", "/usr/sbin/corosync", disk.root().toString()).output();
+            ExternalCommand.of("cp", "/usr/sbin/corosync", disk.root().toString())
+                    .output();
             try (ColdDaemon daemon = ColdDaemon.start(cluster.node(2), disk, disk.root() + "/corosync")) {
                 form(cluster);
                 assertFirstStatusCallIsHarmless(cluster, daemon);
@@ -89,7 +108,12 @@ Deadline.in(LIMIT).await("quorum", cluster.node(1)::isQuorate);
         try (Cluster cluster = cluster("cold-quorate")) {
             ClusterNode sick = cluster.node(2);
             LoopDisk disk = sick.attachDisk();
-            ExternalCommand.of("dpkg-deb", "-x", MachinePool.debianPackage().toString(), disk.root().toString()).output();
+            ExternalCommand.of(
+                            "dpkg-deb",
+                            "-x",
+                            MachinePool.debianPackage().toString(),
+                            disk.root().toString())
+                    .output();
             // Only the package's own directory is on the disk, so that the tools can start while that hangs.
             Path empty = sick.directory().resolve("root");
             Files.createDirectories(empty.resolve("usr/lib/quorate"));
@@ -101,7 +125,9 @@ Deadline.in(LIMIT).await("quorum", cluster.node(1)::isQuorate);
                 note("resident: " + Math.round(new ProcessUsage(daemon.process.pid()).residentMebibytes()) + " MiB");
                 assertFirstStatusCallIsHarmless(cluster, daemon);
                 for (String tool : List.of("cfgtool -n", "quorumtool -s", "cmapctl", "cmapctl -m stats", "cpgtool")) {
-                    assertThat(daemon.tool("timeout 5 corosync-" + tool).exit()).as(tool).isZero();
+                    assertThat(daemon.tool("timeout 5 corosync-" + tool).exit())
+                            .as(tool)
+                            .isZero();
                 }
 
                 assertThat(cluster.node(1).run("corosync-cfgtool", "-R").exit()).isZero();
@@ -114,8 +140,12 @@ Deadline.in(LIMIT).await("quorum", cluster.node(1)::isQuorate);
 
                 disk.heal();
                 Path log = sick.directory().resolve("corosync.log");
-                Deadline.in(LIMIT).await("the reload and the report of the stall", () -> Stream.of("delayed reload has ended", "hangs or is very slow", "responds again")
-                        .allMatch(ExternalCommand.of("cat", log.toString()).output()::contains));
+                Deadline.in(LIMIT)
+                        .await(
+                                "the reload and the report of the stall",
+                                () -> Stream.of("delayed reload has ended", "hangs or is very slow", "responds again")
+                                        .allMatch(ExternalCommand.of("cat", log.toString())
+                                                .output()::contains));
 
                 // Node 3 has no tmpfs for its pid file, so it returns with its reservation, as after a power loss.
                 disk.hang(Duration.ofMinutes(3));
@@ -128,10 +158,17 @@ Deadline.in(LIMIT).await("quorum", cluster.node(1)::isQuorate);
 
     /** Waits for the ring of node 1, which must keep its quorum meanwhile. */
     private static void awaitMembers(Cluster cluster, int count) {
-        Deadline.in(LIMIT).await(count + " members", () -> {
-            String status = cluster.node(1).run("corosync-quorumtool", "-s").stdout().replace(" ", "");
-            assertThat(status).doesNotContain("Quorate:No");
-            return status.contains("Nodes:" + count);
-        }, cluster::describe);
+        Deadline.in(LIMIT)
+                .await(
+                        count + " members",
+                        () -> {
+                            String status = cluster.node(1)
+                                    .run("corosync-quorumtool", "-s")
+                                    .stdout()
+                                    .replace(" ", "");
+                            assertThat(status).doesNotContain("Quorate:No");
+                            return status.contains("Nodes:" + count);
+                        },
+                        cluster::describe);
     }
 }

@@ -1,22 +1,35 @@
 package org.quorate.system;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.Closeable;
 import java.io.IOException;
-import org.junit.jupiter.api.Test;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.util.HashMap;
-import java.nio.file.Files;
-import java.time.Duration;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import java.io.Closeable;
+import org.junit.jupiter.api.Test;
+
 /** The second machine has everything but Debian's base system on a disk that is dropped from the page cache. */
 @Tag("soak")
 class HaColdDiskTest extends HaLeaseTestBase {
-    private static final List<String> TOOLS = List.of("corosync-cfgtool -s", "corosync-cfgtool -n", "corosync-cfgtool -R", "corosync-cfgtool -L",
-            "corosync-quorumtool -s", "corosync-cmapctl", "corosync-cmapctl -m stats", "corosync-cpgtool", "corosync-blackbox",
-            "pvecm status", "ha-manager status", "quorate status || :", "quorate doctor || :");
+    private static final List<String> TOOLS = List.of(
+            "corosync-cfgtool -s",
+            "corosync-cfgtool -n",
+            "corosync-cfgtool -R",
+            "corosync-cfgtool -L",
+            "corosync-quorumtool -s",
+            "corosync-cmapctl",
+            "corosync-cmapctl -m stats",
+            "corosync-cpgtool",
+            "corosync-blackbox",
+            "pvecm status",
+            "ha-manager status",
+            "quorate status || :",
+            "quorate doctor || :");
 
     @Test
     @MachineTestStep(from = "fiveUnits")
@@ -52,7 +65,9 @@ class HaColdDiskTest extends HaLeaseTestBase {
         });
         assertNothingWasContained();
         before.forEach((process, earlier) -> RealTimeThreads.of(process).assertNoReadsSince(earlier));
-        assertThat(two.output("cat /var/lib/corosync/history")).contains("hangs or is very slow").doesNotContain("Consider token timeout increase");
+        assertThat(two.output("cat /var/lib/corosync/history"))
+                .contains("hangs or is very slow")
+                .doesNotContain("Consider token timeout increase");
     }
 
     private void bootSecondMachineFrom(LoopDisk disk) throws IOException {

@@ -28,7 +28,7 @@ public final class JvmThreadPriorities {
             "Notification Th",
             "Common-Cleaner");
 
-    private static final Set<String> COMPILERS = Set.of("C1 CompilerThre", "C2 CompilerThre");
+    private static final Set<String> COMPILERS = Set.of("C1 CompilerThre", "C2 CompilerThre", "Training replay");
     private static final int LOWEST_REAL_TIME = 1;
 
     @FunctionalInterface
