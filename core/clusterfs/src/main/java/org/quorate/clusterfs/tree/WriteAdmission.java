@@ -98,6 +98,10 @@ public final class WriteAdmission {
     private Decision decideRename(Operation.Rename rename) {
         Entry from = tree.find(rename.path());
         Entry to = tree.find(rename.to());
+        if (from == null && rename.path().names().equals(rename.to().names())) {
+            // The entry may exist by the time of the delivery, and a rename onto itself would then remove it.
+            return refused(Errno.ENOENT);
+        }
         if (from != null && to != null) {
             if (from.inode() == to.inode()) {
                 return new Answer(Result.OK);

@@ -281,6 +281,8 @@ class TreeTest {
         create("full/f");
         mkdir("empty");
         create("g");
+        assertThat(admission.decide(new Operation.Rename(path("missing"), path("missing")), true))
+                .isEqualTo(new WriteAdmission.Answer(Result.refused(Errno.ENOENT)));
         assertThat(admission.decide(new Operation.Rename(path("g"), path("g")), true))
                 .isEqualTo(new WriteAdmission.Answer(Result.OK));
         assertThat(admission.decide(new Operation.Rename(path("full"), path("empty")), true))
