@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -286,6 +287,24 @@ class WalBackedDatabaseTest {
         }
         assertThat(directory.resolve("config.db-wal")).doesNotExist();
         assertThat(lines).isEmpty();
+    }
+
+    /** The files are from before flushes ran in the background, and have a takeover and a flush marker. */
+    @Test
+    void replaysTheLogOfAnEarlierRelease() throws Exception {
+        Path _ = copy(
+                Path.of(Objects.requireNonNull(getClass().getResource("killed-at-701748df"))
+                        .toURI()),
+                directory);
+        try (WalBackedDatabase database = open()) {
+            assertThat(Objects.requireNonNull(database.loadTree(STAMP).find(TreePath.of("f")))
+                            .content())
+                    .asString(UTF_8)
+                    .isEqualTo("only in the log");
+        }
+        assertThat(FileVersionReader.read(file()).versions(TreePath.of("f"), Optional.empty()))
+                .extracting(each -> each.kind().word())
+                .containsExactly("created", "written", "received", "written");
     }
 
     /** A partly written record is ignored, whether or not it could be truncated. */
