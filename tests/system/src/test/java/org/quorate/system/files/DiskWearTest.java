@@ -4,18 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.system.NodeImplementation.QUORATE;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.system.ClusterNode;
 import org.quorate.system.InteropTest;
 import org.quorate.system.LoopDisk;
 import org.quorate.system.PmxcfsNode;
@@ -23,38 +28,55 @@ import org.quorate.system.RingSettings;
 
 /**
  * Measures at the block device what the periodic writes of Proxmox's HA daemons cost a node of three (spec 75 §2.3). Two
- * clusters run side by side, one with six services and one with none. The daemons' rounds are spread evenly, so that
- * they share as few commits of the ext4 journal as possible.
+ * clusters run side by side, one with six services and one with none.
  */
 @Tag("soak")
 class DiskWearTest extends InteropTest {
-    private static final Duration STEP = Duration.ofMillis(1250);
+    private static final Duration STEP = Duration.ofMillis(250);
 
-    /** After this time the kernel has written back what the start has left. */
-    private static final Duration WARM_UP = Duration.ofSeconds(40);
+    /** After this time all files exist, and the database has them. */
+    private static final Duration WARM_UP = Duration.ofSeconds(20);
 
     private static final Duration MEASURED = Duration.ofSeconds(270);
+    private static final Duration WRITEBACK = Duration.ofSeconds(30);
+
+    /** The node whose disk has the default options. */
+    private static final int PLAIN = 1;
+
+    /** The node whose disk is written back as often as by the kernel's default, whatever this machine's setting is. */
+    private static final int EAGER = 2;
+
+    /** The node whose disk does not journal each change of an mtime, which leaves the flushes that pmxcfs asks for. */
+    private static final int LAZYTIME = 3;
+
     private static final String MANAGER_LOCK = "priv/lock/ha_manager_lock";
+
+    private final Random random = new Random(1);
 
     @Test
     void haStatusWritesWearTheDiskLittle() throws Exception {
         requireMount();
         try (FilesCluster active = cluster("wear-active");
                 FilesCluster idle = cluster("wear-idle")) {
-            LoopDisk activeDisk = start(active);
-            LoopDisk idleDisk = start(idle);
+            start(active);
+            start(idle);
             run(active, idle, WARM_UP);
-            LoopDisk.Counters activeBefore = activeDisk.counters();
-            LoopDisk.Counters idleBefore = idleDisk.counters();
-            run(active, idle, MEASURED);
-            LoopDisk.Counters activeHour =
-                    perHour("six services", activeDisk.counters().since(activeBefore));
-            LoopDisk.Counters idleHour =
-                    perHour("no services", idleDisk.counters().since(idleBefore));
+            List<LoopDisk.Counters> activeBefore = counters(active);
+            List<LoopDisk.Counters> idleBefore = counters(idle);
+            for (long i = MEASURED.dividedBy(WRITEBACK); i > 0; i--) {
+                run(active, idle, WRITEBACK);
+                writeBack(active.ring().node(EAGER).disk());
+                writeBack(idle.ring().node(EAGER).disk());
+            }
+            List<LoopDisk.Counters> activeHour = perHour("six services", activeBefore, counters(active));
+            List<LoopDisk.Counters> idleHour = perHour("no services", idleBefore, counters(idle));
 
+            assertThat(activeHour.get(PLAIN - 1).flushes()).isBetween(1L, 1200L);
+            // Any file that is written this often makes ext4 commit its journal every 5 s, which is 1440 flushes.
+            assertThat(idleHour.get(PLAIN - 1).flushes()).isBetween(1L, 1550L);
             assertThat(List.of(activeHour, idleHour)).allSatisfy(hour -> {
-                assertThat(hour.bytesWritten()).isBetween(1_000_000L, 15_000_000L);
-                assertThat(hour.flushes()).isBetween(1L, 1200L);
+                assertThat(hour.get(PLAIN - 1).bytesWritten()).isBetween(1_000_000L, 15_000_000L);
+                assertThat(hour.get(LAZYTIME - 1).flushes()).isBetween(1L, 600L);
             });
         }
     }
@@ -66,8 +88,13 @@ class DiskWearTest extends InteropTest {
                 List.of(QUORATE, QUORATE, QUORATE));
     }
 
-    private static LoopDisk start(FilesCluster cluster) throws IOException {
-        LoopDisk disk = cluster.ring().node(2).attachDisk();
+    private static void start(FilesCluster cluster) throws IOException {
+        cluster.ring().nodes().forEach(ClusterNode::attachDisk);
+        execute(
+                "mount",
+                "-o",
+                "remount,lazytime",
+                cluster.ring().node(LAZYTIME).disk().root().toString());
         cluster.start();
         for (String directory : List.of("ha", "nodes", "priv", "priv/lock", MANAGER_LOCK)) {
             Files.createDirectory(cluster.mount(1).process().path(directory));
@@ -78,27 +105,63 @@ class DiskWearTest extends InteropTest {
             Files.createDirectory(node.path("nodes/" + node.name()));
             Files.createDirectory(node.path(agentLock(node)));
         }
-        return disk;
     }
 
-    private static LoopDisk.Counters perHour(String workload, LoopDisk.Counters measured) {
+    private static void execute(String... command) {
+        try {
+            assertThat(new ProcessBuilder(command).start().onExit().join().exitValue())
+                    .as(command[0])
+                    .isZero();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void writeBack(LoopDisk disk) {
+        execute("sync", "--file-system", disk.root().toString());
+    }
+
+    private static List<LoopDisk.Counters> counters(FilesCluster cluster) {
+        cluster.ring().nodes().forEach(node -> writeBack(node.disk()));
+        return cluster.ring().nodes().stream()
+                .map(node -> node.disk().counters())
+                .toList();
+    }
+
+    private static List<LoopDisk.Counters> perHour(
+            String workload, List<LoopDisk.Counters> before, List<LoopDisk.Counters> after) {
+        List<LoopDisk.Counters> hours = new ArrayList<>();
         long seconds = MEASURED.toSeconds();
-        LoopDisk.Counters hour = new LoopDisk.Counters(
-                0, measured.sectorsWritten() * 3600 / seconds, measured.flushes() * 3600 / seconds);
-        note("%s: %.1f MB and %d flushes an hour".formatted(workload, hour.bytesWritten() / 1e6, hour.flushes()));
-        return hour;
+        for (int i = 0; i < before.size(); i++) {
+            LoopDisk.Counters used = after.get(i).since(before.get(i));
+            LoopDisk.Counters hour =
+                    new LoopDisk.Counters(0, used.sectorsWritten() * 3600 / seconds, used.flushes() * 3600 / seconds);
+            note("%s, node %d: %.1f MB and %d flushes an hour"
+                    .formatted(workload, i + 1, hour.bytesWritten() / 1e6, hour.flushes()));
+            hours.add(hour);
+        }
+        return hours;
     }
 
-    /** Each of four daemons has a round every 10 s with services, and every 5 s without. */
-    private static void run(FilesCluster active, FilesCluster idle, Duration time) throws Exception {
+    /**
+     * With services, each of the six daemons has a round at a random time in every 10 s. Without, four daemons have one
+     * every 5 s, evenly spread, which is the worst case for the ext4 journal.
+     */
+    private void run(FilesCluster active, FilesCluster idle, Duration time) throws Exception {
         long start = System.nanoTime();
+        List<Integer> daemons = new ArrayList<>(IntStream.range(0, 40).boxed().toList());
         for (int step = 0; step < time.dividedBy(STEP); step++) {
-            round(idle, step % 4, 0);
-            if (step % 2 == 0) {
-                round(active, step / 2 % 4, 6);
+            if (step % 5 == 0) {
+                round(idle, step / 5 % 4, 0);
             }
-            if (step % 2 == 1) {
-                tryManagerLock(active.mount(2 + step / 2 % 2).process());
+            if (step % daemons.size() == 0) {
+                Collections.shuffle(daemons, random);
+            }
+            int daemon = daemons.get(step % daemons.size());
+            if (daemon < 4) {
+                round(active, daemon, 6);
+            } else if (daemon < 6) {
+                tryManagerLock(active.mount(daemon - 2).process());
             }
             Thread.sleep(STEP.multipliedBy(step + 1L).minusNanos(System.nanoTime() - start));
         }
@@ -138,7 +201,11 @@ class DiskWearTest extends InteropTest {
 
     private static void renew(PmxcfsNode node, String lock) {
         assertThat(node.path("priv/lock").toFile().mkdir()).isFalse();
-        assertThat(node.path(lock).toFile().setLastModified((now() + 1) * 1000)).isTrue();
+        assertThat(node.path(lock)
+                        .toFile()
+                        .setLastModified(
+                                Math.max(now() * 1000, node.path(lock).toFile().lastModified() + 1000)))
+                .isTrue();
     }
 
     private static void tryManagerLock(PmxcfsNode node) {
