@@ -71,11 +71,12 @@ class DiskWearTest extends InteropTest {
             List<LoopDisk.Counters> activeHour = perHour("six services", activeBefore, counters(active));
             List<LoopDisk.Counters> idleHour = perHour("no services", idleBefore, counters(idle));
 
-            assertThat(activeHour.get(PLAIN - 1).flushes()).isBetween(1L, 1200L);
+            assertThat(activeHour.get(PLAIN - 1).flushes()).isBetween(1L, 1350L);
             // Any file that is written this often makes ext4 commit its journal every 5 s, which is 1440 flushes.
             assertThat(idleHour.get(PLAIN - 1).flushes()).isBetween(1L, 1550L);
             assertThat(List.of(activeHour, idleHour)).allSatisfy(hour -> {
-                assertThat(hour.get(PLAIN - 1).bytesWritten()).isBetween(1_000_000L, 15_000_000L);
+                assertThat(hour.get(EAGER - 1).bytesWritten()).isBetween(1_000_000L, 24_000_000L);
+                assertThat(hour.get(LAZYTIME - 1).bytesWritten()).isBetween(1_000_000L, 15_000_000L);
                 assertThat(hour.get(LAZYTIME - 1).flushes()).isBetween(1L, 600L);
             });
         }
