@@ -64,14 +64,17 @@ public record LatencyMeasurements(
                                 new Peak(pingResult.medianUs(), where.apply(pingResult.link(), pingResult.node()))));
     }
 
+    /** A disk that hangs needs a repair and not a longer timeout, so the stalls that it has caused are left out. */
     private static Stream<Peak> stalls(RespondingNode node) {
         Stream<Long> ofEngine = Stream.ofNullable(node.facts().ring())
                 .flatMap(ring -> ring.stalls().stream())
                 .filter(stall -> node.facts().takenMs() - stall.atMs() < STALLS_WITHIN.toMillis())
+                .filter(stall -> !node.facts().hadHangingDisk(stall.atMs()))
                 .map(RingFacts.Stall::lengthMs);
         return Stream.concat(
                         ofEngine,
                         node.facts().recent(LoggedEvent.Kind.STALLED, STALLS_WITHIN).stream()
+                                .filter(stall -> !node.facts().hadHangingDisk(stall.atMs()))
                                 .map(LoggedEvent::amount))
                 .map(ms -> new Peak(ms, node.toString()));
     }

@@ -1,6 +1,7 @@
 package org.quorate.diagnosis.fact;
 
 import java.util.List;
+import org.quorate.base.log.EventCode;
 
 /**
  * An event from a node's log.
@@ -30,6 +31,9 @@ public record LoggedEvent(
     public static final String APPLIED = "applied";
     public static final String REFUSED = "refused";
 
+    /** A busy disk that is healthy can take a few seconds, so only a wait of this length counts as a hang. */
+    static final long DISK_HANG_MS = 5000;
+
     /** Creates an event without a previous amount. */
     public LoggedEvent(
             long atMs,
@@ -42,6 +46,15 @@ public record LoggedEvent(
             String cause,
             String text) {
         this(atMs, kind, node, link, amount, joined, left, cause, text, 0);
+    }
+
+    /** Returns whether a daemon has waited long for a disk until this event. The amount is that time, in ms. */
+    public boolean isDiskHang() {
+        if (kind == Kind.STALLED) {
+            return cause.equals("disk");
+        }
+        return amount >= DISK_HANG_MS
+                && (cause.equals(EventCode.DISK_STALLED.id()) || cause.equals(EventCode.DISK_RECOVERED.id()));
     }
 
     /** The type of an event. Unless stated otherwise, the event's text is the log line. */
@@ -62,7 +75,7 @@ public record LoggedEvent(
          * is {@link #REFUSED} and the text is the reason.
          */
         RELOADED,
-        /** The amount is the time for which corosync was not scheduled, in ms. */
+        /** The amount is the time for which corosync did not run, in ms. The cause is {@code disk} or empty. */
         STALLED,
         /** The amount is the time without the token, in ms. */
         TOKEN_LATE,
@@ -70,7 +83,7 @@ public record LoggedEvent(
         TOKEN_TIMES,
         /** Packets could not be decrypted, or came from a wrong address. The text is their source address. */
         REJECTED,
-        /** Any other warning or error. */
+        /** Any other warning or error. For a disk, the cause is the id of its {@link EventCode}. */
         PROBLEM,
         /**
          * The expected votes changed from {@code previous} to the amount. If a client asked for that, the node is the client's, and
@@ -78,7 +91,7 @@ public record LoggedEvent(
          */
         EXPECTED_VOTES,
         /**
-         * An event of the cluster file system. The cause is the id of an {@link org.quorate.base.log.EventCode}, which describes the node
+         * An event of the cluster file system. The cause is the id of an {@link EventCode}, which describes the node
          * and the amount. The text of lost changes is the file that has them.
          */
         FILES,

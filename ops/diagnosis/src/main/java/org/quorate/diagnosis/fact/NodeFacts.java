@@ -255,4 +255,19 @@ public record NodeFacts(
                 .filter(each -> each.kind() == kind && takenMs - each.atMs() < within.toMillis())
                 .toList();
     }
+
+    /** Returns whether a running pmxcfs is missing from its group, as it is after an eviction. */
+    public boolean isPmxcfsOutOfGroup() {
+        return ring != null
+                && program(ProcessFacts.FILES).isPresent()
+                && !ring.groups().getOrDefault(RingFacts.TREE_GROUP, List.of()).contains(nodeId);
+    }
+
+    /** Returns whether a disk hung at about this time, by the node's clock. */
+    public boolean hadHangingDisk(long atMs) {
+        return events.stream()
+                .anyMatch(event -> event.isDiskHang()
+                        && atMs >= event.atMs() - event.amount()
+                        && atMs <= event.atMs() + LoggedEvent.DISK_HANG_MS);
+    }
 }

@@ -6,6 +6,7 @@ package org.quorate.diagnosis.fact;
  * @param isQuorate whether it is Quorate's implementation
  * @param stopped whether a signal or a debugger has stopped it
  * @param ageMs the time since it started
+ * @param diskStall what the process says about a disk for which it is waiting; empty if there is none
  */
 public record ProcessFacts(
         String name,
@@ -15,7 +16,21 @@ public record ProcessFacts(
         long ageMs,
         long residentKib,
         long swappedKib,
-        long cpuMs) {
+        long cpuMs,
+        String diskStall) {
     public static final String ENGINE = "corosync";
     public static final String FILES = "pmxcfs";
+
+    /** Describes a process that waits for no disk. */
+    public ProcessFacts(
+            String name,
+            long pid,
+            boolean isQuorate,
+            boolean stopped,
+            long ageMs,
+            long residentKib,
+            long swappedKib,
+            long cpuMs) {
+        this(name, pid, isQuorate, stopped, ageMs, residentKib, swappedKib, cpuMs, "");
+    }
 }

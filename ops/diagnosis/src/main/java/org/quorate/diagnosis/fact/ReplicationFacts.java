@@ -14,6 +14,7 @@ import java.util.List;
  * @param awaited the nodes that the reason names
  * @param refusedVersion the config_version of the corosync.conf that this node has refused or rolled back; otherwise 0
  * @param refusal the reason for that
+ * @param newerFilesOn the absent nodes for which writes wait, because they may have newer files
  */
 public record ReplicationFacts(
         String mode,
@@ -24,7 +25,8 @@ public record ReplicationFacts(
         String reason,
         List<Long> awaited,
         long refusedVersion,
-        String refusal) {
+        String refusal,
+        List<Long> newerFilesOn) {
 
     public static final String SYNCED = "SYNCED";
 

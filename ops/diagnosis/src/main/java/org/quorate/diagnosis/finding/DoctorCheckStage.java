@@ -7,7 +7,7 @@ package org.quorate.diagnosis.finding;
 public enum DoctorCheckStage {
     /** A change is in progress, which explains what would otherwise look wrong. */
     TRANSITION,
-    /** A process or its disk is stalled. */
+    /** A process, its disk or its network card is stalled. */
     STANDSTILL,
     /** A machine is not the node that it should be, or does not share the cluster's files. Comparing its configuration would mislead. */
     IDENTITY,

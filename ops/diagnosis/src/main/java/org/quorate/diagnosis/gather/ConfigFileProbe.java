@@ -62,7 +62,7 @@ final class ConfigFileProbe {
         this.nodePaths = nodePaths;
     }
 
-    /** Returns what the file says, without resolving a host name, so that it does not hang. */
+    /** Returns what the file says, without resolving a host name, so that only its disk can make it hang. */
     CorosyncSettings settings() {
         return parsed().settings();
     }

@@ -28,7 +28,12 @@ final class DiskProbe {
     private static final Pattern FAILED = Pattern.compile("(?m)^dd: .*: (.+)$");
     private static final Pattern STATE_FILE = Pattern.compile("config\\.db|changes|ringid_\\d+");
 
-    private record Tried(long syncMs, String error, ProbeDeadline holds) {}
+    private record Tried(long beganNanos, long syncMs, String error, ProbeDeadline holds) {
+        static Tried stillWaiting(long beganNanos) {
+            return new Tried(
+                    beganNanos, (System.nanoTime() - beganNanos) / 1_000_000, "", ProbeDeadline.of(Duration.ZERO));
+        }
+    }
 
     private final Map<Path, Tried> tried = new ConcurrentHashMap<>();
 
@@ -88,10 +93,13 @@ final class DiskProbe {
     private Tried write(Path directory, ProbeDeadline probeDeadline) throws IOException {
         Tried last = tried.get(directory);
         Path probe = directory.resolve(".doctor");
-        if (last != null && (!last.holds.isOver() || ProbeSubprocess.isStuckOn(probe.toString()))) {
+        if (last != null && !last.holds.isOver()) {
             return last;
         }
-        long beganMs = System.currentTimeMillis();
+        if (last != null && ProbeSubprocess.isStuckOn(probe.toString())) {
+            return Tried.stillWaiting(last.beganNanos);
+        }
+        long beganNanos = System.nanoTime();
         Tried result;
         try {
             String output = ProbeSubprocess.output(probeDeadline, "sh", "-c", "exec 2>&1; " + PROBE, probe.toString());
@@ -101,11 +109,16 @@ final class DiskProbe {
             Matcher failed = FAILED.matcher(output);
             String error = failed.find() ? "writing a file there fails: " + failed.group(1) : protectedFile(directory);
             result = new Tried(
-                    syncMs, error, ProbeDeadline.of(syncMs < QUICK_MS && error.isEmpty() ? PAUSE : Duration.ZERO));
+                    beganNanos,
+                    syncMs,
+                    error,
+                    ProbeDeadline.of(syncMs < QUICK_MS && error.isEmpty() ? PAUSE : Duration.ZERO));
         } catch (ProbeDeadline.DeadlineExceededException hangs) {
-            long writtenMs = probe.toFile().lastModified();
-            long syncMs = writtenMs < beganMs - QUICK_MS ? -1 : System.currentTimeMillis() - writtenMs;
-            result = new Tried(syncMs, "", ProbeDeadline.of(Duration.ZERO));
+            // A program that was only short of CPU time does not sleep on after SIGKILL. Asking the file system how far
+            // it has come could hang this thread too.
+            result = ProbeSubprocess.isStuckOn(probe.toString())
+                    ? Tried.stillWaiting(beganNanos)
+                    : new Tried(beganNanos, -1, "", ProbeDeadline.of(Duration.ZERO));
         }
         tried.put(directory, result);
         return result;

@@ -13,6 +13,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -83,17 +84,22 @@ final class PmxcfsHealthQuery {
                         1000 * number(values.getOrDefault("unchanged", "")),
                         1000 * number(values.getOrDefault("stalled", "")),
                         values.getOrDefault("reason", ""),
-                        Stream.of(values.getOrDefault("awaited", "").split(" "))
-                                .map(PmxcfsHealthQuery::number)
-                                .filter(id -> id != 0)
-                                .distinct()
-                                .toList(),
+                        nodes(values.getOrDefault("awaited", "")),
                         isRefused ? number(refusal.group(1)) : 0,
-                        isRefused ? refusal.group(2) : ""),
+                        isRefused ? refusal.group(2) : "",
+                        nodes(values.getOrDefault("newer-files-on", ""))),
                 values.getOrDefault("hidden", ""));
     }
 
     private static long number(String text) {
         return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+    }
+
+    private static List<Long> nodes(String ids) {
+        return Stream.of(ids.split(" "))
+                .map(PmxcfsHealthQuery::number)
+                .filter(id -> id != 0)
+                .distinct()
+                .toList();
     }
 }

@@ -9,6 +9,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.diagnosis.fact.CpuAndMemoryFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.host.ServiceProblem;
+import org.quorate.host.ServiceProblemFile;
 import org.quorate.posix.process.UnixAccounts;
 
 /** Reads the state of a node's processes, and of the machine that they run on. */
@@ -95,7 +98,17 @@ final class ProcessProbe {
                 ProcAndSysFiles.uptimeMs() - TICK_MS * Long.parseLong(fields[START_TICKS]),
                 ProcAndSysFiles.number(status, "VmRSS"),
                 ProcAndSysFiles.number(status, "VmSwap"),
-                TICK_MS * (Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS]))));
+                TICK_MS * (Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS])),
+                diskStall(name, pid)));
+    }
+
+    /** {@link ServiceProbe} reads this file too, but needs systemctl, which may hang on the same disk. */
+    private static String diskStall(String name, long pid) {
+        String unit = name.equals(ProcessFacts.FILES) ? SystemdUnitFacts.FILES : SystemdUnitFacts.ENGINE;
+        return ServiceProblemFile.read(ServiceProblemFile.DIRECTORY, unit)
+                .filter(problem -> problem.pid() == pid && problem.code().equals(ServiceProblem.DISK_STALLED))
+                .map(ServiceProblem::text)
+                .orElse("");
     }
 
     static CpuAndMemoryFacts machine() {

@@ -49,7 +49,8 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector {
         Future<NodeFacts> gathering = ProbeDeadline.begin("gathering", () -> ownFacts(conf, probeDeadline.less(100)));
         // Query the nodes in corosync.conf while the local facts are being collected. Nodes that only the running
         // corosync or /etc/pve knows are queried afterwards.
-        CorosyncSettings written = conf.settings();
+        CorosyncSettings written =
+                new ProbeExecutor().ask(NodeFacts.CONF, conf::settings).peek(CorosyncSettings.NONE, probeDeadline);
         ask(written.nodes(), written, asked, probeDeadline);
         NodeFacts facts;
         try {

@@ -2,6 +2,7 @@ package org.quorate.diagnosis.gather;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -64,6 +65,7 @@ final class StagedProbeRunner {
             PendingProbe<List<PingResult>> echoes,
             PendingProbe<Optional<NetworkFacts>> network,
             PendingProbe<Optional<Traffic>> traffic,
+            PendingProbe<Map<String, String>> stuckQueues,
             PendingProbe<List<CodedLogLine>> journal,
             PendingProbe<Optional<QdeviceFacts>> device,
             PendingProbe<Optional<QnetdFacts>> qnetd,
@@ -206,6 +208,11 @@ final class StagedProbeRunner {
                         "the cluster's packets",
                         () -> listen(setup, mayBeFaulty),
                         Optional.empty()),
+                probeExecutor.askIf(
+                        isMachine && setup.runsEngine(),
+                        "the transmit queues",
+                        () -> early.await(isRingSound) ? Map.of() : TransmitQueueProbe.read(whole),
+                        Map.of()),
                 // The systemd journal is slow, so it is read early. Quorate's own event log is read last, so that it
                 // includes the events that led to the current ring.
                 probeExecutor.askIf(setup.runsCorosync(), NodeFacts.HISTORY, () -> readLog(setup), List.of()),
@@ -215,9 +222,11 @@ final class StagedProbeRunner {
                         () -> Optional.of(QdeviceProbe.read(setup.written(), whole)),
                         Optional.empty()),
                 probeExecutor.askIf(
-                        isMachine && QnetdProbe.isSetUp(),
+                        isMachine,
                         NodeFacts.QNETD,
-                        () -> Optional.of(QnetdProbe.read(read.isPresent(), whole)),
+                        () -> QnetdProbe.isSetUp()
+                                ? Optional.of(QnetdProbe.read(read.isPresent(), whole))
+                                : Optional.empty(),
                         Optional.empty()),
                 probeExecutor.ask(
                         NodeFacts.FILES_HISTORY, () -> ServiceLogProbe.files(nodePaths, setup.programs(), whole)),
@@ -307,7 +316,7 @@ final class StagedProbeRunner {
                         .orElse(null),
                 setup.programs(),
                 units,
-                third.adaptersWithShapers().or(third.adapters(), whole),
+                collectAdapters(second, third),
                 third.echoes(),
                 rules.drops(),
                 second.disks().or(List.of(), whole),
@@ -336,6 +345,13 @@ final class StagedProbeRunner {
                         second.deviceEvents().or(List.of(), whole),
                         lastOf(LogEventExtractor.ofCoded(log), MAX_EVENTS))
                 .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<InterfaceFacts> collectAdapters(SecondStage second, ThirdStage third) {
+        Map<String, String> stuck = second.stuckQueues().peek(Map.of(), whole);
+        return third.adaptersWithShapers().or(third.adapters(), whole).stream()
+                .map(each -> each.withStuckQueue(stuck.getOrDefault(each.name(), "")))
                 .toList();
     }
 

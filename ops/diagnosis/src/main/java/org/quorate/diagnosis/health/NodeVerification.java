@@ -77,7 +77,8 @@ public final class NodeVerification {
                 ? List.of(new Malfunction(
                         Severity.FAILURE,
                         "/etc/pve on " + cluster.title(id) + " is not replicated",
-                        "the node is a member, but no pmxcfs of it is in the process group " + RingFacts.TREE_GROUP,
+                        "the node is a member, but no pmxcfs of it is in the process group " + RingFacts.TREE_GROUP
+                                + "; it has exited, or was evicted because the node's disk hangs or its memory is short",
                         SystemdUnitFacts.FILES,
                         List.of(AffectedComponent.files(id), AffectedComponent.node(id))))
                 : List.of();

@@ -55,7 +55,9 @@ public final class LogEventExtractor {
             case RELOAD_REFUSED -> addReload(line, LoggedEvent.REFUSED);
             case EXPECTED_VOTES_SET -> addExpectedVotes(line, data);
             case EXPECTED_VOTES_CLIENT -> addClient(line);
-            case STALLED -> add(line, Kind.STALLED, data.amount());
+            case STALLED -> add(line, Kind.STALLED, data.amount(), data.subject());
+            case DISK_STALLED, DISK_RECOVERED ->
+                add(line, Kind.PROBLEM, data.amount(), data.code().id());
             case NODE_CRASHED -> cause = "gone";
             case NODE_EVICTED -> cause = "silent";
             case TOKEN_TIMED_OUT -> cause = "token-timeout";
@@ -158,7 +160,11 @@ public final class LogEventExtractor {
     }
 
     private void add(CollectedLogLine line, Kind kind, long amount) {
+        add(line, kind, amount, "");
+    }
+
+    private void add(CollectedLogLine line, Kind kind, long amount, String why) {
         String text = line.text().strip();
-        events.add(new LoggedEvent(line.atMs(), kind, 0, -1, amount, List.of(), List.of(), "", text));
+        events.add(new LoggedEvent(line.atMs(), kind, 0, -1, amount, List.of(), List.of(), why, text));
     }
 }

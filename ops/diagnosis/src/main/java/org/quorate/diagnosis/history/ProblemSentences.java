@@ -139,6 +139,21 @@ final class ProblemSentences {
             new Wording(
                     "returned (?<a>E[A-Z]+) to \\d+ (waiting )?requests.*?: (?<b>.*)",
                     symptom("{who} failed waiting writes with {a}: {b}")),
+            new Wording(
+                    "The (?<a>disk.*?) hangs or is very slow: an access to (?<b>.*?) has been",
+                    warning("{who} was waiting for the {a}, which holds {b}")),
+            new Wording(
+                    "The (?<a>disk.*?) responds again: .* took (?<b>\\d+ s)",
+                    change("{who} got an answer from the {a} after {b}")),
+            new Wording(
+                    "udp: The interface (?<a>\\S+) of link (?<b>\\d) does not send",
+                    warning("{who} found that {a} does not send the packets of link {b}")),
+            new Wording(
+                    "this process was evicted from the group",
+                    change("{who} was running again after its eviction, and began to rejoin")),
+            new Wording(
+                    "Evicting pmxcfs .*?: node " + NODE,
+                    warning("{who} evicted its unresponsive pmxcfs, for which {node} was waiting")),
             new Wording("detected duplicate VMID (?<a>\\d+)", warning("{who} found two guests with the id {a}")));
 
     /** These lines only continue or repeat the line before them. */

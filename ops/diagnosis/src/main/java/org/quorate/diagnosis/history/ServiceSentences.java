@@ -31,6 +31,7 @@ final class ServiceSentences {
             case READ_ONLY -> warning("/etc/pve became read-only on " + where);
             case WRITABLE -> routine("/etc/pve became writable on " + where);
             case STORE_FAILED -> failure(who + " began to refuse changes, because it could not store them: " + text);
+            case PMXCFS_BLOCKED -> warning(who + " was blocked, and left its groups so that the others could write");
             case STORE_RECOVERED -> change(who + " could store changes again");
             case SYNCHRONIZED ->
                 routine(who + " synchronized from " + (event.node() == 0 ? "another node" : names.apply(event.node()))

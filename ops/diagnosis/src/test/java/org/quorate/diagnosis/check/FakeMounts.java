@@ -50,7 +50,8 @@ public final class FakeMounts {
                     .set(
                             id,
                             "/tree/replication",
-                            new ReplicationFacts(ReplicationFacts.SYNCED, 70, "abc", 60_000, 0, "", List.of(), 0, ""))
+                            new ReplicationFacts(
+                                    ReplicationFacts.SYNCED, 70, "abc", 60_000, 0, "", List.of(), 0, "", List.of()))
                     .set(
                             id,
                             "/tree/trust",

@@ -17,9 +17,10 @@ public final class PmxcfsUnresponsiveCheck extends HealthCheck {
 
     public PmxcfsUnresponsiveCheck() {
         super("QR-FS-001", DoctorCheckStage.STANDSTILL, "pmxcfs on a node is unresponsive", """
-                The pmxcfs process on a node is paused or hangs, but corosync keeps it in the process group. The
-                corosync tools show no problem. But the next time any node joins or leaves, all members wait for
-                this one, and writes fail on every node.
+                The pmxcfs process on a node is paused or hangs. As soon as other nodes wait for it, Quorate's daemon
+                evicts it from the process group, and it rejoins by itself when it runs again. With corosync, or with the
+                pmxcfs of Proxmox VE or of an earlier release, it can stay in the group. Writes then fail on every node
+                from the next time that any node joins or leaves.
                 """);
     }
 
@@ -51,7 +52,7 @@ public final class PmxcfsUnresponsiveCheck extends HealthCheck {
                     && !exam.isExplained(AffectedComponent.files(node.id()))) {
                 report(exam, node, pmxcfsFacts.mount() + " does not respond on that node")
                         .suggestFix(
-                                "If this persists and the node's disk is healthy, restart pmxcfs.",
+                                "Check the node's disk and memory first. If they are healthy and this persists, restart pmxcfs.",
                                 CommandRisk.RESTARTS_PMXCFS,
                                 exam.commands().restartFiles(node, "systemctl restart pve-cluster"));
             }
@@ -62,7 +63,10 @@ public final class PmxcfsUnresponsiveCheck extends HealthCheck {
         return exam.report(
                         Severity.FAILURE,
                         node.id(),
-                        "pmxcfs on " + node + " is unresponsive and can block writes on all nodes")
+                        "pmxcfs on " + node + " is unresponsive"
+                                + (node.facts().isPmxcfsOutOfGroup()
+                                        ? ", and is out of its group until it runs again"
+                                        : ""))
                 .because(evidence)
                 .explains(AffectedComponent.files(node.id()));
     }

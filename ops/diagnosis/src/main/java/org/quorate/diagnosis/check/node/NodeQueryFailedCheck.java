@@ -49,7 +49,7 @@ public final class NodeQueryFailedCheck extends HealthCheck {
                     // A service that has just started, on that node or on this one, can miss the deadline.
                     finding.suggestFix(
                             "Run the doctor again, because a busy or restarted node answers late."
-                                    + " If this persists, check that quorate-api runs on that node, and that its TCP port is open (8006, or 5999 on Proxmox VE).");
+                                    + " If this persists, check that the node's system disk does not hang, that quorate-api runs there, and that its TCP port is open (8006, or 5999 on Proxmox VE).");
                 } else {
                     finding.suggestFix(
                             "At that node's console, run 'quorate doctor'. quorate-api must run there, and its TCP port (8006, or 5999 on Proxmox VE) must be open.");

@@ -18,7 +18,8 @@ public final class SchedulingStallCheck extends HealthCheck {
     public SchedulingStallCheck() {
         super("QR-NODE-009", DoctorCheckStage.PAST, "corosync has stalled", """
                 Within the last hour, corosync got no CPU time for most of a token timeout. The machine was
-                overloaded or swapping or, if it is a VM, it was paused, migrated or snapshotted.
+                overloaded or swapping or, if it is a VM, it was paused, migrated or snapshotted. A stall during which
+                a disk is known to have hung is reported as QR-DISK-006 instead.
                 """);
     }
 
@@ -30,6 +31,7 @@ public final class SchedulingStallCheck extends HealthCheck {
                     ? List.of()
                     : ring.stalls().stream()
                             .filter(stall -> node.facts().takenMs() - stall.atMs() < LATELY.toMillis())
+                            .filter(stall -> !node.facts().hadHangingDisk(stall.atMs()))
                             .toList();
             if (!stalls.isEmpty()) {
                 exam.report(

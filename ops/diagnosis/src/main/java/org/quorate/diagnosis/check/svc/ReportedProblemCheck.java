@@ -42,6 +42,7 @@ public final class ReportedProblemCheck extends HealthCheck {
                                 unit.isActive() && !problem.hasExited() && !HAVE_OWN_CHECKS.contains(unit.name()))
                         .filter(problem -> !problem.code().equals(ServiceProblem.COROSYNC_UNREACHABLE)
                                 || isOverdue(exam, node, problem))
+                        .filter(problem -> !problem.code().equals(ServiceProblem.DISK_STALLED))
                         .ifPresent(problem -> report(exam, node, unit.name(), problem));
             }
         }
