@@ -22,6 +22,10 @@ import org.quorate.base.log.Level;
 public final class DiskStallDetector implements AutoCloseable {
     private static final long STALL_MS = 2000;
     private static final long REMINDER_MS = 30_000;
+
+    /** A disk that stalls again within this time must then stay quick for as long, so that a slow one is one report. */
+    private static final long RELAPSE_MS = 10_000;
+
     private static final long IDLE = Long.MIN_VALUE;
 
     /** Receives the log lines on the detector's thread. It should not wait for a disk. */
@@ -80,6 +84,8 @@ public final class DiskStallDetector implements AutoCloseable {
     private long longestMs;
     private long loggedAtMs;
     private long checkedAtMs;
+    private long suspectUntilMs = Long.MIN_VALUE;
+    private boolean isRelapse;
     private long trustedFromMs = Long.MIN_VALUE;
 
     DiskStallDetector(ServiceProblemFile problems, Reporter reporter, LongSupplier clockMs) {
@@ -148,8 +154,12 @@ public final class DiskStallDetector implements AutoCloseable {
         }
         Watch reported = stalled;
         if (slowest != null && (reported != null || nowMs >= trustedFromMs)) {
+            if (reported == null) {
+                isRelapse = nowMs < suspectUntilMs;
+            }
+            suspectUntilMs = nowMs + RELAPSE_MS;
             reportStall(slowest, slowestMs);
-        } else if (reported != null) {
+        } else if (reported != null && (!isRelapse || nowMs >= suspectUntilMs)) {
             reportRecovery(reported);
         }
     }

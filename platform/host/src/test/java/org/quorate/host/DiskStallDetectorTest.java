@@ -82,6 +82,22 @@ class DiskStallDetectorTest {
         assertThat(lines).isEmpty();
     }
 
+    @Test
+    void aSlowDiskDoesNotFloodTheLog() {
+        for (int i = 0; i < 6; i++) {
+            watch.begin();
+            pass(2);
+            watch.end();
+            pass(2);
+        }
+        assertThat(lines).hasSize(3);
+        assertThat(problem()).isPresent();
+
+        pass(10);
+
+        assertThat(problem()).isEmpty();
+    }
+
     private void pass(int seconds) {
         for (int i = 0; i < seconds; i++) {
             nowMs += 1000;

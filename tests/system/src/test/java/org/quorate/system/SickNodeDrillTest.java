@@ -72,7 +72,6 @@ class SickNodeDrillTest extends DoctorDrillTestBase {
     private void assertNamesFirst(BootedMachine asked, String code, String evidence) {
         DoctorRunResult result = awaitDoctor(asked, code + " first, with " + evidence, visit -> {
             String first = visit.report().at("/findings/0").toString();
-            note("DBG " + asked + visit.report());
             return first.contains(code) && first.contains(evidence) && first.contains("a disk of " + two);
         });
         assertThat(result.advice()).noneMatch(advice -> advice.matches("(?is).*(token timeout|restart).*"));

@@ -32,7 +32,7 @@ public record LoggedEvent(
     public static final String REFUSED = "refused";
 
     /** A busy disk that is healthy can take a few seconds, so only a wait of this length counts as a hang. */
-    static final long DISK_HANG_MS = 5000;
+    private static final long DISK_HANG_MS = 5000;
 
     /** Creates an event without a previous amount. */
     public LoggedEvent(

@@ -263,11 +263,11 @@ public record NodeFacts(
                 && !ring.groups().getOrDefault(RingFacts.TREE_GROUP, List.of()).contains(nodeId);
     }
 
-    /** Returns whether a disk hung at about this time, by the node's clock. */
+    /** Returns whether a disk hung at about this time, by the node's clock. The end of a hang can be logged 11 s late. */
     public boolean hadHangingDisk(long atMs) {
         return events.stream()
                 .anyMatch(event -> event.isDiskHang()
-                        && atMs >= event.atMs() - event.amount()
-                        && atMs <= event.atMs() + LoggedEvent.DISK_HANG_MS);
+                        && atMs >= event.atMs() - event.amount() - 11_000
+                        && atMs <= event.atMs() + 1000);
     }
 }

@@ -59,7 +59,7 @@ public final class AcknowledgementFile {
 
     /** Lets the caller edit the list, and stores it atomically. Concurrent commands take turns. */
     public void update(Consumer<List<Acknowledgement>> edit) throws IOException {
-        Files.createDirectories(directory);
+        DurableFile.createDirectories(directory);
         try (FileChannel lock = FileChannel.open(
                         directory.resolve("acknowledged.lock"),
                         Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),

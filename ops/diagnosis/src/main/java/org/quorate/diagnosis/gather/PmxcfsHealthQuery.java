@@ -20,10 +20,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.ReplicationFacts;
+import org.quorate.host.FsControlFrame;
 
 /** Asks Quorate's pmxcfs over its control socket whether its replication works. */
 final class PmxcfsHealthQuery {
-    private static final int PROTOCOL = 1;
     private static final int MAX_ANSWER_BYTES = 16_384;
     private static final Pattern REFUSAL = Pattern.compile("(\\d{1,18}) \\w+ (?:refused|withdrawn) ?(.*)");
 
@@ -44,7 +44,6 @@ final class PmxcfsHealthQuery {
         }
     }
 
-    /** A frame has the protocol, a word, an errno, a list of texts, and bytes. */
     private static Optional<String> exchange(SocketChannel channel, Path socket) throws IOException {
         try {
             channel.connect(UnixDomainSocketAddress.of(socket));
@@ -52,20 +51,10 @@ final class PmxcfsHealthQuery {
             return Optional.empty();
         }
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)));
-        out.writeByte(PROTOCOL);
-        out.writeUTF("health");
-        out.writeInt(0);
-        out.writeByte(0);
-        out.writeInt(0);
-        out.flush();
-        DataInputStream in = new DataInputStream(Channels.newInputStream(channel));
-        if (in.readUnsignedByte() != PROTOCOL
-                || !in.readUTF().isEmpty()
-                || in.readInt() != 0
-                || in.readUnsignedByte() != 0) {
-            return Optional.empty();
-        }
-        return Optional.of(new String(in.readNBytes(Math.clamp(in.readInt(), 0, MAX_ANSWER_BYTES)), UTF_8));
+        FsControlFrame.request("health").write(out);
+        FsControlFrame answer =
+                FsControlFrame.read(new DataInputStream(Channels.newInputStream(channel)), MAX_ANSWER_BYTES);
+        return answer.number() == 0 ? Optional.of(new String(answer.data(), UTF_8)) : Optional.empty();
     }
 
     static Answer parse(String text) {

@@ -253,7 +253,9 @@ public final class ClusterTimeline {
             case RELOADED -> reload(event, who);
             case STALLED ->
                 warning(who + " resumed after a stall of " + TextFormatting.duration(event.amount())
-                        + (event.isDiskHang() ? ", in which corosync waited for a disk" : ", in which corosync got no CPU time"));
+                        + (event.isDiskHang()
+                                ? ", in which corosync waited for a disk"
+                                : ", in which corosync got no CPU time"));
             case TOKEN_LATE ->
                 symptom(who + " had waited " + TextFormatting.duration(event.amount()) + " for the token");
             case REJECTED ->
