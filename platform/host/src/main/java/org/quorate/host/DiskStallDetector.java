@@ -8,16 +8,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.log.EventCode;
 import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
+import org.quorate.posix.process.CpuScheduling;
 
 /**
- * Reports a disk call that lasts two seconds or longer, in the log and as {@link ServiceProblem#DISK_STALLED}. A thread
- * that waits for a disk cannot report that itself, so the detector's own thread looks once a second. Calls that wait at
- * the same time are reported as one stall.
+ * Reports a disk call that is found waiting after two seconds, in the log and as {@link ServiceProblem#DISK_STALLED}. A
+ * thread that waits for a disk cannot report that itself, so the detector's own thread looks once a second. Calls that
+ * wait at the same time are reported as one stall.
  */
 public final class DiskStallDetector implements AutoCloseable {
     private static final long STALL_MS = 2000;
@@ -79,32 +81,36 @@ public final class DiskStallDetector implements AutoCloseable {
     private final ServiceProblemFile problems;
     private final Reporter reporter;
     private final LongSupplier clockMs;
+    private final BooleanSupplier isAnyThreadInDiskSleep;
     private volatile boolean isClosed;
     private @Nullable Watch stalled;
     private long longestMs;
     private long loggedAtMs;
-    private long checkedAtMs;
     private long suspectUntilMs = Long.MIN_VALUE;
     private boolean isRelapse;
-    private long trustedFromMs = Long.MIN_VALUE;
 
-    DiskStallDetector(ServiceProblemFile problems, Reporter reporter, LongSupplier clockMs) {
+    DiskStallDetector(
+            ServiceProblemFile problems,
+            Reporter reporter,
+            LongSupplier clockMs,
+            BooleanSupplier isAnyThreadInDiskSleep) {
         this.problems = problems;
         this.reporter = reporter;
         this.clockMs = clockMs;
-        this.checkedAtMs = clockMs.getAsLong();
+        this.isAnyThreadInDiskSleep = isAnyThreadInDiskSleep;
     }
 
-    /** Starts the detector's thread, which inherits the caller's scheduling priority. A service needs only one. */
+    /** Starts the detector's thread. A service needs only one. */
     public static DiskStallDetector start(ServiceProblemFile problems, Reporter reporter) {
-        DiskStallDetector detector = new DiskStallDetector(problems, reporter, () -> System.nanoTime() / 1_000_000);
+        DiskStallDetector detector = new DiskStallDetector(
+                problems, reporter, () -> System.nanoTime() / 1_000_000, DiskStallDetector::isAnyThreadInDiskSleep);
         Thread.ofPlatform().name("disk-watch").daemon().start(detector::run);
         return detector;
     }
 
     /** Returns a detector that has no thread and reports nothing. */
     public static DiskStallDetector none() {
-        return new DiskStallDetector(ServiceProblemFile.none(), (_, _, _) -> {}, () -> 0);
+        return new DiskStallDetector(ServiceProblemFile.none(), (_, _, _) -> {}, () -> 0, () -> false);
     }
 
     /**
@@ -123,6 +129,7 @@ public final class DiskStallDetector implements AutoCloseable {
     }
 
     private void run() {
+        CpuScheduling.leaveRealTime();
         rehearse();
         while (!isClosed) {
             check();
@@ -132,17 +139,13 @@ public final class DiskStallDetector implements AutoCloseable {
 
     /** Loads the code of a report, which could not be read from a disk that hangs. */
     private static void rehearse() {
+        boolean _ = isAnyThreadInDiskSleep();
         DiskStallDetector silent = none();
         silent.reportStall(silent.watch(Path.of("/")), STALL_MS);
     }
 
     void check() {
         long nowMs = clockMs.getAsLong();
-        // If this thread was held up too, the whole process may have been stopped, which is no fault of the disk.
-        if (nowMs - checkedAtMs >= STALL_MS) {
-            trustedFromMs = nowMs + STALL_MS;
-        }
-        checkedAtMs = nowMs;
         Watch slowest = null;
         long slowestMs = STALL_MS - 1;
         for (Watch watch : watches) {
@@ -153,7 +156,8 @@ public final class DiskStallDetector implements AutoCloseable {
             }
         }
         Watch reported = stalled;
-        if (slowest != null && (reported != null || nowMs >= trustedFromMs)) {
+        // A call also lasts long if the process is stopped or short of CPU time, which is no fault of the disk.
+        if (slowest != null && (reported != null || isAnyThreadInDiskSleep.getAsBoolean())) {
             if (reported == null) {
                 isRelapse = nowMs < suspectUntilMs;
             }
@@ -166,8 +170,8 @@ public final class DiskStallDetector implements AutoCloseable {
 
     private void reportStall(Watch watch, long ms) {
         problems.publish(ServiceProblem.DISK_STALLED, watch.stallText(ms));
-        if (stalled == null || checkedAtMs - loggedAtMs >= REMINDER_MS) {
-            loggedAtMs = checkedAtMs;
+        if (stalled == null || clockMs.getAsLong() - loggedAtMs >= REMINDER_MS) {
+            loggedAtMs = clockMs.getAsLong();
             reporter.log(
                     watch.event(EventCode.DISK_STALLED, ms),
                     Level.WARNING,
@@ -187,6 +191,21 @@ public final class DiskStallDetector implements AutoCloseable {
                 watch.disk + " responds again: an access to " + watch.file + " took " + longestMs / 1000 + " s.");
         stalled = null;
         longestMs = 0;
+    }
+
+    /** Without /proc, the disk remains the likeliest cause. */
+    private static boolean isAnyThreadInDiskSleep() {
+        try {
+            List<Path> threads = KernelFiles.list(Path.of("/proc/self/task"));
+            for (Path thread : threads) {
+                if (KernelFiles.attribute(thread.resolve("status")).contains("State:\tD")) {
+                    return true;
+                }
+            }
+            return threads.isEmpty();
+        } catch (IOException unreadable) {
+            return true;
+        }
     }
 
     private static String describeDisk(Path file) {

@@ -17,12 +17,13 @@ class DiskStallDetectorTest {
     private final DiskStallDetector detector;
     private final DiskStallDetector.Watch watch;
     private long nowMs;
+    private boolean isInDiskSleep = true;
 
     DiskStallDetectorTest(@TempDir Path directory) {
         this.directory = directory;
         problems = ServiceProblemFile.in(directory, "unit");
-        detector =
-                new DiskStallDetector(problems, (data, _, text) -> lines.add(data.encode() + ": " + text), () -> nowMs);
+        detector = new DiskStallDetector(
+                problems, (data, _, text) -> lines.add(data.encode() + ": " + text), () -> nowMs, () -> isInDiskSleep);
         watch = detector.watch(Path.of("/proc/new/file"));
     }
 
@@ -72,7 +73,8 @@ class DiskStallDetectorTest {
     }
 
     @Test
-    void aStoppedProcessDoesNotBlameTheDisk() {
+    void aProcessWithoutCpuTimeDoesNotBlameTheDisk() {
+        isInDiskSleep = false;
         watch.begin();
         nowMs += 20_000;
         detector.check();
