@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.quorate.posix.file.AccessTime;
@@ -15,6 +16,8 @@ import org.quorate.posix.process.MemoryLock;
  * running after its package was upgraded, and must not load a class of the new release.
  */
 public final class ModuleJars {
+    private static final AtomicBoolean HAS_RUN = new AtomicBoolean();
+
     private ModuleJars() {}
 
     /**
@@ -26,7 +29,11 @@ public final class ModuleJars {
         ResidentCode.inBackground(ModuleJars::openAndLock, onFailure);
     }
 
+    /** Does nothing the second time, because the daemon and the file system may share a process. */
     static void openAndLock() throws IOException {
+        if (HAS_RUN.getAndSet(true)) {
+            return;
+        }
         ClassLoader application = ClassLoader.getSystemClassLoader();
         for (Module module : ModuleLayer.boot().modules()) {
             if (application.equals(module.getClassLoader())) {

@@ -10,13 +10,14 @@ import org.quorate.posix.libc.Libc;
 /** A read from the page cache updates the file's access time once a day, and can then wait for the journal. */
 public final class AccessTime {
     private static final MethodHandle FCNTL = Libc.variadic("fcntl", 2, JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT);
+    private static final int F_GETFL = 3;
     private static final int F_SETFL = 4;
     private static final int O_NOATIME = 0x40000;
 
     private AccessTime() {}
 
     /**
-     * Stops these updates for a descriptor that has no other status flags.
+     * Stops these updates for a descriptor.
      *
      * @throws PosixException unless the process owns the file or has CAP_FOWNER
      */
@@ -24,7 +25,10 @@ public final class AccessTime {
         ErrnoCapture state = ErrnoCapture.ofThread();
         int result;
         try {
-            result = (int) FCNTL.invokeExact(state.segment(), descriptor, F_SETFL, O_NOATIME);
+            int flags = (int) FCNTL.invokeExact(state.segment(), descriptor, F_GETFL, 0);
+            result = flags < 0
+                    ? flags
+                    : (int) FCNTL.invokeExact(state.segment(), descriptor, F_SETFL, flags | O_NOATIME);
         } catch (Throwable thrown) {
             throw Libc.unexpected(thrown);
         }
