@@ -21,6 +21,7 @@
 #include <ftw.h>
 #include <linux/fuse.h>
 #include <linux/loop.h>
+#include <linux/major.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -29,6 +30,7 @@
 #include <sys/mman.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <sys/uio.h>
 #include <time.h>
 #include <unistd.h>
@@ -168,7 +170,11 @@ static void mount_loop_device(int backing_file)
 	int control = checked(open("/dev/loop-control", O_RDWR), "/dev/loop-control");
 	char path[32];
 	for (;;) {
-		snprintf(path, sizeof path, "/dev/loop%ld", checked(ioctl(control, LOOP_CTL_GET_FREE), "no loop device"));
+		int number = checked(ioctl(control, LOOP_CTL_GET_FREE), "no loop device");
+		snprintf(path, sizeof path, "/dev/loop%d", number);
+		/* The /dev of a container lacks the devices that were added after its start. */
+		if (mknod(path, S_IFBLK | 0600, makedev(LOOP_MAJOR, number)) < 0 && errno != EEXIST)
+			err(1, "%s", path);
 		int device = checked(open(path, O_RDWR), path);
 		if (ioctl(device, LOOP_CONFIGURE, &config) == 0)
 			break;

@@ -42,6 +42,24 @@ record MemoryCgroup(Path directory, boolean isUnified) {
         Files.writeString(directory.resolve(file), Long.toString(value));
     }
 
+    void add(long pid) throws IOException {
+        set("cgroup.procs", pid);
+    }
+
+    /** Moves all processes to the parent group, and removes this one. */
+    void dissolve() throws IOException {
+        for (String pid : Files.readAllLines(directory.resolve("cgroup.procs"))) {
+            Files.writeString(directory.resolveSibling("cgroup.procs"), pid);
+        }
+        Files.delete(directory);
+    }
+
+    long peakBytes() throws IOException {
+        return Long.parseLong(
+                Files.readString(directory.resolve(isUnified ? "memory.peak" : "memory.max_usage_in_bytes"))
+                        .strip());
+    }
+
     /** Returns the number of processes that the kernel has killed for lack of memory. */
     long kills() throws IOException {
         return count(isUnified ? "memory.events" : "memory.oom_control", "oom_kill");

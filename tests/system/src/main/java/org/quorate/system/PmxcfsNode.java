@@ -215,6 +215,14 @@ public final class PmxcfsNode implements AutoCloseable {
         return directory.resolve("run").resolve("control.sock");
     }
 
+    /** Runs a command of {@code quorate fs} on this node, which must succeed, and returns its output. */
+    public String fs(String command, String... words) {
+        return new ExternalCommand(JavaCommand.quorate(
+                        Stream.concat(Stream.of("fs", command, "--socket", socket().toString()), Stream.of(words))
+                                .toArray(String[]::new)))
+                .output();
+    }
+
     /** Returns the path of the local corosync.conf, which follows the one in the mount. */
     public Path corosyncConf() {
         return corosyncConf;

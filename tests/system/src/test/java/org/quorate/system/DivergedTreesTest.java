@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -86,11 +85,11 @@ class DivergedTreesTest extends InteropTest {
         assertOnAllNodes(List.of(GUESTS + "/100.conf"), local);
         assertKeptOnlyOn(three);
         assertThat(three.log()).contains("quorate fs conflicts");
-        String listed = fs(three, "conflicts");
+        String listed = three.fs("conflicts");
         local.forEach(name -> assertThat(listed).contains("created    unchanged  yes       " + name + "\n"));
         assertThat(listed).contains("unchanged  created    if named  " + GUESTS + "/100.conf\n");
 
-        assertThat(fs(three, "conflicts", "--restore")).contains("5 changes made");
+        assertThat(three.fs("conflicts", "--restore")).contains("5 changes made");
         awaitEqualTrees();
         assertOnAllNodes(local, List.of());
         assertOnAllNodes(List.of(GUESTS + "/100.conf"), List.of());
@@ -122,7 +121,7 @@ class DivergedTreesTest extends InteropTest {
 
         assertOnAllNodes(List.of(GUESTS + "/101.conf"), forced);
         assertKeptOnlyOn(three);
-        assertThat(fs(three, "conflicts", "--restore")).contains("5 changes made");
+        assertThat(three.fs("conflicts", "--restore")).contains("5 changes made");
         awaitEqualTrees();
         assertOnAllNodes(forced, List.of());
         assertOnAllNodes(List.of(GUESTS + "/101.conf"), List.of());
@@ -145,7 +144,7 @@ class DivergedTreesTest extends InteropTest {
 
         assertOnAllNodes(more, fewer);
         assertKeptOnlyOn(one);
-        assertThat(fs(one, "conflicts", "--restore")).contains("1 change made");
+        assertThat(one.fs("conflicts", "--restore")).contains("1 change made");
         awaitEqualTrees();
         assertOnAllNodes(fewer, List.of());
         assertOnAllNodes(more, List.of());
@@ -155,7 +154,7 @@ class DivergedTreesTest extends InteropTest {
     void anIntendedRestoreWinsAndTheQuorumsTreeIsKept() throws IOException {
         Path backup = three.database().resolveSibling("backup.db");
         write(three, "backed-up");
-        fs(three, "backup", backup.toString());
+        three.fs("backup", backup.toString());
         write(one, "after-backup");
         awaitEqualTrees();
         Files.writeString(one.path("backed-up"), "changed after the backup");
@@ -169,7 +168,7 @@ class DivergedTreesTest extends InteropTest {
         awaitEqualTrees();
         assertOnAllNodes(List.of("backed-up"), List.of("after-backup"));
         assertKeptOnlyOn(one, two);
-        fs(one, "conflicts", "--restore", "after-backup");
+        one.fs("conflicts", "--restore", "after-backup");
         awaitEqualTrees();
         assertOnAllNodes(List.of("backed-up", "after-backup"), List.of());
     }
@@ -242,13 +241,6 @@ class DivergedTreesTest extends InteropTest {
                     .as(() -> "saved trees of " + each + ":\n" + each.log())
                     .hasSize(List.of(losers).contains(each) ? 1 : 0);
         }
-    }
-
-    private static String fs(PmxcfsNode node, String command, String... words) {
-        List<String> arguments =
-                new ArrayList<>(List.of("fs", command, "--socket", node.socket().toString()));
-        arguments.addAll(List.of(words));
-        return quorate(arguments.toArray(String[]::new));
     }
 
     private static String quorate(String... words) {

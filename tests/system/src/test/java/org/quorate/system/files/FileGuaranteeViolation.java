@@ -25,6 +25,8 @@ record FileGuaranteeViolation(Kind kind, String evidence) {
         APPLIED_TWICE,
         /** An append is in front of one that had been acknowledged before it began. */
         APPENDS_OUT_OF_ORDER,
+        /** A healthy node could make no change for too long while another node was sick. */
+        HEALTHY_NODE_BLOCKED,
         /** The nodes have different trees after all faults have ended. */
         TREES_DIFFER
     }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.quorate.system.Deadline;
 import org.quorate.system.NetworkCut;
+import org.quorate.system.files.FilesHistory.HealthyPeriod;
 import org.quorate.system.files.FilesHistory.Isolation;
 import org.quorate.system.files.NodeFileWorkload.Mode;
 
@@ -18,6 +19,7 @@ final class FileWorkloadRound {
     private final SplittableRandom random;
     private final List<NodeFileWorkload> workloads;
     private final List<Isolation> isolations = new ArrayList<>();
+    private final List<HealthyPeriod> healthyPeriods = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
     private int probes;
 
@@ -43,7 +45,7 @@ final class FileWorkloadRound {
         List<RecordedFileCall> attempts = cluster.mounts().stream()
                 .flatMap(mount -> mount.takeAttempts().stream())
                 .toList();
-        return new FilesHistory(attempts, isolations, cluster.trees(paths));
+        return new FilesHistory(attempts, isolations, healthyPeriods, cluster.trees(paths));
     }
 
     /** Returns what the test did, each line with its time. */
@@ -86,6 +88,19 @@ final class FileWorkloadRound {
         long from = RecordedFileCall.now();
         action.run();
         isolations.add(new Isolation(Set.copyOf(nodes), from, RecordedFileCall.now()));
+    }
+
+    /**
+     * Runs an action during which these nodes must keep making changes. If one is blocked at the end, this waits until
+     * it continues or has been blocked for too long, so that the end of a short fault cannot hide a violation.
+     */
+    void whileHealthy(Collection<Integer> nodes, Runnable action) {
+        long from = RecordedFileCall.now();
+        action.run();
+        long end = RecordedFileCall.now();
+        boolean _ = Deadline.in(ProgressChecker.LONGEST_GAP.plusSeconds(1))
+                .isMetBy(() -> nodes.stream().allMatch(id -> cluster.mount(id).hasChangedSince(end)));
+        nodes.forEach(id -> healthyPeriods.add(new HealthyPeriod(id, from, RecordedFileCall.now())));
     }
 
     /** Has these nodes compete for a new lock, and write and append once; does not wait for the calls. */

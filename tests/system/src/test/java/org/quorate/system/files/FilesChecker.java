@@ -25,6 +25,7 @@ final class FilesChecker {
         AppendedLinesChecker.check(history, found);
         RegisterChecker.check(history, found);
         LockChecker.check(history, found);
+        ProgressChecker.check(history, found);
         return found;
     }
 

@@ -38,6 +38,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.quorate.system.files.FilesHistory.HealthyPeriod;
 import org.quorate.system.files.FilesHistory.Isolation;
 import org.quorate.system.files.RecordedFileCall.Outcome;
 
@@ -45,6 +46,7 @@ import org.quorate.system.files.RecordedFileCall.Outcome;
 class FilesCheckerTest {
     private final List<RecordedFileCall> attempts = new ArrayList<>();
     private final List<Isolation> isolations = new ArrayList<>();
+    private final List<HealthyPeriod> healthyPeriods = new ArrayList<>();
 
     private void call(RecordedFileCall.Kind kind, int node, String target, String value, int begin, int end) {
         call(kind, node, target, value, begin, end, ACKNOWLEDGED);
@@ -61,10 +63,23 @@ class FilesCheckerTest {
         for (int i = 0; i < pathsAndContents.length; i += 2) {
             tree.put(pathsAndContents[i], pathsAndContents[i + 1]);
         }
-        return FilesChecker.check(new FilesHistory(attempts, isolations, new TreeMap<>(Map.of(1, tree, 2, tree))))
+        return FilesChecker.check(
+                        new FilesHistory(attempts, isolations, healthyPeriods, new TreeMap<>(Map.of(1, tree, 2, tree))))
                 .stream()
                 .map(FileGuaranteeViolation::kind)
                 .toList();
+    }
+
+    @Test
+    void aHealthyNodeMustKeepMakingChanges() {
+        long gap = ProgressChecker.LONGEST_GAP.toNanos();
+        healthyPeriods.add(new HealthyPeriod(1, 0, 2 * gap));
+        attempts.add(new RecordedFileCall(LOCK, 2, "other-node", "a", 0, gap, ACKNOWLEDGED));
+        attempts.add(new RecordedFileCall(LOCK, 1, "refused", "b", 0, gap, DENIED));
+        assertThat(endingWith("other-node", "")).containsExactly(FileGuaranteeViolation.Kind.HEALTHY_NODE_BLOCKED);
+
+        attempts.add(new RecordedFileCall(LOCK, 1, "taken", "c", 0, gap, ACKNOWLEDGED));
+        assertThat(endingWith("other-node", "", "taken", "")).isEmpty();
     }
 
     @Test
@@ -72,7 +87,7 @@ class FilesCheckerTest {
         SortedMap<Integer, SortedMap<String, String>> trees = new TreeMap<>();
         trees.put(1, new TreeMap<>(Map.of("a", "1", "b", "1")));
         trees.put(2, new TreeMap<>(Map.of("a", "2", "c", "1")));
-        assertThat(FilesChecker.check(new FilesHistory(attempts, isolations, trees)))
+        assertThat(FilesChecker.check(new FilesHistory(attempts, isolations, healthyPeriods, trees)))
                 .containsExactly(new FileGuaranteeViolation(
                         TREES_DIFFER, "node 2 differs from node 1: a (other content), b (missing), c (extra)"));
     }

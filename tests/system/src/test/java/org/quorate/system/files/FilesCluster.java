@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Stamp;
+import org.quorate.pmxcfs.store.ConflictFile;
 import org.quorate.pmxcfs.store.SqliteTreeDatabase;
 import org.quorate.system.Cluster;
 import org.quorate.system.Deadline;
@@ -37,6 +40,7 @@ final class FilesCluster implements AutoCloseable {
 
     private final Cluster ring;
     private final List<RecordedMount> mounts;
+    private final Map<Integer, QdeviceTestProcess> devices = new TreeMap<>();
 
     /**
      * Prepares the cluster.
@@ -55,13 +59,45 @@ final class FilesCluster implements AutoCloseable {
         ring.form();
         if (hasQdevice()) {
             ring.startQnetd(NodeImplementation.QUORATE);
-            List<QdeviceTestProcess> devices = ids().stream()
-                    .map(id -> ring.startQdevice(NodeImplementation.QUORATE, id))
-                    .toList();
-            devices.forEach(device -> Deadline.in(LIMIT).await("the QDevice to vote", device::votes, device::log));
+            ids().forEach(this::startQdevice);
+            devices.values()
+                    .forEach(device -> Deadline.in(LIMIT).await("the QDevice to vote", device::votes, device::log));
         }
         mounts.forEach(RecordedMount::start);
         awaitRecovery();
+    }
+
+    private void startQdevice(int id) {
+        devices.put(id, ring.startQdevice(NodeImplementation.QUORATE, id));
+    }
+
+    /** Kills all processes of a node, so that the others get no notice. The page cache survives. */
+    void crash(int id) {
+        ring.node(id).pause();
+        mount(id).kill();
+        Optional.ofNullable(devices.remove(id)).ifPresent(QdeviceTestProcess::kill);
+        ring.node(id).killWatcher();
+        ring.node(id).kill();
+    }
+
+    /** Starts all processes of a node, and waits until its file system is mounted. */
+    void boot(int id) {
+        ring.node(id).start();
+        ring.node(id).awaitTakesClients();
+        if (hasQdevice()) {
+            startQdevice(id);
+        }
+        mount(id).start();
+    }
+
+    List<Integer> nodesWithConflictCopies() throws IOException {
+        List<Integer> nodes = new ArrayList<>();
+        for (RecordedMount mount : mounts) {
+            if (!ConflictFile.list(mount.process().database()).isEmpty()) {
+                nodes.add(mount.node());
+            }
+        }
+        return nodes;
     }
 
     boolean hasQdevice() {
@@ -129,7 +165,7 @@ final class FilesCluster implements AutoCloseable {
         Deadline.in(LIMIT).await(what, condition, this::describe);
     }
 
-    private String describe() {
+    String describe() {
         return mounts.stream()
                         .map(mount -> {
                             List<String> lines = mount.process().log().lines().toList();
@@ -178,11 +214,9 @@ final class FilesCluster implements AutoCloseable {
     List<String> differencesOfDatabases() throws Exception {
         List<List<Entry>> all = new ArrayList<>();
         for (RecordedMount mount : mounts) {
-            PmxcfsNode node = mount.process();
-            if (node.stop() != 0) {
-                throw new AssertionError(node + " did not exit cleanly:\n" + node.log());
-            }
-            try (SqliteTreeDatabase database = SqliteTreeDatabase.open(node.database())) {
+            mount.stop();
+            try (SqliteTreeDatabase database =
+                    SqliteTreeDatabase.open(mount.process().database())) {
                 all.add(List.copyOf(
                         database.loadTree(LogSink.NONE, new Stamp(0, 0, 0)).entries()));
             }

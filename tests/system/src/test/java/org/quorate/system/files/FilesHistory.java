@@ -17,6 +17,7 @@ import java.util.TreeMap;
 record FilesHistory(
         List<RecordedFileCall> attempts,
         List<Isolation> isolations,
+        List<HealthyPeriod> healthyPeriods,
         SortedMap<Integer, SortedMap<String, String>> trees) {
     /** The content of every register before the first call. All values of registers have this length. */
     static final String INITIAL_VALUE = "initial         ";
@@ -47,6 +48,9 @@ record FilesHistory(
                     + RecordedFileCall.time(untilNanos);
         }
     }
+
+    /** A period in which a node was healthy and kept trying to make changes, while another node was sick. */
+    record HealthyPeriod(int node, long fromNanos, long untilNanos) {}
 
     /** Returns the final tree of the first node. The other nodes must have the same. */
     SortedMap<String, String> tree() {

@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.quorate.system.ClusterNode;
 import org.quorate.system.CorosyncTestNode;
 import org.quorate.system.Deadline;
@@ -15,9 +17,8 @@ import org.quorate.system.files.NodeFileWorkload.Mode;
 /**
  * Injects random faults in sequence. Every kind of fault occurs once before any occurs again.
  *
- * <p>The manual allows a loss if all nodes that have a change are unreachable while voters without a running pmxcfs
- * give the others quorum. To avoid that case, the cluster recovers fully before and after each kill. Other faults may
- * hit nodes that are still synchronizing.
+ * <p>A fault may hit nodes that are still synchronizing after the previous one. Only the faults during which healthy
+ * nodes must make progress wait for a full recovery. Every node must have a disk of its own.
  */
 final class FilesSoak {
     private static final int FAULTS_IN_A_ROUND = 3;
@@ -25,7 +26,7 @@ final class FilesSoak {
     /** This is longer than the 5 s after which a node that is appending loses the append lock. */
     private static final int APPENDER_STALL_MILLIS = 8000;
 
-    private enum Fault {
+    enum Fault {
         /** pmxcfs gets SIGKILL and is restarted later. */
         KILL_PMXCFS,
         /** The daemon gets SIGKILL and is restarted later. */
@@ -43,15 +44,34 @@ final class FilesSoak {
         DROP,
         REJECT,
         CANNOT_SEND,
-        CANNOT_RECEIVE
+        CANNOT_RECEIVE,
+        /** A disk completes no request. */
+        HANG_DISK,
+        /** A disk takes 500 ms for each request. */
+        SLOW_DISK,
+        /** A disk hangs, and pmxcfs is killed on another node. */
+        HANG_DISK_AND_KILL,
+        /** A disk is slow, and pmxcfs is killed on another node. */
+        SLOW_DISK_AND_KILL,
+        /** pmxcfs gets SIGSTOP, and is killed on another node. */
+        STOP_PMXCFS_AND_KILL,
+        /** Every pmxcfs is killed in turn, and the one with the oldest files is restarted first. */
+        RESTART_OLDEST_FIRST;
+
+        /** Returns the faults for which a short run has time. */
+        static Set<Fault> single() {
+            return EnumSet.range(KILL_PMXCFS, SLOW_DISK);
+        }
     }
 
     private final FilesCluster cluster;
+    private final Set<Fault> faults;
     private final List<Fault> deck = new ArrayList<>();
     private final Map<Fault, Integer> counts = new EnumMap<>(Fault.class);
 
-    FilesSoak(FilesCluster cluster) {
+    FilesSoak(FilesCluster cluster, Set<Fault> faults) {
         this.cluster = cluster;
+        this.faults = faults;
     }
 
     /** Runs until the time is over and every kind of fault has occurred; returns how often each fault occurred. */
@@ -70,12 +90,12 @@ final class FilesSoak {
     }
 
     private boolean isDone(Deadline end) {
-        return end.passed() && counts.size() == Fault.values().length;
+        return end.passed() && counts.size() == faults.size();
     }
 
     private Fault draw(FileWorkloadRound round) {
         if (deck.isEmpty()) {
-            deck.addAll(List.of(Fault.values()));
+            deck.addAll(faults);
             Collections.shuffle(deck, round.random());
         }
         counts.merge(deck.getLast(), 1, Integer::sum);
@@ -86,13 +106,12 @@ final class FilesSoak {
         int id = round.someNodes(1).getFirst();
         round.note(fault + " is next; if it needs a single node, that is node " + id);
         Runnable lasting = () -> round.pass(200, 3500);
+        List<Integer> next = List.of(id % cluster.ids().size() + 1);
         switch (fault) {
             case KILL_PMXCFS -> {
-                cluster.awaitRecovery();
                 burst(round, List.of(id), Mode.WRITE_BURST, cluster.mount(id)::kill);
                 lasting.run();
                 cluster.mount(id).start();
-                cluster.awaitRecovery();
             }
             case KILL_NODE -> killNodes(round, List.of(id), lasting);
             case KILL_MAJORITY -> killNodes(round, round.someNodes(cluster.ids().size() / 2 + 1), lasting);
@@ -104,12 +123,13 @@ final class FilesSoak {
                 node.resume();
                 cluster.awaitMerge();
             }
-            case STOP_PMXCFS -> {
-                cluster.mount(id).process().pause();
-                round.probe(cluster.ids());
-                lasting.run();
-                cluster.mount(id).process().resume();
-            }
+            case STOP_PMXCFS -> sicken(round, id, Sickness.STOPPED_PMXCFS, List.of(), lasting);
+            case HANG_DISK -> sicken(round, id, Sickness.HANGING_DISK, List.of(), lasting);
+            case SLOW_DISK -> sicken(round, id, Sickness.SLOW_DISK, List.of(), lasting);
+            case STOP_PMXCFS_AND_KILL -> sicken(round, id, Sickness.STOPPED_PMXCFS, next, lasting);
+            case HANG_DISK_AND_KILL -> sicken(round, id, Sickness.HANGING_DISK, next, lasting);
+            case SLOW_DISK_AND_KILL -> sicken(round, id, Sickness.SLOW_DISK, next, lasting);
+            case RESTART_OLDEST_FIRST -> restartOldestFirst(round);
             case STOP_APPENDER -> {
                 burst(round, cluster.ids(), Mode.APPEND_BURST, cluster.mount(id).process()::pause);
                 round.pass(APPENDER_STALL_MILLIS, APPENDER_STALL_MILLIS);
@@ -132,6 +152,39 @@ final class FilesSoak {
         round.note(fault + " is over");
     }
 
+    private void sicken(FileWorkloadRound round, int id, Sickness sickness, List<Integer> killed, Runnable lasting) {
+        cluster.awaitRecovery();
+        // corosync does not evict a sick pmxcfs, so the others may have to wait for it.
+        List<Integer> mustProgress = cluster.ring().node(id) instanceof CorosyncTestNode
+                ? List.of()
+                : round.nodesBut(killed).stream().filter(other -> other != id).toList();
+        sickness.during(
+                cluster,
+                id,
+                () -> round.whileHealthy(mustProgress, () -> {
+                    round.probe(cluster.ids());
+                    lasting.run();
+                    for (int other : killed) {
+                        cluster.mount(other).kill();
+                        lasting.run();
+                    }
+                }));
+        killed.forEach(other -> cluster.mount(other).start());
+    }
+
+    private void restartOldestFirst(FileWorkloadRound round) {
+        List<RecordedMount> mounts = new ArrayList<>(cluster.mounts());
+        Collections.shuffle(mounts, round.random());
+        for (RecordedMount mount : mounts) {
+            mount.kill();
+            round.pass(0, 800);
+        }
+        for (RecordedMount mount : mounts) {
+            mount.start();
+            round.pass(0, 800);
+        }
+    }
+
     private void partition(FileWorkloadRound round, NetworkCut cut, Runnable lasting) {
         int largestMinority = (cluster.ids().size() - 1) / 2;
         round.partition(round.someNodes(round.random().nextInt(1, largestMinority + 1)), cut, lasting);
@@ -146,7 +199,6 @@ final class FilesSoak {
     }
 
     private void killNodes(FileWorkloadRound round, List<Integer> ids, Runnable lasting) {
-        cluster.awaitRecovery();
         // The private /run of a real corosync ends with its process, so the pmxcfs that shares it is restarted, too.
         List<Integer> real = ids.stream()
                 .filter(id -> cluster.ring().node(id) instanceof CorosyncTestNode)
@@ -171,6 +223,6 @@ final class FilesSoak {
                 cluster.mount(id).start();
             }
         }
-        cluster.awaitRecovery();
+        cluster.awaitMerge();
     }
 }

@@ -1,5 +1,6 @@
 package org.quorate.system.files;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -78,6 +79,10 @@ record RecordedFileCall(
         String end = content.substring(Math.max(0, content.length() - SHOWN_CHARACTERS));
         return (end.length() < content.length() ? content.length() + " bytes ending in '" : "'")
                 + end.replace("\n", "\\n").replace("\0", "\\0").strip() + "'";
+    }
+
+    Duration duration() {
+        return Duration.ofNanos(endNanos - beginNanos);
     }
 
     boolean isAcknowledged() {

@@ -52,6 +52,13 @@ final class RecordedMount {
         root = process.path("");
     }
 
+    void stop() {
+        root = null;
+        if (process.stop() != 0) {
+            throw new AssertionError(process + " did not exit cleanly:\n" + process.log());
+        }
+    }
+
     void kill() {
         root = null;
         process.kill();
@@ -94,6 +101,12 @@ final class RecordedMount {
             // Java reports the errno of write(2) only as its text.
             default -> "Permission denied".equals(failure.getMessage()) ? Outcome.DENIED : Outcome.UNKNOWN;
         };
+    }
+
+    /** Returns whether a change has been acknowledged that began after this time of {@link RecordedFileCall#now}. */
+    boolean hasChangedSince(long nanos) {
+        return attempts.stream()
+                .anyMatch(call -> call.beginNanos() > nanos && call.kind().isChange() && call.isAcknowledged());
     }
 
     /** Returns the calls since the last time, and forgets them. No call may be in progress. */
