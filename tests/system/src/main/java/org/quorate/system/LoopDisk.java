@@ -98,6 +98,11 @@ public final class LoopDisk implements AutoCloseable {
         return root;
     }
 
+    /** Returns the block device, which a mount namespace that is older than the disk can mount. */
+    public Path device() {
+        return Path.of("/dev", device);
+    }
+
     /** Makes the device complete no read, write or flush until this time has passed, and returns at once. */
     public void hang(Duration atMost) {
         send("hang", atMost.toMillis());

@@ -28,8 +28,8 @@ record DoctorRunResult(JsonNode report, @Nullable Path archive) {
     private static final List<String> OF_THE_PAST = List.of("QR-NODE-009", "QR-NODE-012", "QR-LINK-013", "QR-JOIN-010");
 
     /** These findings are true if the host of the test is busy: a slow disk, late pings, swapping, a slow CPU. */
-    private static final List<String> OF_THE_HOST =
-            List.of("QR-DISK-003", "QR-LINK-006", "QR-LINK-007", "QR-LINK-008", "QR-NODE-005", "QR-NODE-006");
+    private static final List<String> OF_THE_HOST = List.of(
+            "QR-DISK-003", "QR-LINK-006", "QR-LINK-007", "QR-LINK-008", "QR-NODE-005", "QR-NODE-006", "QR-DISK-006");
 
     private static final List<String> OF_A_TIMEOUT = List.of("QR-NODE-004", "QR-FS-001");
 

@@ -17,8 +17,8 @@ import org.quorate.system.files.NodeFileWorkload.Mode;
 /**
  * Injects random faults in sequence. Every kind of fault occurs once before any occurs again.
  *
- * <p>A fault may hit nodes that are still synchronizing after the previous one. Only the faults during which healthy
- * nodes must make progress wait for a full recovery. Every node must have a disk of its own.
+ * <p>A fault may hit nodes that are still synchronizing after the previous one. The cluster recovers fully only before
+ * a daemon is killed or a node falls sick. Every node must have a disk of its own.
  */
 final class FilesSoak {
     private static final int FAULTS_IN_A_ROUND = 3;
@@ -199,6 +199,8 @@ final class FilesSoak {
     }
 
     private void killNodes(FileWorkloadRound round, List<Integer> ids, Runnable lasting) {
+        // The manual allows a loss if a daemon ends before a restarted pmxcfs has recorded its own kill.
+        cluster.awaitRecovery();
         // The private /run of a real corosync ends with its process, so the pmxcfs that shares it is restarted, too.
         List<Integer> real = ids.stream()
                 .filter(id -> cluster.ring().node(id) instanceof CorosyncTestNode)

@@ -6,12 +6,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.quorate.system.LoopDisk;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.quorate.system.ClusterNode;
+import org.quorate.system.LoopDisk;
 import org.quorate.system.MemoryPressure;
 import org.quorate.system.PmxcfsNode;
 
@@ -62,15 +62,22 @@ enum Sickness {
     private static Closeable commitJournalUntilHealed(LoopDisk disk) {
         AtomicBoolean isHealed = new AtomicBoolean();
         Path file = disk.root().resolve("other-program");
-        CompletableFuture<Void> syncing = CompletableFuture.runAsync(() -> {
-            try {
-                while (!isHealed.get()) {
-                    Files.writeString(file, "x", StandardOpenOption.CREATE, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }, Thread.ofPlatform().daemon()::start);
+        CompletableFuture<Void> syncing = CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        while (!isHealed.get()) {
+                            Files.writeString(
+                                    file,
+                                    "x",
+                                    StandardOpenOption.CREATE,
+                                    StandardOpenOption.APPEND,
+                                    StandardOpenOption.SYNC);
+                        }
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                Thread.ofPlatform().daemon()::start);
         return () -> {
             isHealed.set(true);
             disk.heal();

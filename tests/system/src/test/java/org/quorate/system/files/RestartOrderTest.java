@@ -19,7 +19,7 @@ import org.quorate.system.RingSettings;
 
 /** A quorate node that may have missed changes accepts no writes, and a node that cannot have missed any does. */
 @Tag("soak")
-class StaleFilesTest extends InteropTest {
+class RestartOrderTest extends InteropTest {
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
 
     @BeforeAll
@@ -117,7 +117,8 @@ class StaleFilesTest extends InteropTest {
     private static CompletableFuture<Boolean> assertWaitsForNodeOne(FilesCluster cluster, int id) {
         PmxcfsNode node = cluster.mount(id).process();
         cluster.await("node " + id + " to have quorum", () -> cluster.isQuorate(id));
-        CompletableFuture<Boolean> write = CompletableFuture.supplyAsync(node::isWritable, Thread.ofPlatform().daemon()::start);
+        CompletableFuture<Boolean> write = CompletableFuture.supplyAsync(
+                node::isWritable, Thread.ofPlatform().daemon()::start);
         Pattern reason = Pattern.compile("writes wait.* nodes? 1\\b.* may have newer files.*quorate fs accept-stale");
         cluster.await(
                 "the log to name node 1",
