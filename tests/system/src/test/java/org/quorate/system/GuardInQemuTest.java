@@ -20,8 +20,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("soak")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GuardInQemuTest {
-    /** The reset follows the last sign of life by at most this time. The guest gives one every 20 ms. */
-    private static final long PULSE_GAP_MILLIS = 250;
+    /**
+     * The reset follows the last sign of life by at most this time. The guest gives one every 20 ms, but shares its only
+     * CPU with the guard's real-time threads, which Linux lets run for 950 ms of each second.
+     */
+    private static final long PULSE_GAP_MILLIS = 1000;
 
     enum Driver {
         I6300ESB("i6300esb", "i6300ESB timer", "-device i6300esb -action watchdog=reset"),
