@@ -53,7 +53,7 @@ public record ChangeRecord(
         return new ChangeRecord(tree, rootType, Kind.FLUSH, List.of(), List.of(), List.of());
     }
 
-    /** Returns a flush marker for a log at version {@code tree}, whose database has the earlier version {@code stored}. */
+    /** Returns a flush marker for a log at version {@code tree}, whose database is at {@code stored}. */
     public static ChangeRecord flushedLate(TreeVersion tree, EntryType rootType, TreeVersion stored) {
         Image root = new Image(
                 Entry.ROOT_INODE, TreePath.ROOT, stored.version(), stored.writer(), stored.mtime(), new byte[0]);

@@ -6,7 +6,7 @@ import java.util.Set;
 
 /**
  * Hashes the JSON of an HA status file without the members that change in every round (spec 75 §2.3). The order of
- * members does not count, because Proxmox's daemons vary it. Unknown members count, so that a new one is synced promptly.
+ * members does not count, because Proxmox's daemons vary it. Unknown members count, which is the safe side.
  * Malformed JSON is hashed as far as it can be read; HA takes no promise from such a file.
  */
 final class HaStatusFingerprint {

@@ -94,7 +94,7 @@ final class AppendOnlyFile {
         return file == null ? null : file.failure;
     }
 
-    /** Continues an existing file at {@code end}. Nothing of it counts as synced, since its writer may have been killed. */
+    /** Continues an existing file at {@code end}. It counts as unsynced, since its writer may have been killed. */
     synchronized void resume(long number, long end) throws IOException {
         Open file = new Open(number, disk.open(names.apply(number)), end);
         file.hasTail = file.channel.size() > end;
@@ -181,7 +181,7 @@ final class AppendOnlyFile {
     /**
      * Continues in a new file, which begins with {@code head} and then has the open file's records from the offset
      * {@code cut} on. The new file gets its name only when it has all those records, and has on disk all that a sync
-     * has covered, so a kill or a power failure finds a complete file. The name is durable after the next {@link #sync}.
+     * has covered, so a kill or a power failure finds a complete file. The next {@link #sync} covers the name.
      *
      * @throws IOException if the open file remains in use
      */

@@ -94,7 +94,7 @@ final class WalWriter implements AutoCloseable {
         }
     }
 
-    /** Resumes a segment at {@code end}, where the version row has the given type, and truncates anything after that. */
+    /** Resumes a segment at {@code end}, where the version row has the given type, and truncates the rest. */
     synchronized void resume(long number, long end, EntryType type) throws StoreException {
         rootType = type;
         requestSync();

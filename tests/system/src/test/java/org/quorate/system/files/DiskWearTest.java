@@ -27,8 +27,8 @@ import org.quorate.system.PmxcfsNode;
 import org.quorate.system.RingSettings;
 
 /**
- * Measures at the block device what the periodic writes of Proxmox's HA daemons cost a node of three (spec 75 §2.3). Two
- * clusters run side by side, one with six services and one with none.
+ * Measures at the block device what the periodic writes of Proxmox's HA daemons cost a node of three (spec 75 §2.3).
+ * Two clusters run side by side, one with six services and one with none.
  */
 @Tag("soak")
 class DiskWearTest extends InteropTest {
