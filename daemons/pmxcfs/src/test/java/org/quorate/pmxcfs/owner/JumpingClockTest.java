@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.log.LogSink;
@@ -83,5 +84,21 @@ class JumpingClockTest {
         elapsed += 3;
         writing.tick();
         assertThat(upkeep).containsExactly(1003L);
+    }
+
+    @Test
+    void aSyncTimesOutOnceAfter30SecondsWhateverTheClockSays() {
+        List<Consumer<Boolean>> hanging = new ArrayList<>();
+        List<Result> results = new ArrayList<>();
+        Writing local = new LocalModeTreeWriter(tree, hanging::add, () -> new ClockReading(clock, elapsed));
+        local.sync(results::add);
+        clock = NOW + 1_000_000;
+        elapsed += 29;
+        local.tick();
+        assertThat(results).isEmpty();
+        elapsed++;
+        local.tick();
+        hanging.getFirst().accept(true);
+        assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
     }
 }

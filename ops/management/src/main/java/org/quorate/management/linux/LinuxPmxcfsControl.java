@@ -39,7 +39,7 @@ public record LinuxPmxcfsControl(Path socket) implements PmxcfsControl {
     static final LinuxPmxcfsControl OF_THE_MACHINE =
             new LinuxPmxcfsControl(StandardPaths.PMXCFS_RUN.resolve("control.sock"));
 
-    private static final int QUERY_SECONDS = 3;
+    private static final int QUERY_SECONDS = 10;
     private static final int CHANGE_SECONDS = 30;
 
     @Override
