@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.host.RawFileNames;
-import org.quorate.host.Subprocess;
 import org.quorate.pmxcfs.control.FileSystemClient;
 import org.quorate.pmxcfs.control.Listing;
 import org.quorate.pmxcfs.control.RefusedException;
 import org.quorate.pmxcfs.control.TreeSnapshot;
+import org.quorate.posix.file.DurableFile;
 
 /** Copies trees out of and into the file system. */
 public final class TreeImportExport {
@@ -39,12 +39,12 @@ public final class TreeImportExport {
                 .filter(entry -> entry.inode() != Entry.ROOT_INODE)
                 .collect(Collectors.groupingBy(Entry::parent));
         int files = export(byParent, tree.root(), directory);
-        // One sync of the file system is much faster than one for each of thousands of files.
-        Subprocess.ProcessResult sync =
-                Subprocess.run(Subprocess.builder(List.of("sync", "-f", "--", directory.toString())), new byte[0]);
-        if (sync.status() != 0) {
-            throw new IOException("the files are copied, but not yet durable: " + sync.errors());
+        try (Stream<Path> written = Files.walk(directory)) {
+            for (Path path : written.toList()) {
+                DurableFile.sync(path);
+            }
         }
+        DurableFile.syncName(directory);
         return files;
     }
 
