@@ -156,6 +156,11 @@ public final class FileSystemSimulation implements SimulationObserver {
         return evictions;
     }
 
+/** Returns whether a check has found a group waiting for newer files. */
+public boolean hasWaitedForNewerFiles() {
+return waits.hasWaited();
+}
+
     /** Returns how many trees have been replaced after a copy was made of them. */
     public int conflictCopies() {
         return conflictCopies;

@@ -1,5 +1,6 @@
 package org.quorate.simulation.ha;
 
+import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.simulation.ha.HaSimulation.SECOND;
 
@@ -90,6 +91,11 @@ final class HaSchedulesTest {
                 .isNotEmpty()
                 .allSatisfy(line ->
                         demand(ha, List.of(line.substring(RIGHT.length()).split(" "))));
+if (ha.files().hasWaitedForNewerFiles()) {
+// The managers must be safe on old files too, because an operator can end the wait.
+String overrides = ha.machines().stream().map(machine -> "at 0s files " + machine.nodeId() + " never-waits\n").collect(Collectors.joining());
+assertThat(HaScripts.runTimed(script + overrides).hasRunTwice()).isFalse();
+}
     }
 
     private static void demand(HaSimulation ha, List<String> words) {
