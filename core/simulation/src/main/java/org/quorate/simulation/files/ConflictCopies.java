@@ -10,12 +10,19 @@ final class ConflictCopies {
 
     /**
      * Checks the replacement of the tree that a process still shows. Returns the violation, or null if there is none.
-     * A tree with no more entries than that of a new node needs no copy.
+     * A tree with no more entries than that of a new node needs no copy. If a power loss has erased the record of a
+     * recovery, nothing shows on which side of it a tree was written, so a copy is the only safe choice.
      */
     static @Nullable InvariantViolation violation(
-            SimulatedPmxcfsProcess process, TreeRevision own, TreeRevision taken, boolean hasCopy) {
+            FileSystemSimulation all,
+            SimulatedPmxcfsProcess process,
+            TreeRevision own,
+            TreeRevision taken,
+            boolean hasCopy) {
         boolean discards = !taken.comesFrom(own);
-        if (discards == hasCopy || (discards && !process.tree().index().hasOwnEntries())) {
+        boolean isUndecidable =
+                all.machines().stream().anyMatch(machine -> machine.history().hasLostLineage());
+        if (discards == hasCopy || (discards ? !process.tree().index().hasOwnEntries() : isUndecidable)) {
             return null;
         }
         return new InvariantViolation(

@@ -156,10 +156,10 @@ public final class FileSystemSimulation implements SimulationObserver {
         return evictions;
     }
 
-/** Returns whether a check has found a group waiting for newer files. */
-public boolean hasWaitedForNewerFiles() {
-return waits.hasWaited();
-}
+    /** Returns whether a check has found a group waiting for newer files. */
+    public boolean hasWaitedForNewerFiles() {
+        return waits.hasWaited();
+    }
 
     /** Returns how many trees have been replaced after a copy was made of them. */
     public int conflictCopies() {
@@ -332,7 +332,7 @@ return waits.hasWaited();
     void replaced(SimulatedPmxcfsProcess process, TreeRevision own, TreeRevision taken, boolean hasCopy) {
         conflictCopies += hasCopy ? 1 : 0;
         note(history.replaced(process.nodeId(), own, taken));
-        note(ConflictCopies.violation(process, own, taken, hasCopy));
+        note(ConflictCopies.violation(this, process, own, taken, hasCopy));
     }
 
     int lockTaken(String lock, int nodeId, WriteAcknowledgement taken) {

@@ -16,15 +16,15 @@ final class NoNeedlessWait {
     private boolean wasCalm;
     private long lastEndNanos = -1;
     private boolean isAfterBlackout;
-private boolean hasWaited;
+    private boolean hasWaited;
 
     NoNeedlessWait(FileSystemSimulation all) {
         this.all = all;
     }
 
-boolean hasWaited() {
-return hasWaited;
-}
+    boolean hasWaited() {
+        return hasWaited;
+    }
 
     /** Is called before a process ends. */
     void processEnds() {
@@ -43,7 +43,7 @@ return hasWaited;
     /** Returns the violation, or null if there is none. */
     @Nullable
     InvariantViolation violation(SimulatedPmxcfsProcess process) {
-hasWaited |= !process.newerFilesOn().isEmpty();
+        hasWaited |= !process.newerFilesOn().isEmpty();
         String reason = process.newerFilesOn().isEmpty() ? null : reasonNotToWait(process);
         return reason == null
                 ? null

@@ -28,6 +28,7 @@ final class ReplicaHistory {
     private final Set<StaleWriteCause> causes = EnumSet.noneOf(StaleWriteCause.class);
     private boolean hasStoppedCleanly;
     private boolean hasLentVote;
+    private boolean hasLostLineage;
     private boolean wasExcluded;
     private RingId ring = RingId.NONE;
     private boolean isQuorate;
@@ -50,7 +51,11 @@ final class ReplicaHistory {
         return loggedNanos.containsKey(hash);
     }
 
-    void powerLost(long nowNanos, TreeRevision tree, CommitLog log) {
+    void powerLost(long nowNanos, TreeRevision tree, CommitLog before, CommitLog log) {
+        hasLostLineage |= !before.state()
+                .lineage()
+                .recoveries()
+                .equals(log.state().lineage().recoveries());
         powerLosses.add(new PowerLoss(nowNanos, tree, pendingIn(log)));
     }
 
@@ -60,6 +65,11 @@ final class ReplicaHistory {
                 .filter(loss -> loss.atNanos() >= loggedNanos.getOrDefault(hash, 0L) && loss.atNanos() <= byNanos)
                 .anyMatch(loss ->
                         !loss.tree().comesFrom(change) && !loss.pending().contains(hash));
+    }
+
+    /** Returns whether a power loss has erased the record of a recovery since all last stored a change together. */
+    boolean hasLostLineage() {
+        return hasLostLineage;
     }
 
     /** Returns the causes that have arisen since all machines last stored a change together. */
@@ -74,6 +84,7 @@ final class ReplicaHistory {
     void allHaveCaughtUp() {
         causes.clear();
         hasLentVote = false;
+        hasLostLineage = false;
         wasExcluded = false;
     }
 

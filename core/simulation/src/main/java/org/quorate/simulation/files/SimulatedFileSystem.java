@@ -143,8 +143,10 @@ public final class SimulatedFileSystem {
     void powerLost() {
         crashed();
         disk.powerLost();
-        store.powerLost(random);
-        withStoredLog(log -> history.powerLost(all.nowNanos(), store.state(), log));
+        withStoredLog(before -> {
+            store.powerLost(random);
+            withStoredLog(after -> history.powerLost(all.nowNanos(), store.state(), before, after));
+        });
         engineEnded();
     }
 

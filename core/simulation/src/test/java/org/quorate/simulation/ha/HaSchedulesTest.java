@@ -1,6 +1,5 @@
 package org.quorate.simulation.ha;
 
-import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.simulation.ha.HaSimulation.SECOND;
 
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,11 +91,13 @@ final class HaSchedulesTest {
                 .isNotEmpty()
                 .allSatisfy(line ->
                         demand(ha, List.of(line.substring(RIGHT.length()).split(" "))));
-if (ha.files().hasWaitedForNewerFiles()) {
-// The managers must be safe on old files too, because an operator can end the wait.
-String overrides = ha.machines().stream().map(machine -> "at 0s files " + machine.nodeId() + " never-waits\n").collect(Collectors.joining());
-assertThat(HaScripts.runTimed(script + overrides).hasRunTwice()).isFalse();
-}
+        if (ha.files().hasWaitedForNewerFiles()) {
+            // The managers must be safe on old files too, because an operator can end the wait.
+            String overrides = ha.machines().stream()
+                    .map(machine -> "at 0s files " + machine.nodeId() + " never-waits\n")
+                    .collect(Collectors.joining());
+            assertThat(HaScripts.runTimed(script + overrides).hasRunTwice()).isFalse();
+        }
     }
 
     private static void demand(HaSimulation ha, List<String> words) {
