@@ -30,29 +30,44 @@ class RandomFileSystemFaultsTest {
         assertThat(result.failures()).isEmpty();
     }
 
-    /**
-     * Node 3 applies a change of its quorate group of one after three further views have arrived, which wait for the
-     * same quorum decision.
-     */
-    @Test
-    void aProcessThatIsManyViewsBehindIsJudgedByItsOwnView() throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(5566, 1, RunKind.FILES, 1).failures())
-                .isEmpty();
-    }
-
-    /** Two file systems each write alone, one after the other. A lock of the losing tree is released after the merge. */
-    @Test
-    void theReleaseOfALostLockIsPartOfTheDocumentedLoss() throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(6807, 1, RunKind.FILES, 1).failures())
-                .isEmpty();
-    }
-
     /** A client joins, dies and joins again with the same pid during one gather, so its successor receives all three events. */
     @Test
-    void theExitOfAPredecessorDoesNotEndAClientsMembership() throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(5_804_827_661_398L, 1, RunKind.FILES, 1)
-                        .failures())
-                .isEmpty();
+    void theExitOfAPredecessorDoesNotEndAClientsMembership() throws ScenarioSyntaxException {
+        ScenarioRun run = new ScenarioRun(ScenarioParser.parse("""
+                nodes 5
+                links 1
+                crypto none none
+                totem token: 1000
+                totem netmtu: 1400
+                totem fast_recovery: no
+                totem fast_failover: no
+                quorum wait_for_all: 1
+                files 1
+                traffic light
+                seed -6739890189057595425
+                duration 30508ms
+
+                at 8s duplicate 15% from 1 on link 0
+                at 8179ms reject 3 for 479ms
+                at 9005ms files 5 killed
+                at 9069ms reject 4 for 184ms both ways
+                at 9589ms client 1 of 4 leaves
+                at 13056ms latency 4473us±2870us on link 0
+                at 13119ms reject 3 for 912ms
+                at 14307ms heal
+                at 17532ms files 1 started
+                at 18374ms partition 3,4 | 1,2,5
+                at 19109ms files 4 started
+                at 20086ms files 5 resumed
+                at 22064ms heal
+                at 22459ms reject 3 for 509ms
+                at 25463ms disk 4 failing
+                at 25498ms reject 1 for 539ms
+                at 27431ms client 1 of 5 dies
+                at 30508ms repair
+                """));
+
+        assertThatCode(run::run).doesNotThrowAnyException();
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -386,6 +387,11 @@ final class FileWorkloadClient {
             case 0 ->
                 perform(new Operation.Rename(path, path), "rename " + path + " onto itself", outcome -> next(true));
             case 1 -> {
+                if (Objects.requireNonNull(machine.process()).tree().find(path) == null) {
+                    // The file was lost. The kernel looks the name up first, and sends no request.
+                    next(true);
+                    return;
+                }
                 byte[] before = file.content();
                 int size = 1 + random.nextInt(SMALL);
                 changeOwn(

@@ -67,6 +67,11 @@ final class ReplicaHistory {
                         !loss.tree().comesFrom(change) && !loss.pending().contains(hash));
     }
 
+    /** Records that the machine has given up its last changes, because a power loss has erased their lineage. */
+    void gaveUpTail(long nowNanos, TreeRevision rest) {
+        powerLosses.add(new PowerLoss(nowNanos, rest, Set.of()));
+    }
+
     /** Returns whether a power loss has erased the record of a recovery since all last stored a change together. */
     boolean hasLostLineage() {
         return hasLostLineage;

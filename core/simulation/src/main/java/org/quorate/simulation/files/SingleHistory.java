@@ -140,6 +140,11 @@ final class SingleHistory {
     /** Checks the replacement of a node's tree with a leader's. Returns null if nothing is wrong. */
     @Nullable
     InvariantViolation replaced(int nodeId, TreeRevision own, TreeRevision taken) {
+        if (replica(nodeId).hasLostLineage() && own.comesFrom(taken)) {
+            // These unsynced changes look like a tail from before the recovery that the node has forgotten.
+            replica(nodeId).gaveUpTail(all.nowNanos(), taken);
+            return null;
+        }
         return taken.comesFrom(own) || mayReplace(taken, own)
                 ? null
                 : violation("node %d had shown version %d, and version %d, which lacks it, has replaced it"
