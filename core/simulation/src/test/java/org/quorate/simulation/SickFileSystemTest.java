@@ -18,7 +18,7 @@ import org.quorate.simulation.scenario.ScenarioRun;
 import org.quorate.simulation.scenario.ScenarioSyntaxException;
 
 /** Tests the file systems with sick disks, restarts in the wrong order, and power losses. */
-class SickNodeTest {
+class SickFileSystemTest {
     private static final long SECOND = 1_000_000_000L;
     private static final String TWO_NODE = "nodes 2\nquorum two_node: 1\n";
     private static final String QDEVICE = """
