@@ -127,6 +127,8 @@ final class ReplicaHistory {
         if (quorate && sawNoBreak && wasExcluded) {
             add(StaleWriteCause.MOVED_VOTE);
         }
+        // A node that returns to quorum knows of its break, unless the cause has just been added.
+        wasExcluded &= isQuorate || !quorate;
         ring = heard;
         if (quorate && ringSize == 1 && votes.has(VotequorumInfo.TWO_NODE)) {
             add(StaleWriteCause.TWO_NODE);

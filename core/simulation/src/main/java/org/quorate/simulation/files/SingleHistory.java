@@ -6,8 +6,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.message.CpgProcessId;
@@ -195,11 +197,14 @@ final class SingleHistory {
         return first != null && haveForgotten(first.keepers(), first, all.nowNanos());
     }
 
-    /** Returns whether one of two diverged trees was written for a cause against which fsync does not protect. */
+    /** Returns whether two trees have diverged for a cause against which fsync does not protect. */
     boolean mayLoseSyncedWrites(TreeRevision one, TreeRevision other) {
-        return commits.values().stream()
-                .filter(commit -> commit.origin().causes().stream().anyMatch(StaleWriteCause::mayLoseSyncedWrites))
-                .anyMatch(commit -> one.comesFrom(commit.result()) != other.comesFrom(commit.result()));
+        TreeRevision common = one.commonWith(other);
+        return Stream.of(one, other)
+                .map(side -> commits.get(side.firstChangeAfter(common)))
+                .filter(Objects::nonNull)
+                .flatMap(first -> first.origin().causes().stream())
+                .anyMatch(StaleWriteCause::mayLoseSyncedWrites);
     }
 
     private static InvariantViolation violation(String text) {
