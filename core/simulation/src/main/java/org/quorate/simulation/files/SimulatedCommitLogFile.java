@@ -13,15 +13,12 @@ import org.quorate.clusterfs.tree.StoreException;
  * synced. While the disk fails, an append leaves half a record.
  */
 final class SimulatedCommitLogFile implements CommitLogStorage {
-    /** The default of {@code vm.dirty_expire_centisecs}. */
-    private static final long WRITEBACK_NANOS = 30_000_000_000L;
-
     private final List<byte[]> records = new ArrayList<>();
     private final UnsyncedWrites unsynced;
     private final BooleanSupplier isFailing;
 
     SimulatedCommitLogFile(DiskLatency disk, BooleanSupplier isFailing) {
-        this.unsynced = new UnsyncedWrites(disk, WRITEBACK_NANOS);
+        this.unsynced = new UnsyncedWrites(disk);
         this.isFailing = isFailing;
     }
 

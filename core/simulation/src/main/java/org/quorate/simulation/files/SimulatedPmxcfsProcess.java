@@ -191,7 +191,7 @@ public final class SimulatedPmxcfsProcess {
     }
 
     void applied() {
-        isInterrupted &= !(isEngineQuorate && unread == 0);
+        isInterrupted &= !(isEngineQuorate && unread == 0 && mode() == SyncMode.SYNCED);
     }
 
     /** Returns the absent nodes for which writes wait, because they may have newer files. */

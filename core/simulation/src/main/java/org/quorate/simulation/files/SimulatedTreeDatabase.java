@@ -9,6 +9,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RandomSource;
 import org.quorate.clusterfs.commit.CommitLogStorage;
+import org.quorate.clusterfs.journal.ChangeRecord;
+import org.quorate.clusterfs.journal.HeartbeatFilter;
+import org.quorate.clusterfs.journal.WalRecordBuilder;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.DamagedTreeException;
@@ -35,6 +38,8 @@ public final class SimulatedTreeDatabase implements TreeStore {
     private final Listener listener;
     private final SimulatedCommitLogFile logFile;
     private final UnsyncedWrites unsynced;
+    private WalRecordBuilder records = new WalRecordBuilder(List.of());
+    private HeartbeatFilter heartbeats = new HeartbeatFilter();
     private TreeRevision state;
     private boolean isFailing;
     private boolean isLogFailing;
@@ -51,7 +56,7 @@ public final class SimulatedTreeDatabase implements TreeStore {
 
     SimulatedTreeDatabase(TreeStateAncestry lineage, DiskLatency disk, Listener listener) {
         this.logFile = new SimulatedCommitLogFile(disk, () -> isLogFailing);
-        this.unsynced = new UnsyncedWrites(disk, SYNC_AFTER_NANOS);
+        this.unsynced = new UnsyncedWrites(disk);
         this.lineage = lineage;
         this.listener = listener;
         this.state = lineage.origin(0);
@@ -104,6 +109,8 @@ public final class SimulatedTreeDatabase implements TreeStore {
     /** Loads the tree for a starting process, or creates a new one the first time. */
     Tree open(LogSink log, Stamp stamp) throws DamagedTreeException, StoreException {
         if (!rows.isEmpty()) {
+            records = new WalRecordBuilder(read().entries());
+            heartbeats = new HeartbeatFilter();
             return Tree.load(List.copyOf(rows.values()), this, log, stamp);
         }
         Tree tree = Tree.create(this, log, stamp);
@@ -146,6 +153,9 @@ public final class SimulatedTreeDatabase implements TreeStore {
             throw new StoreException("commit transaction failed: disk I/O error");
         }
         unsynced.add(undoOf(change));
+        if (!isHeartbeat(change)) {
+            unsynced.syncWithin(SYNC_AFTER_NANOS);
+        }
         boolean hasCopy = copied == state;
         copied = null;
         change.deleted().forEach(rows::remove);
@@ -165,6 +175,17 @@ public final class SimulatedTreeDatabase implements TreeStore {
             state = lineage.after(state, change);
             listener.applied(state);
         }
+    }
+
+    private boolean isHeartbeat(Change change) {
+        ChangeRecord record = records.record(
+                change,
+                change.rootType() == EntryType.DIRECTORY
+                        ? ChangeRecord.Kind.STORED_EXCHANGE
+                        : ChangeRecord.Kind.OPERATION);
+        boolean isHeartbeat = heartbeats.isHeartbeat(change, record, records::entry);
+        records.made(change, record);
+        return isHeartbeat;
     }
 
     private Runnable undoOf(Change change) {

@@ -1,37 +1,40 @@
 package org.quorate.simulation.files;
 
 import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Set;
 import org.quorate.base.RandomSource;
 
 /** The writes to one file that are only in the page cache. A power loss undoes a suffix of them. */
 final class UnsyncedWrites {
+    /** The default of {@code vm.dirty_expire_centisecs}. */
+    private static final long WRITEBACK_NANOS = 30_000_000_000L;
+
     private final DiskLatency disk;
-    private final long writebackNanos;
     private final ArrayDeque<Runnable> undos = new ArrayDeque<>();
 
     /** The number of writes that have reached the disk. */
     private long synced;
 
-    private boolean isWritebackScheduled;
+    /** The delays, in ns, for which a sync has been scheduled. */
+    private final Set<Long> scheduled = new HashSet<>();
 
-    /**
-     * Creates an empty cache.
-     *
-     * @param writebackNanos the time after which a write is synced although nobody asks for that
-     */
-    UnsyncedWrites(DiskLatency disk, long writebackNanos) {
+    UnsyncedWrites(DiskLatency disk) {
         this.disk = disk;
-        this.writebackNanos = writebackNanos;
     }
 
     /** Records a write of the owner thread, and how to undo it. */
     void add(Runnable undo) {
         undos.add(undo);
         disk.ownerWrites();
-        if (!isWritebackScheduled) {
-            isWritebackScheduled = true;
-            disk.completeAfter(writebackNanos, () -> {
-                isWritebackScheduled = false;
+        syncWithin(WRITEBACK_NANOS);
+    }
+
+    /** Begins a sync after at most this many ns. */
+    void syncWithin(long nanos) {
+        if (scheduled.add(nanos)) {
+            disk.completeAfter(nanos, () -> {
+                scheduled.remove(nanos);
                 syncInBackground(() -> {});
             });
         }
@@ -67,6 +70,6 @@ final class UnsyncedWrites {
         markSynced(synced + kept);
         undos.reversed().forEach(Runnable::run);
         undos.clear();
-        isWritebackScheduled = false;
+        scheduled.clear();
     }
 }
