@@ -34,6 +34,24 @@ public record ChangeRecord(
         written = List.copyOf(written);
     }
 
+    /** Creates the record of an operation, a stored exchange or a flush. It is part of the published API. */
+    public ChangeRecord(
+            TreeVersion tree,
+            EntryType rootType,
+            boolean isExchange,
+            boolean isFlush,
+            List<Image> images,
+            List<Removed> removed,
+            List<Written> written) {
+        this(
+                tree,
+                rootType,
+                isExchange ? Kind.STORED_EXCHANGE : isFlush ? Kind.FLUSH : Kind.OPERATION,
+                images,
+                removed,
+                written);
+    }
+
     /** What a record stands for. */
     public enum Kind {
         /** The change that an operation made. */

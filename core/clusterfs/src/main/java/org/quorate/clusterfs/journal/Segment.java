@@ -76,6 +76,11 @@ public final class Segment {
         this.length = length;
     }
 
+    /** Returns the header of a new segment that takes no records from the previous one. */
+    public static byte[] header(long number, TreeVersion base) {
+        return header(number, base, 0);
+    }
+
     /**
      * Returns the header of a new segment.
      *
