@@ -33,6 +33,7 @@ class SickNodeTest extends InteropTest {
     private static final int THIRD = 3;
 
     private static final Duration LONGEST_WRITE = Duration.ofSeconds(3);
+    private static final Duration LONGEST_WRITE_BESIDE_OTHER_TESTS = Duration.ofSeconds(6);
 
     /** By then a periodic sync has met the fault. */
     private static final Duration BEFORE_THIRD_NODE_GOES = Duration.ofSeconds(2);
@@ -77,7 +78,7 @@ class SickNodeTest extends InteropTest {
                 new FilesCluster("sick-short", RingSettings.steady(), List.of(QUORATE, QUORATE, QUORATE))) {
             start(cluster);
             assertThat(measure(cluster, Scenario.THIRD_NODE_LEAVES, Sickness.HANGING_DISK, Duration.ofSeconds(10)))
-                    .matches(impact -> impact.isWithin(Duration.ofSeconds(6)));
+                    .matches(impact -> impact.isWithin(LONGEST_WRITE_BESIDE_OTHER_TESTS));
         }
     }
 
@@ -88,12 +89,12 @@ class SickNodeTest extends InteropTest {
         assertThat(measureAll(scenario, QUORATE)).allMatch(impact -> impact.isWithin(LONGEST_WRITE));
     }
 
-    /** corosync evicts no client, so writes may wait here until the fault ends. */
+    /** corosync evicts no client, so writes wait for a stopped pmxcfs. One that is blocked leaves by itself. */
     @Tag("soak")
     @ParameterizedTest
     @MethodSource("scenarios")
     void onCorosync(Scenario scenario) throws IOException {
-        assertThat(measureAll(scenario, REAL)).allMatch(impact -> impact.failures() == 0 || impact.quorumLosses() > 0);
+        assertThat(measureAll(scenario, REAL)).allMatch(impact -> impact.isWithin(impact.sickness() == Sickness.STOPPED_PMXCFS ? Duration.ofSeconds(30) : LONGEST_WRITE_BESIDE_OTHER_TESTS));
     }
 
     private static List<Impact> measureAll(Scenario scenario, NodeImplementation daemon) throws IOException {
