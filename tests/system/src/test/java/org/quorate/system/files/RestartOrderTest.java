@@ -53,7 +53,7 @@ class RestartOrderTest extends InteropTest {
         try (FilesCluster cluster = threeNodes("stale-override")) {
             CompletableFuture<Boolean> waiting = restartInTheWrongOrder(cluster);
 
-            note(cluster.mount(3).process().fs("accept-stale"));
+            note(cluster.mount(3).process().fs("accept-stale", "--yes"));
 
             assertThat(waiting).succeedsWithin(ANSWER_LIMIT).isEqualTo(true);
             write(cluster, 3, "forced");

@@ -94,7 +94,11 @@ class SickNodeTest extends InteropTest {
     @ParameterizedTest
     @MethodSource("scenarios")
     void onCorosync(Scenario scenario) throws IOException {
-        assertThat(measureAll(scenario, REAL)).allMatch(impact -> impact.isWithin(impact.sickness() == Sickness.STOPPED_PMXCFS ? Duration.ofSeconds(30) : LONGEST_WRITE_BESIDE_OTHER_TESTS));
+        assertThat(measureAll(scenario, REAL))
+                .allMatch(impact -> impact.isWithin(
+                        impact.sickness() == Sickness.STOPPED_PMXCFS
+                                ? Duration.ofSeconds(30)
+                                : LONGEST_WRITE_BESIDE_OTHER_TESTS));
     }
 
     private static List<Impact> measureAll(Scenario scenario, NodeImplementation daemon) throws IOException {
