@@ -27,6 +27,8 @@ class SickFileSystemTest {
             quorum device.votes: 1
             quorum device.net.host: first
             quorum device.net.algorithm: ffsplit
+            quorum device.sync_timeout: 3000
+            quorum device.timeout: 2000
             """;
 
     /** Node 1 writes alone for a while, and is the last to start again. */
@@ -111,6 +113,76 @@ class SickFileSystemTest {
 
         assertThat(nodesOf(files.syncs(), 0, 15)).containsExactly(1, 2, 3);
         assertThat(nodesOf(files.acknowledgements(), 16, 26)).containsExactly(first, second);
+    }
+
+    /** The disk of node 2 never records that node 1 has joined. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 7})
+    void syncedWritesSurviveADiskThatShowsAMinority(int seed) throws ScenarioSyntaxException {
+        FileSystemSimulation files = run(QDEVICE + """
+                at 8s files 1 stopped
+                at 12s files 2 hanging
+                at 13s files 1 started
+                at 23s kill 1
+                at 23s kill 2
+                at 24s start 2
+                seed %d
+                """.formatted(seed), 60);
+
+        assertThat(files.syncs()).isNotEmpty();
+    }
+
+    /** Node 1 knows that it was the last one, but has lost what only node 2 has synced. */
+    @ParameterizedTest
+    @ValueSource(ints = {16, 30})
+    void syncedWritesSurviveALogThatIsAheadOfItsTree(int seed) throws ScenarioSyntaxException {
+        FileSystemSimulation files = run(QDEVICE + """
+                at 8s files 1 hanging
+                at 20s files 2 stopped
+                at 22s kill 1
+                at 22s kill 2
+                at 24s start 1
+                seed %d
+                """.formatted(seed), 36);
+
+        assertThat(files.syncs()).isNotEmpty();
+    }
+
+    /** The record of node 2 does not show that the vote of node 3 has kept node 1 quorate. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void syncedWritesSurviveAVoteThatCameLater(int seed) throws ScenarioSyntaxException {
+        FileSystemSimulation files = run("""
+                at 8s files 3 stopped
+                at 9s kill 3
+                at 14s files 2 killed
+                at 15s start 3
+                at 15s files 3 stopped
+                at 19s kill 2
+                at 30s kill 1
+                at 30s kill 3
+                at 31s start 2
+                at 31s start 3
+                seed %d
+                """.formatted(seed), 40);
+
+        assertThat(files.syncs()).isNotEmpty();
+    }
+
+    @Test
+    void aNodeThatIsTwoMinoritiesBehindKeepsNoCopy() throws ScenarioSyntaxException {
+        FileSystemSimulation files = run("""
+                nodes 5
+                at 5s files 4 stopped
+                at 5s files 5 stopped
+                at 5s files 3 stopped
+                at 9s files 2 stopped
+                at 10s files 4 started
+                at 10s files 5 started
+                at 14s files 5 stopped
+                """, 18);
+
+        assertThat(files.conflictCopies()).isZero();
     }
 
     /** Runs a script with all invariants, and repairs the cluster at its end. */

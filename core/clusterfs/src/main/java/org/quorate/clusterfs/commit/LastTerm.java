@@ -1,5 +1,6 @@
 package org.quorate.clusterfs.commit;
 
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
  * @param version the version of the tree with which the term began, unsigned
  * @param voters the last quorate ring in which this node was a member of the group
  * @param uninformed the nodes whose processes left earlier terms without a goodbye. Their disks may not show that
- *     they left
+ *     they left. In a hello, the sender names itself while its disk may still show the term of a minority
  * @param daemon identifies the corosync process through which this node took part
  */
 public record LastTerm(
@@ -49,7 +50,7 @@ public record LastTerm(
     /**
      * The votes in a ring.
      *
-     * @param votes the votes of the ring's nodes, by node ID
+     * @param votes the votes of the configured nodes, by node ID; 0 for those outside the ring
      * @param needed the fewest votes of nodes with which a part of the ring could stay quorate
      */
     public record Voters(Map<Integer, Integer> votes, int needed) {
@@ -80,6 +81,12 @@ public record LastTerm(
 
     public LastTerm with(Standing next) {
         return new LastTerm(number, members, version, voters, uninformed, daemon, next);
+    }
+
+    public LastTerm withUninformed(int nodeId) {
+        Set<Integer> nodes = new HashSet<>(uninformed);
+        nodes.add(nodeId);
+        return new LastTerm(number, members, version, voters, nodes, daemon, standing);
     }
 
     public LastTerm with(Voters next) {

@@ -44,9 +44,14 @@ public final class StaleFilesRule {
         boolean hasTree = newest.stream().anyMatch(term -> Long.compareUnsigned(version, term.version()) >= 0);
         boolean isLastTerm = newest.stream().anyMatch(LastTerm::isOpen)
                 || (isMajority && newest.stream().noneMatch(this::mayHaveKeptQuorum));
-        return has(Standing.CURRENT) || has(Standing.EXEMPT) || (hasTree && isLastTerm)
-                ? List.of()
-                : absent(LastTerm::members).sorted(Integer::compareUnsigned).toList();
+        if (has(Standing.CURRENT) || has(Standing.EXEMPT) || (hasTree && isLastTerm)) {
+            return List.of();
+        }
+        // If all members have lost the tree with which the term began, a node that left earlier may have synced it.
+        boolean isTreeLost = !hasTree && absent(LastTerm::members).findAny().isEmpty();
+        return absent(term -> isTreeLost ? term.voters().votes().keySet() : term.members())
+                .sorted(Integer::compareUnsigned)
+                .toList();
     }
 
     private boolean has(Standing standing) {

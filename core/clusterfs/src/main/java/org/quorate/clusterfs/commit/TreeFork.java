@@ -38,7 +38,7 @@ public record TreeFork(long id, Kind kind, long base, long term, List<Long> inhe
         return kind == Kind.FORCED || kind == Kind.FORCED_THEN_QUORUM;
     }
 
-    static boolean isPresentAndForced(@Nullable TreeFork fork) {
+    public static boolean isPresentAndForced(@Nullable TreeFork fork) {
         return fork != null && fork.isForced();
     }
 

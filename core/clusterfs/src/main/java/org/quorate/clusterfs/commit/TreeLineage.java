@@ -21,7 +21,7 @@ public record TreeLineage(long term, List<Recovery> recoveries) {
     private static final int MOST_RECOVERIES = 64;
 
     /**
-     * The beginning of a term with a tree that no running quorate group had.
+     * The beginning of a term with a tree that no running quorate group had, or of a term of a minority.
      *
      * @param id distinguishes the terms of two partitions that have the same number
      * @param base the version of that tree, unsigned
@@ -81,6 +81,11 @@ public record TreeLineage(long term, List<Recovery> recoveries) {
                         && other.recoveries.stream().noneMatch(recovery::isSame));
     }
 
+    /** Returns whether two trees have been through a common recovery, so that their lineages show any divergence. */
+    public boolean isRelatedTo(TreeLineage other) {
+        return recoveries.stream().anyMatch(own -> other.recoveries.stream().anyMatch(own::isSame));
+    }
+
     /** Returns the last version that this tree has in common with another, if it has gone beyond that version. */
     public OptionalLong divergenceFrom(TreeLineage other, long ownVersion) {
         return Stream.concat(missedBy(other), other.missedBy(this))
@@ -97,8 +102,9 @@ public record TreeLineage(long term, List<Recovery> recoveries) {
         long version = winner.tree().version();
         boolean isLater = winner.lineage().term > loser.lineage().term;
         // The power failure may have erased the promises of the loser's last terms, so their numbers can be too high.
-        boolean isDescendant =
-                loser.lineage().missedBy(winner.lineage()).findAny().isEmpty();
+        boolean isDescendant = loser.lineage()
+                .missedBy(winner.lineage())
+                .noneMatch(recovery -> recovery.term().isOfMajority());
         return winner.lineage()
                 .missedBy(loser.lineage())
                 .filter(recovery -> recovery.term().isOfMajority())

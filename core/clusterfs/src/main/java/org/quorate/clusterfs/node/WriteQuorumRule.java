@@ -135,7 +135,9 @@ public record WriteQuorumRule(int needed, Map<Integer, Integer> votes, Count cou
         // last_man_standing and allow_downscale lower the votes as an operator does, and the count does not show which
         // of them did it.
         if (count.expected() > 0 && count.expected() < all && 2L * count.present() <= all) {
-            return WriteAuthority.FORCED;
+            // The votes are read after the verdict, and may already show that the QDevice's vote is gone.
+            boolean isQuorumLost = count.needsMajority() && 2L * count.present() <= count.expected();
+            return isQuorumLost ? WriteAuthority.NONE : WriteAuthority.FORCED;
         }
         return 2 * configuredVotes(members) > total() ? WriteAuthority.MAJORITY : WriteAuthority.QUORUM;
     }

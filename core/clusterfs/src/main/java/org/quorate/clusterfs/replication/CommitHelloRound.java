@@ -121,6 +121,16 @@ final class CommitHelloRound {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the nodes whose disks may still show the term of a minority. */
+    List<Integer> withMinorityOnDisk() {
+        return hellos.entrySet().stream()
+                .filter(hello -> Objects.requireNonNullElse(hello.getValue().lastTerm(), LastTerm.NONE)
+                        .uninformed()
+                        .contains(hello.getKey().nodeId()))
+                .map(hello -> hello.getKey().nodeId())
+                .toList();
+    }
+
     /** Returns the grounds on which the group may write. */
     WriteAuthority authority() {
         return newerFilesOn.isEmpty() ? announced() : WriteAuthority.NONE;
@@ -215,7 +225,9 @@ final class CommitHelloRound {
         if (!tracksTerms()) {
             return TreeLineage.UNKNOWN;
         }
-        return currentTrees().contains(log.tree())
+        // Another partition may go on beside a minority, so its term is recorded like a recovery.
+        return term().isOfMajority()
+                        && currentTrees().contains(log.tree())
                         && !log.lineage().recoveries().isEmpty()
                 ? log.lineage().continuedIn(term())
                 : log.lineage()

@@ -249,6 +249,9 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         areAllSynced = false;
         logged.keySet().retainAll(machine.members().all());
         LastTerm last = lastTerm.announcement();
+        if (fsync.mayHaveMinorityOnDisk()) {
+            last = last.withUninformed(machine.self().nodeId());
+        }
         announcedMembers = last.members();
         machine.sendExtension(
                 DcdbExtensionMessage.HELLO,
@@ -344,6 +347,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
                 && !log.state().term().isOfMajority()
                 && !log.lastTerm().members().containsAll(machine.members().nodeIds());
         lastTerm.promise(round);
+        fsync.promised(round);
         if (!round.tracksTerms() || !(isJoinedMinority || round.currentTrees().isEmpty())) {
             offerState();
             return;
@@ -398,7 +402,13 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     /** Saves this node's tree if it has changes that the leader's lacks. */
     private void keepIfDiverged() throws StoreException {
-        OptionalLong byLogs = log.state().divergenceFrom(round.forkOf(leader()));
+        // A log keeps only its last fork, so the forks also accuse a tree that is merely behind. Local mode has no
+        // terms.
+        boolean doLineagesTell = log.state().lineage().isRelatedTo(round.lineageOf(leader()))
+                && !TreeFork.isPresentAndForced(log.fork())
+                && !TreeFork.isPresentAndForced(round.forkOf(leader()));
+        OptionalLong byLogs =
+                doLineagesTell ? OptionalLong.empty() : log.state().divergenceFrom(round.forkOf(leader()));
         if (byLogs.isEmpty()) {
             byLogs = log.state()
                     .lineage()

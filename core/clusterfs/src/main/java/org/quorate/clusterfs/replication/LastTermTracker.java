@@ -61,6 +61,11 @@ final class LastTermTracker {
         failoverUntil = Long.MIN_VALUE;
         Set<Integer> uninformed = new HashSet<>(round.formerMembers());
         uninformed.removeAll(informed);
+        if (log.lastTerm().members().stream().anyMatch(uninformed::contains)) {
+            // The record of the node that has just gone is newer than those of the nodes that said goodbye before.
+            informed.clear();
+            uninformed.addAll(quorum.absent(machine.members().all()));
+        }
         long number = round.term().number();
         log.promise(number);
         log.setLastTerm(

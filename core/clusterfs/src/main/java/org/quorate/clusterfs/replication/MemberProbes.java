@@ -14,7 +14,7 @@ import org.quorate.clusterfs.message.DcdbExtensionMessage;
 final class MemberProbes {
     private final ReplicationStateMachine machine;
 
-    /** Whether a probe is in flight. More of them would pile up while the ring stands still. */
+    /** Whether a probe is in flight. More of them would pile up while the ring stalls. */
     private boolean isProbeUnderWay;
 
     MemberProbes(ReplicationStateMachine machine) {

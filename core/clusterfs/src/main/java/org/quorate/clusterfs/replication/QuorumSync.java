@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.commit.BackgroundSync;
 import org.quorate.clusterfs.commit.CommitLog;
@@ -58,6 +59,14 @@ final class QuorumSync {
     /** The members that have kept a caller waiting, and have not reported since. Later callers do not wait for them. */
     private final Set<CpgProcessId> late = new HashSet<>();
 
+    /**
+     * The nodes whose disks may still show an earlier term of a minority. After a power failure they would write without
+     * the nodes that have joined since, so no other disks can stand in for theirs until they have reported a sync.
+     */
+    private final Set<Integer> indispensable = new HashSet<>();
+
+    private boolean mayHaveMinorityOnDisk;
+
     /** Counts the exchanges, so that the end of a sync is not reported in a later term. */
     private long generation;
 
@@ -72,6 +81,17 @@ final class QuorumSync {
         this.quorum = quorum;
         this.log = log;
         this.disk = disk;
+        this.mayHaveMinorityOnDisk = !log.state().term().isOfMajority();
+    }
+
+    boolean mayHaveMinorityOnDisk() {
+        return mayHaveMinorityOnDisk;
+    }
+
+    void promised(CommitHelloRound round) {
+        mayHaveMinorityOnDisk |= !round.term().isOfMajority();
+        indispensable.removeAll(machine.members().nodeIds());
+        indispensable.addAll(round.withMinorityOnDisk());
     }
 
     /** Holds the callers back, because an exchange begins or the group is left. */
@@ -90,6 +110,9 @@ final class QuorumSync {
         isOpen = true;
         isLocal = !doAllAnswer;
         late.retainAll(machine.members().all());
+        if (!isLocal && indispensable.contains(machine.self().nodeId())) {
+            requestReceived(log.applied());
+        }
         callers.forEach(caller -> caller.position = log.applied());
         request();
     }
@@ -162,6 +185,7 @@ final class QuorumSync {
     private void report(long position, boolean isSynced) {
         requested.headSet(position, true).clear();
         if (isSynced) {
+            mayHaveMinorityOnDisk = !log.state().term().isOfMajority();
             send(DcdbExtensionMessage.FSYNC_DONE, position);
         } else {
             answerAll(Errno.EIO);
@@ -171,6 +195,7 @@ final class QuorumSync {
     void reportReceived(CpgProcessId sender, long position) {
         synced.merge(sender, position, Math::max);
         late.remove(sender);
+        indispensable.remove(sender.nodeId());
         answerDurable();
     }
 
@@ -200,13 +225,14 @@ final class QuorumSync {
         List<CpgProcessId> having = new ArrayList<>(machine.members().all());
         having.removeAll(lacking);
         List<Integer> awaited = awaitedNodes(caller);
+        if (awaited.stream().anyMatch(indispensable::contains)) {
+            return false;
+        }
         if (awaited.isEmpty() || quorum.isInEveryQuorum(having)) {
             return true;
         }
-        // After a power failure, only a majority writes without all members of its last term. It waits for them, too,
-        // if it needs a node that voted without being a member.
-        Set<Integer> safe = new HashSet<>(quorum.layout().ring());
-        awaited.forEach(safe::remove);
+        // After a power failure, only a majority writes without all members of its last term.
+        Set<Integer> safe = having.stream().map(CpgProcessId::nodeId).collect(Collectors.toSet());
         return !having.isEmpty()
                 && (caller.ticks >= LATE_AFTER_TICKS || late.containsAll(lacking))
                 && quorum.layout().isInEveryMajority(safe);

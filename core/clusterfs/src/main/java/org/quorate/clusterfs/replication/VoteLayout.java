@@ -19,7 +19,10 @@ public record VoteLayout(
 
     LastTerm.Voters voters() {
         return new LastTerm.Voters(
-                ring.stream().collect(Collectors.toMap(node -> node, node -> votes.getOrDefault(node, 0))), needed);
+                votes.keySet().stream()
+                        .collect(Collectors.toMap(
+                                node -> node, node -> ring.contains(node) ? votes.getOrDefault(node, 0) : 0)),
+                needed);
     }
 
     /** Returns whether every majority of the nodes' votes includes one of these nodes. */
