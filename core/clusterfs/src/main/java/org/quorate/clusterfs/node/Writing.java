@@ -3,6 +3,7 @@ package org.quorate.clusterfs.node;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.clusterfs.replication.ReplicationProgress;
+import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.TreePath;
@@ -42,9 +43,11 @@ public interface Writing {
      * that, and on this node's disk otherwise.
      *
      * @param caller receives EIO if the changes cannot be stored or were lost in a merge, and EBUSY without quorum or if
-     *     too few disks have them after 30 s
+     *     too few disks have them after 30 s. A writer without a disk always answers EIO
      */
-    void sync(Consumer<Result> caller);
+    default void sync(Consumer<Result> caller) {
+        caller.accept(Result.refused(Errno.EIO));
+    }
 
     /** Ends the wait for absent nodes that may have newer files, and returns whether writes were waiting for any. */
     default boolean acceptStaleFiles() {

@@ -3,6 +3,7 @@ package org.quorate.pmxcfs.files;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.quorate.clusterfs.node.Writing;
 import org.quorate.clusterfs.replication.ReplicationProgress;
 import org.quorate.clusterfs.status.NodeStatus;
 import org.quorate.clusterfs.tree.Operation;
@@ -105,4 +106,9 @@ public interface FileService {
      * @throws ServiceStoppedException if the owner thread has ended
      */
     void log(LogLine line, int pid);
+
+    /** Waits for {@link Writing#sync}, and returns whether it succeeded. */
+    default boolean sync() {
+        return await(Writing::sync).isOk();
+    }
 }

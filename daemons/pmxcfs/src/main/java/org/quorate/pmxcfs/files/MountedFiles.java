@@ -335,4 +335,9 @@ public final class MountedFiles {
     public void setHiddenEntries(String names) {
         hiddenEntries = names;
     }
+
+    /** Implements fsync(2) for a caller that may block; see {@link Writing#sync}. */
+    public Result sync() {
+        return service.await(Writing::sync);
+    }
 }
