@@ -109,6 +109,6 @@ public interface FileService {
 
     /** Waits for {@link Writing#sync}, and returns whether it succeeded. */
     default boolean sync() {
-        return await(Writing::sync).isOk();
+        return await(Intent.SYNC).isOk();
     }
 }

@@ -338,6 +338,6 @@ public final class MountedFiles {
 
     /** Implements fsync(2) for a caller that may block; see {@link Writing#sync}. */
     public Result sync() {
-        return service.await(Writing::sync);
+        return service.await(Intent.SYNC);
     }
 }
