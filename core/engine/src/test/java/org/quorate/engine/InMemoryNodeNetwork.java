@@ -42,6 +42,7 @@ final class InMemoryNodeNetwork {
     private static final long DELAY_NANOS = 50_000;
 
     final List<TestNode> stations = new ArrayList<>();
+    final Set<MemoryHost> hangingDisks = new HashSet<>();
     private final PriorityQueue<Flight> inFlight = new PriorityQueue<>();
     private final Set<Integer> cut = new HashSet<>();
     private final CryptoParameters crypto;
@@ -329,6 +330,9 @@ final class InMemoryNodeNetwork {
         public ReloadReadResult readConfiguration() {
             if (host == null || running == null) {
                 return new ReloadReadResult.Refused("there is no file");
+            }
+            if (hangingDisks.contains(host)) {
+                return new ReloadReadResult.Pending();
             }
             ReloadResult result = ConfigurationReload.prepare(FILE, host, node().cmap(), running);
             if (result instanceof ReloadResult.Ready ready) {

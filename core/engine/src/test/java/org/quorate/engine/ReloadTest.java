@@ -59,6 +59,10 @@ final class ReloadTest {
         return text.append("}\n").toString();
     }
 
+    private static String twoNodeConf(int version) {
+        return conf(2, 1, "config_version: " + version + "\n").replace("quorum {", "quorum {\ntwo_node: 1");
+    }
+
     private void writeKeys(int variant) {
         byte[] key = new byte[256];
         for (int i = 0; i < key.length; i++) {
@@ -102,6 +106,10 @@ final class ReloadTest {
                 .count();
     }
 
+    private boolean isQuorate(int station) {
+        return inMemoryNodeNetwork.station(station).isQuorate();
+    }
+
     private long number(int station, String key) {
         return Objects.requireNonNull(
                         inMemoryNodeNetwork.station(station).node().cmap().get(key), key)
@@ -115,6 +123,53 @@ final class ReloadTest {
     }
 
     // ---- Scenarios
+
+    @Test
+    void aNodeWhoseReloadIsLateGivesUpTwoNodeWhenTheClusterGrows() {
+        form(2, twoNodeConf(1));
+        inMemoryNodeNetwork.hangingDisks.add(hosts.get(1));
+        writeAll(conf(3, 1, "config_version: 2\n"));
+        reload();
+        assertThat(isQuorate(2)).isTrue();
+
+        inMemoryNodeNetwork.cutOff(2);
+        inMemoryNodeNetwork.station(3).start();
+        inMemoryNodeNetwork.run(20_000);
+        assertThat(List.of(isQuorate(1), isQuorate(2), isQuorate(3))).containsExactly(true, false, true);
+
+        inMemoryNodeNetwork.hangingDisks.clear();
+        inMemoryNodeNetwork.heal();
+        inMemoryNodeNetwork.run(20_000);
+        assertRing(3);
+        assertThat(isQuorate(2)).isTrue();
+    }
+
+    @Test
+    void aLateReloadThatAddsNoVotesKeepsTwoNode() {
+        form(2, twoNodeConf(1));
+        inMemoryNodeNetwork.hangingDisks.add(hosts.get(1));
+        writeAll(twoNodeConf(2));
+        reload();
+        inMemoryNodeNetwork.cutOff(1);
+        inMemoryNodeNetwork.run(20_000);
+        assertThat(isQuorate(2)).isTrue();
+    }
+
+    @Test
+    void aNodeThatReadsANewKeyLateReturnsToTheRing() {
+        writeKeys(0);
+        form(3, conf(3, 1, "crypto_cipher: aes256\ncrypto_hash: sha256\n"));
+        for (int seconds : List.of(1, 5, 20)) {
+            inMemoryNodeNetwork.hangingDisks.add(hosts.get(1));
+            writeKeys(seconds);
+            reload();
+            inMemoryNodeNetwork.run(seconds * 1000L);
+            assertThat(List.of(isQuorate(1), isQuorate(3))).containsOnly(true);
+            inMemoryNodeNetwork.hangingDisks.clear();
+            inMemoryNodeNetwork.run(20_000);
+            assertRing(3);
+        }
+    }
 
     @Test
     void aTokenChangeReachesAllThatIsDerivedFromIt() {

@@ -175,7 +175,7 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
         }
         barriers.setConfigured(us.expectedVotes);
         versionGuard.configure(readResult.votesByNode(), us.expectedVotes);
-        cmap.set("runtime.votequorum.two_node", CmapValue.u8(settings.twoNode ? 1 : 0));
+        publishTwoNode();
         if (!runtime) {
             quorumCalculator.setWaitingForAll(settings.waitForAll);
         } else if (settings.waitForAllFollowsTwoNode && quorumCalculator.isWaitingForAll()) {
@@ -197,9 +197,13 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
     }
 
     private void onConfigurationKey() {
-        if (cmap.getInteger(RELOADING, CmapType.U8, 0) == 0) {
+        if (!isReloading()) {
             reread();
         }
+    }
+
+    private boolean isReloading() {
+        return cmap.getInteger(RELOADING, CmapType.U8, 0) != 0;
     }
 
     private void onReloadKey(@Nullable CmapValue value) {
@@ -420,11 +424,30 @@ public final class VotequorumService implements ServiceEngine, SyncParticipant {
             nodeVoteTable.expectOfMembers(value);
         }
         trackers.notifyExpectedVotes(value);
+        disableTwoNodeIfOutgrown(value);
         barriers.setConfigured(value);
         if (settings.expectedVotesTracking) {
             nodeVoteTable.us.expectedVotes = Math.max(nodeVoteTable.us.expectedVotes, barriers.tracked());
         }
         recalculate(true, false);
+    }
+
+    /**
+     * While this node's reload waits for its disk, the other node may apply one that adds a node or a QDevice. Those two
+     * can then have quorum without this node, which therefore must not keep it alone.
+     */
+    private void disableTwoNodeIfOutgrown(int expectedVotes) {
+        if (settings.twoNode && isReloading() && expectedVotes > barriers.configured()) {
+            log.log(
+                    Level.WARNING,
+                    "two_node is disabled until a reload succeeds, because the expected votes have risen");
+            settings.twoNode = false;
+            publishTwoNode();
+        }
+    }
+
+    private void publishTwoNode() {
+        cmap.set("runtime.votequorum.two_node", CmapValue.u8(settings.twoNode ? 1 : 0));
     }
 
     // --- synchronisation (§4.8)
