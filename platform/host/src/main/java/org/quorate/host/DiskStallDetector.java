@@ -123,9 +123,14 @@ public final class DiskStallDetector implements AutoCloseable {
         return watch;
     }
 
+    /** Withdraws the problem, which would outlive the process and be taken for the reason of its exit. */
     @Override
     public void close() {
-        isClosed = true;
+        synchronized (this) {
+            isClosed = true;
+            problems.clear(ServiceProblem.DISK_STALLED);
+        }
+        problems.flush();
     }
 
     private void run() {
@@ -169,7 +174,12 @@ public final class DiskStallDetector implements AutoCloseable {
     }
 
     private void reportStall(Watch watch, long ms) {
-        problems.publish(ServiceProblem.DISK_STALLED, watch.stallText(ms));
+        synchronized (this) {
+            if (isClosed) {
+                return;
+            }
+            problems.publish(ServiceProblem.DISK_STALLED, watch.stallText(ms));
+        }
         if (stalled == null || clockMs.getAsLong() - loggedAtMs >= REMINDER_MS) {
             loggedAtMs = clockMs.getAsLong();
             reporter.log(

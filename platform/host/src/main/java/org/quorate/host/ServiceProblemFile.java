@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  * the process, so it also explains a failed start. Each unit has a directory, so that one without root can own its own.
  *
  * <p>The file has one line: the version of the format, the time, the pid, the code and the text. Of several problems it
- * holds the oldest, which is the likeliest cause of the others, unless one says that nothing can be written. The methods are thread-safe and cheap to repeat. A
- * separate thread writes the file, and a failure to write is no failure of the daemon, whose log has the problem too.
+ * holds the oldest, which is the likeliest cause of the others, unless one says that nothing can be written or that a
+ * disk hangs. The methods are thread-safe and cheap to repeat. A separate thread writes the file, and a failure to
+ * write is no failure of the daemon, whose log has the problem too.
  */
 public final class ServiceProblemFile {
     public static final Path DIRECTORY = Path.of("/run/quorate/problems");

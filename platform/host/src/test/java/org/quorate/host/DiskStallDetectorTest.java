@@ -54,6 +54,18 @@ class DiskStallDetectorTest {
     }
 
     @Test
+    void aStallThatHasDelayedTheExitIsNotLeftAsItsReason() {
+        watch.begin();
+        pass(5);
+        watch.end();
+        detector.close();
+        assertThat(problem()).isEmpty();
+
+        pass(1);
+        assertThat(problem()).isEmpty();
+    }
+
+    @Test
     void aLongStallIsRepeatedTwiceAMinute() {
         watch.begin();
         pass(85);
