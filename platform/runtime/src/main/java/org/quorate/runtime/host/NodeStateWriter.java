@@ -37,9 +37,9 @@ public final class NodeStateWriter implements AutoCloseable {
         this.lastRing = lastRing;
         this.log = log;
         this.diskCalls = diskCalls;
-        this.thread = DiskThreads.executor("state writer");
         this.loaded = new PersistentNodeState(
                 lastRing.resume(directory.loadRingSequence()), directory.loadExpectedVotesTracking());
+        this.thread = DiskThreads.executor("state writer");
     }
 
     public StateDirectory directory() {
