@@ -18,6 +18,7 @@ import org.quorate.base.log.Level;
 import org.quorate.clusterfs.journal.ChangeRecord;
 import org.quorate.clusterfs.journal.HeartbeatFilter;
 import org.quorate.clusterfs.journal.Segment;
+import org.quorate.clusterfs.journal.TreeVersion;
 import org.quorate.clusterfs.journal.WalRecordBuilder;
 import org.quorate.clusterfs.journal.WalReplay;
 import org.quorate.clusterfs.log.Domain;
@@ -437,6 +438,7 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
         Entry root = change.root() == null ? known.entry(Entry.ROOT_INODE) : change.root();
         flusher.commit(new Change(deleted, written, root, change.rootType()), record.tree());
         isNextTakeoverDurable = false;
+        TreeVersion replaced = known.tree();
         known.made(change, record);
         rootType = change.rootType();
         dirty.clear();
@@ -444,12 +446,15 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
         caughtUp();
         // The segment must end here, because its next record would not follow from the previous one.
         try {
+            // The leader's version may be one that this segment passes through. If no new segment can begin, only the
+            // marker keeps the discarded changes from being replayed.
+            flusher.mark(replaced, journal.length());
             boolean _ = journal.sync();
             flushAndWait(true);
             journal.append(record);
             journal.requestSync();
         } catch (StoreException e) {
-            // Only file versions are lost. The next change begins a segment if there is none.
+            // Only file versions are lost. The next change or retry begins a segment.
             journal.close();
             log(Level.WARNING, "cannot record the file versions received from the leader: " + e.getMessage());
         }
@@ -494,11 +499,16 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
     }
 
     private boolean needsRoll() {
-        return hasLostTrust || journal.length() >= settings.segmentBytes();
+        return cannotSync() || journal.length() >= settings.segmentBytes();
+    }
+
+    /** Returns whether every sync fails until a new segment begins. */
+    private boolean cannotSync() {
+        return hasLostTrust || !journal.isOpen();
     }
 
     private boolean needsRetry() {
-        return schedule.isBehind() || hasRollFailed || hasLostTrust;
+        return schedule.isBehind() || hasRollFailed || cannotSync();
     }
 
     /** Hands the unflushed changes to the executor. Entries are immutable, so the tree may change in the meantime. */

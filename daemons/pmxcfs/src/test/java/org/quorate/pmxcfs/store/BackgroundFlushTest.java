@@ -54,6 +54,7 @@ class BackgroundFlushTest {
         final List<Path> unsyncedNames = new ArrayList<>();
         Runnable whileWaiting = () -> {};
         int waits;
+        boolean refusesSegments;
 
         private void waitForDevice() {
             waits++;
@@ -77,6 +78,9 @@ class BackgroundFlushTest {
 
         @Override
         void rename(Path from, Path to) throws IOException {
+            if (refusesSegments) {
+                throw new IOException("No space left on device");
+            }
             super.rename(from, to);
             unsyncedNames.add(to.getFileName());
         }
@@ -233,6 +237,36 @@ class BackgroundFlushTest {
 
         assertThat(jobs).isEmpty();
         assertSurvivesCrash(List.of(leader.checksum()));
+    }
+
+    private void discardAChangeWithoutANewSegment() throws Exception {
+        Tree leader = RandomTreeChanges.copy(tree);
+        replace("f", "discarded");
+        disk.refusesSegments = true;
+        database.makeNextTakeoverDurable();
+        tree.commitUpdates(tree.index(), leader.index(), leader.entries(), 0);
+        disk.refusesSegments = false;
+        assertThat(tree.checksum()).isEqualTo(leader.checksum());
+    }
+
+    @Test
+    void discardedChangesAreNotReplayedIfNoSegmentCanBegin() throws Exception {
+        discardAChangeWithoutANewSegment();
+
+        try (WalBackedDatabase restarted = WalBackedDatabase.open(afterPowerLoss(), SETTINGS, LogSink.NONE)) {
+            assertThat(restarted.loadTree(STAMP).checksum()).isEqualTo(tree.checksum());
+        }
+    }
+
+    @Test
+    void aMissingSegmentIsBegunWithoutAChangeSoThatSyncsSucceedAgain() throws Exception {
+        discardAChangeWithoutANewSegment();
+        database.tick(1);
+        runJobs();
+
+        assertThat(database.sync()).isTrue();
+        replace("g", "later");
+        assertThat(restart(afterKill(), true)).isEqualTo(tree.checksum());
     }
 
     @Test
