@@ -108,7 +108,5 @@ public interface FileService {
     void log(LogLine line, int pid);
 
     /** Waits for {@link Writing#sync}, and returns whether it succeeded. */
-    default boolean sync() {
-        return await(Intent.SYNC).isOk();
-    }
+    boolean sync();
 }

@@ -314,6 +314,11 @@ public final class FileSystemThread implements FileService, AutoCloseable {
     }
 
     @Override
+    public boolean sync() {
+        return await(Intent.SYNC).isOk();
+    }
+
+    @Override
     public boolean setKey(String key, byte[] value) {
         return ask(all -> {
             boolean taken = all.status().setOwn(key, value, all.elapsed());
