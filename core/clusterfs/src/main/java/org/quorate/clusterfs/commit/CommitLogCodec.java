@@ -110,7 +110,7 @@ final class CommitLogCodec {
                     .constant(last.standing());
         }
 
-        private Writer nodes(Set<Integer> nodes) {
+        Writer nodes(Set<Integer> nodes) {
             u32(nodes.size());
             nodes.stream().sorted().forEach(this::u32);
             return this;
@@ -205,7 +205,7 @@ final class CommitLogCodec {
                 : LastTerm.NONE;
     }
 
-    private static Set<Integer> nodes(ByteBuffer in) {
+    static Set<Integer> nodes(ByteBuffer in) {
         return Set.copyOf(list(in, ByteBuffer::getInt));
     }
 

@@ -20,6 +20,7 @@ public record DcdbExtensionMessage(int type, SyncEpoch epoch, byte[] body) {
     public static final int FSYNC_REQUEST = 0x5105;
     public static final int FSYNC_DONE = 0x5106;
     public static final int GOODBYE = 0x5107;
+    public static final int RING_STORED = 0x5108;
 
     /** The epoch that marks an extension. It cannot be a real epoch, because no member has the node ID 0. */
     private static final SyncEpoch MARKER = new SyncEpoch(0x51554f52, 0, new CpgProcessId(0, 0));

@@ -17,6 +17,7 @@ import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.commit.CommitLogState;
 import org.quorate.clusterfs.commit.LastTerm;
 import org.quorate.clusterfs.commit.ProposedChange;
+import org.quorate.clusterfs.commit.StoredRing;
 import org.quorate.clusterfs.commit.SyncPosition;
 import org.quorate.clusterfs.commit.TreeFork;
 import org.quorate.clusterfs.commit.WriteAuthority;
@@ -67,6 +68,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     private final LastTermTracker lastTerm;
     private final QuorumSync fsync;
     private final MemberProbes probes;
+    private final StoredRingReports rings;
     private CommitHelloRound round = new CommitHelloRound(List.of(), 0);
     private Phase phase = Phase.EXCHANGE;
 
@@ -108,6 +110,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         this.lastTerm = new LastTermTracker(machine, quorum, log, this::startSync);
         this.fsync = new QuorumSync(machine, quorum, log, disk);
         this.probes = new MemberProbes(machine);
+        this.rings = new StoredRingReports(machine, quorum, disk);
     }
 
     QuorumSync fsync() {
@@ -180,6 +183,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     public void disconnected() {
         promiseTicks = 0;
         fsync.close();
+        rings.renew();
     }
 
     void sayGoodbye() {
@@ -231,6 +235,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         round = new CommitHelloRound(members, forkId);
         promiseTicks = 0;
         fsync.close();
+        rings.renew();
     }
 
     @Override
@@ -282,6 +287,12 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             case DcdbExtensionMessage.FSYNC_REQUEST -> withPosition(sender, message, fsync::requestReceived);
             case DcdbExtensionMessage.FSYNC_DONE ->
                 withPosition(sender, message, position -> fsync.reportReceived(sender, position));
+            case DcdbExtensionMessage.RING_STORED -> {
+                StoredRing report = decoded(sender, StoredRing.decode(message.body()));
+                if (report != null) {
+                    rings.received(sender.nodeId(), report);
+                }
+            }
             default -> {
                 // A later release sent this message, and expects this release to ignore it.
             }
@@ -346,7 +357,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         boolean isJoinedMinority = log.lastTerm().isOpen()
                 && !log.state().term().isOfMajority()
                 && !log.lastTerm().members().containsAll(machine.members().nodeIds());
-        lastTerm.promise(round);
+        lastTerm.promise(round, rings);
+        rings.clear();
         fsync.promised(round);
         if (!round.tracksTerms() || !(isJoinedMinority || round.currentTrees().isEmpty())) {
             offerState();
@@ -548,6 +560,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     @Override
     public void quorumChanged() {
         store(lastTerm::quorumChanged);
+        rings.quorumChanged();
         if (phase == Phase.TERM && !machine.mode().isOut()) {
             committer.repeatAck();
         }
@@ -583,6 +596,9 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             offerState();
         }
         if (phase == Phase.TERM && !machine.mode().isOut()) {
+            if (lastTerm.isCurrentInMajority()) {
+                rings.tick();
+            }
             store(committer::tick);
         }
     }

@@ -56,12 +56,17 @@ final class LastTermTracker {
         isOverridden = true;
     }
 
-    void promise(CommitHelloRound round) throws StoreException {
+    void promise(CommitHelloRound round, StoredRingReports rings) throws StoreException {
         isOverridden = false;
         failoverUntil = Long.MIN_VALUE;
         Set<Integer> uninformed = new HashSet<>(round.formerMembers());
         uninformed.removeAll(informed);
-        if (log.lastTerm().members().stream().anyMatch(uninformed::contains)) {
+        Set<Integer> gone = new HashSet<>(log.lastTerm().members());
+        gone.removeAll(machine.members().nodeIds());
+        if (!gone.isEmpty() && isCurrentInMajority() && rings.showQuorumWithout(gone)) {
+            // Every majority of absent nodes includes one of those that have just gone, whose record makes it wait.
+            uninformed.retainAll(gone);
+        } else if (gone.stream().anyMatch(uninformed::contains)) {
             // The record of the node that has just gone is newer than those of the nodes that said goodbye before.
             informed.clear();
             uninformed.addAll(quorum.absent(machine.members().all()));
@@ -79,6 +84,12 @@ final class LastTermTracker {
                                 daemon,
                                 standingInNewTerm())
                         : LastTerm.NONE);
+    }
+
+    /** Returns whether this member has been quorate ever since it began its term, which is that of a majority. */
+    boolean isCurrentInMajority() {
+        return log.lastTerm().standing() == Standing.CURRENT
+                && log.state().term().isOfMajority();
     }
 
     private Standing standingInNewTerm() {

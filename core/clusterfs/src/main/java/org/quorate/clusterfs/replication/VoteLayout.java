@@ -30,6 +30,10 @@ public record VoteLayout(
         return !votes.isEmpty() && 2 * votesOf(nodes) >= votesOf(votes.keySet());
     }
 
+    boolean mayBeQuorate(Set<Integer> nodes) {
+        return votesOf(nodes) >= needed;
+    }
+
     private long votesOf(Set<Integer> nodes) {
         return nodes.stream().mapToLong(node -> votes.getOrDefault(node, 0)).sum();
     }

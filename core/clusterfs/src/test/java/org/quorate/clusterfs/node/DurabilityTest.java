@@ -101,6 +101,33 @@ class DurabilityTest extends SteppedGroupTestBase {
     }
 
     @Test
+    void aNodeThatRunsOnlyCorosyncIsNotAwaited() throws Exception {
+        c.restart();
+        group.formIn(ALL, a, b);
+        group.pass(1);
+        b.restart();
+        group.formIn(List.of(1, 3), a);
+        writeAndSync(a, "new");
+        assertThat(syncs).containsExactly(Result.OK);
+        form(true, b, c);
+        assertThat(b.writing.progress().orElseThrow().newerFilesOn()).containsExactly(1);
+    }
+
+    @Test
+    void aVoteThatTheFailedMembersDiskMayNotShowDoesNotCount() throws Exception {
+        shutDown(c);
+        form(true, a, b);
+        b.hangDisk();
+        group.formIn(ALL, a, b);
+        group.pass(5);
+        b.restart();
+        group.formIn(List.of(1, 3), a);
+        writeAndSync(a, "new");
+        group.pass(30);
+        assertThat(syncs).containsExactly(Result.refused(Errno.EBUSY));
+    }
+
+    @Test
     void fsyncOutlastsAMembershipChangeButNotTheLossOfQuorum() {
         b.hangDisk();
         c.hangDisk();

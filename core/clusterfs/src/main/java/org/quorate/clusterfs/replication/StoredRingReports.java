@@ -1,0 +1,82 @@
+package org.quorate.clusterfs.replication;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.clusterfs.commit.BackgroundSync;
+import org.quorate.clusterfs.commit.StoredRing;
+import org.quorate.clusterfs.message.DcdbExtensionMessage;
+
+/**
+ * Tracks which voters the members' disks show, while some node votes without running pmxcfs. A member whose disk shows
+ * that the others could keep quorum waits for them after a power failure, so their fsync does not need a majority.
+ */
+final class StoredRingReports {
+    private final ReplicationStateMachine machine;
+    private final WriteQuorum quorum;
+    private final BackgroundSync disk;
+
+    /** For each member's node, the voters that it has reported in this term and that have stayed in the ring. */
+    private final Map<Integer, Set<Integer>> stored = new HashMap<>();
+
+    private Set<Integer> ring = Set.of();
+    private boolean isReportDue;
+
+    /** Counts the exchanges and rings, so that the end of a sync is not reported in a later one. */
+    private long generation;
+
+    StoredRingReports(ReplicationStateMachine machine, WriteQuorum quorum, BackgroundSync disk) {
+        this.machine = machine;
+        this.quorum = quorum;
+        this.disk = disk;
+    }
+
+    /** Forgets the reports, because a new term is promised. */
+    void clear() {
+        stored.clear();
+    }
+
+    /** Drops the report that this member is preparing, and has the next tick begin another. */
+    void renew() {
+        generation++;
+        isReportDue = true;
+    }
+
+    void quorumChanged() {
+        Set<Integer> next = quorum.layout().ring();
+        if (!next.equals(ring)) {
+            ring = next;
+            stored.values().forEach(voters -> voters.retainAll(next));
+            renew();
+        }
+    }
+
+    /** Syncs the disk and reports it, if that is due. This member must have been quorate since the term began. */
+    void tick() {
+        if (isReportDue && quorum.isQuorate() && !machine.members().nodeIds().containsAll(ring)) {
+            isReportDue = false;
+            long startedIn = generation;
+            disk.start(isSynced -> {
+                if (isSynced && startedIn == generation) {
+                    machine.sendExtension(DcdbExtensionMessage.RING_STORED, new StoredRing(ring).encode());
+                }
+            });
+        }
+    }
+
+    void received(int nodeId, StoredRing report) {
+        Set<Integer> voters = new HashSet<>(report.nodes());
+        voters.retainAll(ring);
+        stored.put(nodeId, voters);
+    }
+
+    /** Returns whether the disk of each of these nodes shows that the ring can be quorate without all of them. */
+    boolean showQuorumWithout(Set<Integer> gone) {
+        return gone.stream().allMatch(node -> {
+            Set<Integer> rest = new HashSet<>(stored.getOrDefault(node, Set.of()));
+            rest.removeAll(gone);
+            return !rest.isEmpty() && quorum.layout().mayBeQuorate(rest);
+        });
+    }
+}
