@@ -97,6 +97,7 @@ public final class SimulatedPmxcfsProcess {
     private RingId heardRing = RingId.NONE;
     private List<Integer> heardNodes = List.of();
     private boolean isArithmetic;
+    private boolean hasDevice;
 
     /** The engine's latest quorum decision, whether or not this process has been notified of it. */
     private boolean isEngineQuorate;
@@ -361,6 +362,12 @@ public final class SimulatedPmxcfsProcess {
             batch.add(message);
         }
 
+        /** Makes the following events wait for those that another connection has queued so far. */
+        void continueAfter(ConnectionQueue other) {
+            lastNanos = Math.max(lastNanos, other.lastNanos + 1);
+            batch = null;
+        }
+
         void add(Runnable action) {
             add(action, 0);
         }
@@ -440,6 +447,7 @@ public final class SimulatedPmxcfsProcess {
         if (engine != node.incarnation()) {
             return;
         }
+        boolean isDeviceVoteLost = hasDevice && isEngineQuorate && !quorate && ring.equals(engineRing);
         isEngineQuorate = quorate;
         isInterrupted |= !quorate;
         if (!ring.equals(engineRing)) {
@@ -455,6 +463,11 @@ public final class SimulatedPmxcfsProcess {
                 readVotes();
             }
         });
+        Membership files = current.get(PmxcfsGroup.DCDB);
+        if (isDeviceVoteLost && files != null) {
+            // This stands for the real process's DeviceVoteCheck.
+            files.connectionQueue.continueAfter(quorumLane);
+        }
     }
 
     private void notifyRing(Membership membership) {
@@ -486,6 +499,7 @@ public final class SimulatedPmxcfsProcess {
             return;
         }
         VotequorumInfo votes = node.node().quorumStatus().votes();
+        hasDevice = votes != null && votes.qdeviceVotes() > 0;
         isArithmetic = votes != null && (votes.flags() & MORE_THAN_ARITHMETIC) == 0;
         WriteQuorumRule rule = votes == null
                 ? WriteQuorumRule.ofRing(information())

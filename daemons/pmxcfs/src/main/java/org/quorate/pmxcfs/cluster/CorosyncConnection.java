@@ -20,6 +20,7 @@ import org.quorate.client.Cluster;
 import org.quorate.client.ClusterException;
 import org.quorate.client.Quorum;
 import org.quorate.client.RequestRefusedException;
+import org.quorate.client.VoteInfo;
 import org.quorate.client.service.ConnectedCluster;
 import org.quorate.clusterfs.log.Domain;
 import org.quorate.clusterfs.log.LogSink;
@@ -65,6 +66,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
     private final Consumer<Runnable> owner;
     private final Runnable awaitOwner;
     private final AtomicLong waitingBytes = new AtomicLong();
+    private final DeviceVoteCheck deviceVote = new DeviceVoteCheck();
     private final int pid;
     private final boolean needsMajority;
     private final ClusterIdentityFile home;
@@ -318,6 +320,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
         showState();
         if (lost != null) {
             runOnOwner(writing::quorumUnknown);
+            deviceVote.end();
             try {
                 lost.close();
             } catch (ClusterException e) {
@@ -379,13 +382,22 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
         withCluster("reading votes", present -> {
             // corosync does not answer while a ring is synchronizing, and the loss of quorum must not wait for that.
             // Without a quorum provider there are no votes.
-            WriteQuorumRule rule = quorate && !ring.equals(RingId.NONE)
-                    ? VoteInfoConverter.rule(present.votes().local(), information, needsMajority)
+            VoteInfo votes =
+                    quorate && !ring.equals(RingId.NONE) ? present.votes().local() : null;
+            WriteQuorumRule rule = votes != null
+                    ? VoteInfoConverter.rule(votes, information, needsMajority)
                     : WriteQuorumRule.ofRing(information);
             boolean now = quorate;
             RingId of = ring;
             WriteQuorumRule inRing = rule.inRing(ringNodes);
+            boolean needsDevice = votes != null && DeviceVoteCheck.isNeeded(votes);
+            if (needsDevice) {
+                deviceVote.begin(present.votes()::local);
+            }
             runOnOwner(() -> writing.quorumChanged(of, now, inRing));
+            if (!needsDevice) {
+                deviceVote.end();
+            }
         });
     }
 
@@ -540,6 +552,14 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
 
     @Override
     public void delivered(CpgGroupSession membership, List<DeliveredMessage> batch) {
+        if (membership.group() == PmxcfsGroup.DCDB) {
+            try {
+                deviceVote.await(membership::isLeaving);
+            } catch (ClusterException e) {
+                lost(membership, "reading votes: " + e.getMessage());
+                return;
+            }
+        }
         long bytes = bytesOf(batch);
         waitingBytes.addAndGet(bytes);
         owner.accept(() -> {

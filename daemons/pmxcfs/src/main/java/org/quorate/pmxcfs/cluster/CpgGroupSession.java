@@ -70,6 +70,7 @@ final class CpgGroupSession implements EvictableGroupListener {
     private volatile @Nullable Runnable leaveRequest;
     private volatile boolean isEvictable;
     private volatile boolean isAdmitted;
+    private volatile boolean isLeaving;
 
     /** Whether the daemon is known to have ended the membership, so that nothing more can be sent. */
     private volatile boolean isOut;
@@ -238,8 +239,14 @@ final class CpgGroupSession implements EvictableGroupListener {
         sender.join(timeout.toMillis());
     }
 
+    /** Returns whether {@link #leave} has been called, which waits for the group's thread. */
+    boolean isLeaving() {
+        return isLeaving;
+    }
+
     /** Leaves the group. A membership change follows, unless the connection is lost. */
     void leave() {
+        isLeaving = true;
         stopSending();
         org.quorate.client.Group left = joined;
         if (left != null) {

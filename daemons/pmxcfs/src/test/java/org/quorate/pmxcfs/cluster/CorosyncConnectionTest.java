@@ -9,15 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.base.RingId;
 import org.quorate.client.Cluster;
 import org.quorate.client.ClusterException;
 import org.quorate.client.ClusterMap;
@@ -25,7 +28,11 @@ import org.quorate.client.Group;
 import org.quorate.client.GroupChange;
 import org.quorate.client.GroupListener;
 import org.quorate.client.Member;
+import org.quorate.client.Quorum;
+import org.quorate.client.VoteInfo;
+import org.quorate.client.Votes;
 import org.quorate.clusterfs.log.LogSink;
+import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.node.ReplicatedTreeWriter;
 import org.quorate.clusterfs.replication.ClockReading;
 import org.quorate.clusterfs.replication.ReplicationSettings;
@@ -49,6 +56,9 @@ class CorosyncConnectionTest {
     private final BlockingQueue<Boolean> joins = new LinkedBlockingQueue<>();
 
     private final Semaphore connections = new Semaphore(1);
+    private final BlockingQueue<Consumer<Quorum>> quorumListeners = new LinkedBlockingQueue<>();
+    private final Semaphore voteQueries = new Semaphore(0);
+    private volatile boolean hasDeviceVote = true;
 
     private static <T> T fake(Class<T> type, InvocationHandler calls) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
@@ -63,10 +73,24 @@ class CorosyncConnectionTest {
         });
     }
 
+    /** Returns the votes of one of two nodes with a QDevice. */
+    private VoteInfo votes() {
+        boolean isCast = hasDeviceVote;
+        voteQueries.release();
+        Set<VoteInfo.Flag> flags = isCast ? Set.of(VoteInfo.Flag.QUORATE, VoteInfo.Flag.DEVICE_CAST_VOTE) : Set.of();
+        return new VoteInfo(1, VoteInfo.State.MEMBER, 1, 3, 3, isCast ? 2 : 1, 2, flags, 1, "Qdevice");
+    }
+
+    @SuppressWarnings("unchecked") // A proxy's arguments have no types.
     private Cluster connect() {
         connections.acquireUninterruptibly();
         return fake(Cluster.class, (_, method, arguments) -> switch (method.getName()) {
             case "localNode" -> 1;
+            case "votes" -> fake(Votes.class, (_, _, _) -> votes());
+            case "watchQuorum" -> {
+                quorumListeners.add((Consumer<Quorum>) arguments[0]);
+                yield null;
+            }
             case "configuration" -> configuration();
             case "join" -> join((String) arguments[0], (GroupListener) arguments[1]);
             case "close" -> {
@@ -129,6 +153,28 @@ class CorosyncConnectionTest {
 
             assertThat(nextJoins(GROUPS)).containsOnly(true);
             assertThat(connections.hasQueuedThreads()).isFalse();
+        }
+    }
+
+    @Test
+    void messagesDoNotOvertakeTheLossOfTheQdevicesVote() throws Exception {
+        try (CorosyncConnection connection = start(this::connect)) {
+            CpgGroupSession files = new CpgGroupSession(PmxcfsGroup.DCDB, connection);
+            Consumer<Quorum> listener = quorumListeners.take();
+            RingId ring = new RingId(1, 4);
+            // The query for the second verdict shows that the first has been passed on.
+            listener.accept(new Quorum(true, ring, List.of(1)));
+            listener.accept(new Quorum(true, ring, List.of(1)));
+            voteQueries.acquire(2);
+            connection.delivered(files, List.of());
+            assertThat(voteQueries.drainPermits()).isOne();
+
+            hasDeviceVote = false;
+            Thread reader = Thread.ofPlatform().start(() -> connection.delivered(files, List.of()));
+            voteQueries.acquire(2);
+            assertThat(reader.isAlive()).isTrue();
+            listener.accept(new Quorum(false, ring, List.of(1)));
+            reader.join();
         }
     }
 
