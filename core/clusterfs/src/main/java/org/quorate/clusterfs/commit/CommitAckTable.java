@@ -91,11 +91,6 @@ public final class CommitAckTable {
         return members(ack -> ack.received() < position);
     }
 
-    /** Returns the members that have not confirmed a position, in ascending order. */
-    public List<CpgProcessId> notConfirming(long position) {
-        return members(ack -> ack.confirmed() < position);
-    }
-
     private List<CpgProcessId> members(Predicate<CommitAck> condition) {
         return acks.entrySet().stream()
                 .filter(entry -> condition.test(entry.getValue()))

@@ -266,15 +266,9 @@ final class ChangeCommitter {
         return committed < log.end() ? acks.lacking(committed + 1) : List.of();
     }
 
-    /** Returns the members that hold up the oldest change; none if the others can commit it by confirming. */
-    List<CpgProcessId> blocking() {
-        if (committed == log.end()) {
-            return List.of();
-        }
-        if (isConfirming) {
-            return acks.notConfirming(committed + 1);
-        }
-        return acks.receivedByMajority() > committed ? List.of() : awaited();
+    /** Returns whether the oldest change waits, and beginning to confirm would not commit it. */
+    boolean isBlocked() {
+        return committed < log.end() && (isConfirming || acks.receivedByMajority() <= committed);
     }
 
     /** Returns the members without which the last changes were committed. */

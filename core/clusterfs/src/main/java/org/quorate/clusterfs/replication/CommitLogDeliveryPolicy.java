@@ -590,7 +590,10 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             return;
         }
         log.syncIfStalled(this::startSync);
-        probes.probe(blocking());
+        if (isBlocked()) {
+            // The exchange after an eviction needs every member, so a second sick one must be found at the same time.
+            probes.probe(machine.members().all());
+        }
         logWait();
         if (promiseTicks > 0 && --promiseTicks == 0) {
             offerState();
@@ -603,19 +606,10 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         }
     }
 
-    /** Returns the members without which the group cannot go on at this moment. */
-    private List<CpgProcessId> blocking() {
-        GroupMemberTable members = machine.members();
-        if (machine.mode() == SyncMode.START) {
-            return List.of();
-        }
-        if (machine.mode() == SyncMode.START_SYNC) {
-            return members.silent();
-        }
-        if (!members.areAllSynced()) {
-            return files.leader().stream().toList();
-        }
-        return phase == Phase.TERM ? committer.blocking() : List.of();
+    /** Returns whether the group cannot go on at this moment until some member has answered. */
+    private boolean isBlocked() {
+        return machine.mode() != SyncMode.START
+                && (!machine.members().areAllSynced() || (phase == Phase.TERM && committer.isBlocked()));
     }
 
     private void logWait() {

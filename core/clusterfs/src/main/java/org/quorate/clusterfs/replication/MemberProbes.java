@@ -5,7 +5,7 @@ import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.DcdbExtensionMessage;
 
 /**
- * Probes the members that hold up the group, and answers the probes of others. The daemon of a member that does not
+ * Probes the members while the group waits, and answers the probes of others. The daemon of a member that does not
  * answer evicts it.
  *
  * <p>The waiting members must not exclude it themselves. To them, a member that misses packets looks like a sick one,

@@ -34,6 +34,18 @@ class SickMemberTest extends SteppedGroupTestBase {
     }
 
     @Test
+    void aMemberThatFallsSickAfterItsAcknowledgementIsProbedTogetherWithTheFirst() throws Exception {
+        begin(4);
+        c = group.member(3);
+        form(true, a, b, c);
+        b.stop();
+        write(a, "new");
+        c.stop();
+        group.tick();
+        assertThat(List.of(b, c)).allMatch(group::isProbed);
+    }
+
+    @Test
     void theMemberThatShouldBeginTheExchangeIsProbed() {
         a.stop();
         form(true, a, b);
