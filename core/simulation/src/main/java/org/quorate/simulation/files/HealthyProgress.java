@@ -15,12 +15,15 @@ import org.quorate.simulation.SimulatedNode;
 
 /**
  * Checks that a sick member does not hold up the others (docs/operating/guarantees.md). In a stable and quorate ring,
- * the workers of a healthy node write again within 3 s of the last fault. A group may wait for newer files instead, as
- * far as {@link NoNeedlessWait} allows.
+ * the workers of a healthy node write again within 3 s of the last fault, or 4 s beside several sick members. A group
+ * may wait for newer files instead, as far as {@link NoNeedlessWait} allows.
  */
 final class HealthyProgress {
     private static final long MILLI = 1_000_000L;
     private static final long BOUND_NANOS = 3_000 * MILLI;
+
+    /** The others first try to commit without the first sick member, and only that reveals the second. */
+    private static final long SEVERAL_SICK_BOUND_NANOS = 4_000 * MILLI;
 
     /** A process that has left its group by itself, as after a write without quorum, rejoins within this time. */
     private static final long REJOIN_NANOS = (ReplicationSettings.DEFAULT.rejoinAfter() + 2) * 1_000 * MILLI;
@@ -66,14 +69,25 @@ final class HealthyProgress {
             SimulatedPmxcfsProcess process = machine.process();
             if (process == null || !all.isWorking() || !machine.isHealthy() || !canWrite(process)) {
                 owed.setValue(all.nowNanos());
-            } else if (Math.min(all.nowNanos() - owed.getValue(), calmNanos()) > BOUND_NANOS) {
+            } else if (Math.min(all.nowNanos() - owed.getValue(), calmNanos()) > boundNanos()) {
                 return new InvariantViolation(
                         "HealthyProgress",
-                        "at %d ms, the healthy node %d has not been able to write for 3 s: %s"
-                                .formatted(all.nowNanos() / MILLI, process.nodeId(), process.waitReason()));
+                        "at %d ms, the healthy node %d has not been able to write for %d ms: %s"
+                                .formatted(
+                                        all.nowNanos() / MILLI,
+                                        process.nodeId(),
+                                        boundNanos() / MILLI,
+                                        process.waitReason()));
             }
         }
         return null;
+    }
+
+    private long boundNanos() {
+        long sick = all.machines().stream()
+                .filter(machine -> machine.process() != null && !machine.isHealthy())
+                .count();
+        return sick > 1 ? SEVERAL_SICK_BOUND_NANOS : BOUND_NANOS;
     }
 
     private boolean canWrite(SimulatedPmxcfsProcess process) {
