@@ -7,8 +7,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
-import org.quorate.base.log.EventCode;
-import org.quorate.base.log.EventData;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.commit.BackgroundSync;
 import org.quorate.clusterfs.commit.CommitAck;
@@ -62,10 +60,12 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     private final Tree tree;
     private final WriteQuorum quorum;
     private final CommitLog log;
-    private final ConflictArchive archive;
+    private final ConflictKeeper conflicts;
     private final ChangeCommitter committer;
     private final BackgroundSync disk;
     private final LastTermTracker lastTerm;
+    private final StaleFilesWait staleFiles;
+    private final CancellableSync promiseSync;
     private final QuorumSync fsync;
     private final MemberProbes probes;
     private final StoredRingReports rings;
@@ -87,11 +87,8 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     /** The members of its last term that this member has named in its hello. */
     private Set<Integer> announcedMembers = Set.of();
 
-    /** The ticks for which this member still waits for its promise to reach the disk; 0 if it does not wait. */
+    /** The ticks for which this member still waits for {@link #promiseSync}. */
     private int promiseTicks;
-
-    /** The nodes that the log has last named as having newer files. */
-    private List<Integer> loggedWait = List.of();
 
     CommitLogDeliveryPolicy(
             ReplicationStateMachine machine,
@@ -104,10 +101,12 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
         this.tree = files.tree();
         this.quorum = files.quorum();
         this.log = log;
-        this.archive = archive;
+        this.conflicts = new ConflictKeeper(machine, files, log, archive);
         this.committer = new ChangeCommitter(machine, files, log);
         this.disk = disk;
         this.lastTerm = new LastTermTracker(machine, quorum, log, this::startSync);
+        this.staleFiles = new StaleFilesWait(machine, lastTerm);
+        this.promiseSync = new CancellableSync(disk);
         this.fsync = new QuorumSync(machine, quorum, log, disk);
         this.probes = new MemberProbes(machine);
         this.rings = new StoredRingReports(machine, quorum, disk);
@@ -115,6 +114,10 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     QuorumSync fsync() {
         return fsync;
+    }
+
+    StaleFilesWait staleFiles() {
+        return staleFiles;
     }
 
     /** Starts a sync for which nobody waits. The store reports a failure itself. */
@@ -181,7 +184,11 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     @Override
     public void disconnected() {
-        promiseTicks = 0;
+        cancelSyncs();
+    }
+
+    private void cancelSyncs() {
+        promiseSync.cancel();
         fsync.close();
         rings.renew();
     }
@@ -197,19 +204,6 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     @Override
     public List<Integer> newerFilesOn() {
         return round.newerFilesOn();
-    }
-
-    boolean acceptStaleFiles() {
-        if (newerFilesOn().isEmpty()) {
-            return false;
-        }
-        machine.log(
-                Level.WARNING,
-                "an operator has ended the wait for %s; changes that only those nodes have may be lost"
-                        .formatted(WaitReason.nodes(newerFilesOn())));
-        lastTerm.override();
-        machine.restartExchange();
-        return true;
     }
 
     // ---- the exchange
@@ -233,9 +227,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     private void beginRound(List<CpgProcessId> members, long forkId) {
         phase = Phase.EXCHANGE;
         round = new CommitHelloRound(members, forkId);
-        promiseTicks = 0;
-        fsync.close();
-        rings.renew();
+        cancelSyncs();
     }
 
     @Override
@@ -364,17 +356,12 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             offerState();
             return;
         }
-        CommitHelloRound promisedIn = round;
         promiseTicks = PROMISE_TICKS;
-        disk.start(_ -> {
-            if (round.equals(promisedIn) && promiseTicks > 0) {
-                offerState();
-            }
-        });
+        promiseSync.start(_ -> offerState());
     }
 
     private void offerState() {
-        promiseTicks = 0;
+        promiseSync.cancel();
         if (machine.mode().isOut()) {
             return;
         }
@@ -405,38 +392,13 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     @Override
     public void prepareTakeover() {
         store(() -> {
-            keepIfDiverged();
+            if (conflicts.keepIfDiverged(round.lineageOf(leader()), round.forkOf(leader()))) {
+                fsync.answerAll(Errno.EIO);
+            }
             if (!round.isMixed()) {
                 log.prepareTakeover(round.logAfter(leader()));
             }
         });
-    }
-
-    /** Saves this node's tree if it has changes that the leader's lacks. */
-    private void keepIfDiverged() throws StoreException {
-        // A log keeps only its last fork, so the forks also accuse a tree that is merely behind. Local mode has no
-        // terms.
-        boolean doLineagesTell = log.state().lineage().isRelatedTo(round.lineageOf(leader()))
-                && !TreeFork.isPresentAndForced(log.fork())
-                && !TreeFork.isPresentAndForced(round.forkOf(leader()));
-        OptionalLong byLogs =
-                doLineagesTell ? OptionalLong.empty() : log.state().divergenceFrom(round.forkOf(leader()));
-        if (byLogs.isEmpty()) {
-            byLogs = log.state()
-                    .lineage()
-                    .divergenceFrom(round.lineageOf(leader()), tree.root().version());
-        }
-        OptionalLong common = byLogs.isPresent() && files.hasOwnEntries() ? byLogs : files.divergence();
-        if (common.isPresent()) {
-            fsync.answerAll(Errno.EIO);
-            String file = archive.keep(tree, common.getAsLong());
-            machine.log(
-                    EventData.of(EventCode.CHANGES_LOST).withSubject(file),
-                    Level.WARNING,
-                    ("this node has changes that the cluster lacks, and the cluster's files replace them; the changes are saved in %s"
-                                    + " ('quorate fs conflicts' lists and restores them)")
-                            .formatted(file));
-        }
     }
 
     @Override
@@ -594,8 +556,10 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
             // The exchange after an eviction needs every member, so a second sick one must be found at the same time.
             probes.probe(machine.members().all());
         }
-        logWait();
-        if (promiseTicks > 0 && --promiseTicks == 0) {
+        if (phase != Phase.EXCHANGE) {
+            staleFiles.logChange(phase != Phase.READ_ONLY);
+        }
+        if (promiseSync.isRunning() && --promiseTicks == 0) {
             offerState();
         }
         if (phase == Phase.TERM && !machine.mode().isOut()) {
@@ -610,17 +574,5 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
     private boolean isBlocked() {
         return machine.mode() != SyncMode.START
                 && (!machine.members().areAllSynced() || (phase == Phase.TERM && committer.isBlocked()));
-    }
-
-    private void logWait() {
-        if (phase != Phase.EXCHANGE && !loggedWait.equals(newerFilesOn())) {
-            loggedWait = newerFilesOn();
-            if (!loggedWait.isEmpty()) {
-                machine.log(
-                        Level.WARNING, "writes wait: " + machine.waitReason().text());
-            } else if (phase != Phase.READ_ONLY) {
-                machine.log(Level.NOTICE, "writes no longer wait for newer files");
-            }
-        }
     }
 }

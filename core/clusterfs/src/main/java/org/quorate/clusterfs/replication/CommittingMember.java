@@ -67,7 +67,7 @@ public final class CommittingMember {
 
     /** Ends the wait for nodes that may have newer files, and returns whether there was one. */
     public boolean acceptStaleFiles() {
-        return replicator.isMember() && policy.acceptStaleFiles();
+        return replicator.isMember() && policy.staleFiles().override();
     }
 
     /** Records on disk that the process ends, and tells the others. No input may follow. */

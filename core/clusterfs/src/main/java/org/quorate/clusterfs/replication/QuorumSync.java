@@ -48,6 +48,7 @@ final class QuorumSync {
     private final WriteQuorum quorum;
     private final CommitLog log;
     private final BackgroundSync disk;
+    private final CancellableSync requestedSync;
     private final List<Caller> callers = new ArrayList<>();
 
     /** The position up to which each member has reported its disk to have the current term's changes. */
@@ -67,11 +68,7 @@ final class QuorumSync {
 
     private boolean mayHaveMinorityOnDisk;
 
-    /** Counts the exchanges, so that the end of a sync is not reported in a later term. */
-    private long generation;
-
     private boolean isOpen;
-    private boolean isSyncing;
 
     /** Whether some member does not answer requests, so that only this node's disk is awaited. */
     private boolean isLocal;
@@ -81,6 +78,7 @@ final class QuorumSync {
         this.quorum = quorum;
         this.log = log;
         this.disk = disk;
+        this.requestedSync = new CancellableSync(disk);
         this.mayHaveMinorityOnDisk = !log.state().term().isOfMajority();
     }
 
@@ -97,7 +95,7 @@ final class QuorumSync {
     /** Holds the callers back, because an exchange begins or the group is left. */
     void close() {
         isOpen = false;
-        generation++;
+        requestedSync.cancel();
         synced.clear();
         requested.clear();
     }
@@ -167,17 +165,12 @@ final class QuorumSync {
 
     /** Syncs this member's disk once it has applied the changes that a member has asked for. */
     void syncIfRequested() {
-        if (!isOpen || isSyncing || requested.isEmpty() || requested.first() > log.applied()) {
+        if (!isOpen || requestedSync.isRunning() || requested.isEmpty() || requested.first() > log.applied()) {
             return;
         }
         long position = log.applied();
-        long startedIn = generation;
-        isSyncing = true;
-        disk.start(isSynced -> {
-            isSyncing = false;
-            if (startedIn == generation) {
-                report(position, isSynced);
-            }
+        requestedSync.start(isSynced -> {
+            report(position, isSynced);
             syncIfRequested();
         });
     }

@@ -15,7 +15,7 @@ import org.quorate.clusterfs.message.DcdbExtensionMessage;
 final class StoredRingReports {
     private final ReplicationStateMachine machine;
     private final WriteQuorum quorum;
-    private final BackgroundSync disk;
+    private final CancellableSync sync;
 
     /** For each member's node, the voters that it has reported in this term and that have stayed in the ring. */
     private final Map<Integer, Set<Integer>> stored = new HashMap<>();
@@ -23,13 +23,10 @@ final class StoredRingReports {
     private Set<Integer> ring = Set.of();
     private boolean isReportDue;
 
-    /** Counts the exchanges and rings, so that the end of a sync is not reported in a later one. */
-    private long generation;
-
     StoredRingReports(ReplicationStateMachine machine, WriteQuorum quorum, BackgroundSync disk) {
         this.machine = machine;
         this.quorum = quorum;
-        this.disk = disk;
+        this.sync = new CancellableSync(disk);
     }
 
     /** Forgets the reports, because a new term is promised. */
@@ -39,7 +36,7 @@ final class StoredRingReports {
 
     /** Drops the report that this member is preparing, and has the next tick begin another. */
     void renew() {
-        generation++;
+        sync.cancel();
         isReportDue = true;
     }
 
@@ -56,9 +53,8 @@ final class StoredRingReports {
     void tick() {
         if (isReportDue && quorum.isQuorate() && !machine.members().nodeIds().containsAll(ring)) {
             isReportDue = false;
-            long startedIn = generation;
-            disk.start(isSynced -> {
-                if (isSynced && startedIn == generation) {
+            sync.start(isSynced -> {
+                if (isSynced) {
                     machine.sendExtension(DcdbExtensionMessage.RING_STORED, new StoredRing(ring).encode());
                 }
             });

@@ -14,7 +14,7 @@ import org.quorate.clusterfs.message.CpgProcessId;
  * @param nodeIds the unsigned IDs of the nodes that the text names
  */
 record WaitReason(String text, List<Integer> nodeIds) {
-    private static final String RESTART = "; restart pmxcfs on that node";
+    private static final String ADVICE = "; check the disk of that node, and restart pmxcfs there";
 
     static WaitReason by(ReplicationStateMachine machine, ReplicatedState replicatedState) {
         GroupMemberTable members = machine.members();
@@ -23,9 +23,9 @@ record WaitReason(String text, List<Integer> nodeIds) {
             case START -> new WaitReason("corosync has not admitted this node to the process group yet", List.of());
             case START_SYNC ->
                 machine.isCollecting()
-                        ? naming("no state received from %s" + RESTART, awaited.isEmpty() ? members.silent() : awaited)
+                        ? naming("no state received from %s" + ADVICE, awaited.isEmpty() ? members.silent() : awaited)
                         : naming(
-                                "no sync request received from %s" + RESTART,
+                                "no sync request received from %s" + ADVICE,
                                 List.of(members.all().getFirst()));
             case UPDATE -> updates(machine, replicatedState.leader(), List.of(machine.self()));
             case SYNCED -> {
@@ -33,7 +33,7 @@ record WaitReason(String text, List<Integer> nodeIds) {
                     yield newerFilesOn(machine.policy().newerFilesOn());
                 }
                 if (!awaited.isEmpty() && !awaited.contains(machine.self())) {
-                    yield naming("no acknowledgement received from %s" + RESTART, awaited);
+                    yield naming("no acknowledgement received from %s" + ADVICE, awaited);
                 }
                 if (machine.maySend() || !awaited.isEmpty()) {
                     yield new WaitReason("corosync is not delivering messages", List.of());
@@ -60,8 +60,7 @@ record WaitReason(String text, List<Integer> nodeIds) {
         }
         return new WaitReason(
                 "%s has not sent all updates for %s%s"
-                        .formatted(
-                                leader.map(each -> each + ", the leader,").orElse("the leader"), joined(to), RESTART),
+                        .formatted(leader.map(each -> each + ", the leader,").orElse("the leader"), joined(to), ADVICE),
                 Stream.concat(leader.stream(), to.stream())
                         .map(CpgProcessId::nodeId)
                         .toList());

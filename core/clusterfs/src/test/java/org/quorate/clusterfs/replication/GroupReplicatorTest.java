@@ -87,7 +87,7 @@ class GroupReplicatorTest {
         assertThat(results).containsExactly(Result.refused(Errno.EBUSY));
         assertThat(group.node(1).lines.getLast())
                 .isEqualTo("warning: returned EBUSY to 1 requests after waiting 30 s:"
-                        + " no state received from 3/1003; restart pmxcfs on that node");
+                        + " no state received from 3/1003; check the disk of that node, and restart pmxcfs there");
         assertThat(group.node(1).tree.find(TreePath.of("a"))).isNull();
     }
 
@@ -131,8 +131,9 @@ class GroupReplicatorTest {
         group.cut(Map.of(1, 0, 2, 0, 3, 0), ALIKE);
         group.settle();
         assertThat(lastAnswer(group, 3))
-                .isEqualTo("warning: returned EBUSY to 1 requests after waiting 30 s:"
-                        + " no sync request received from 1/1001; restart pmxcfs on that node");
+                .isEqualTo(
+                        "warning: returned EBUSY to 1 requests after waiting 30 s:"
+                                + " no sync request received from 1/1001; check the disk of that node, and restart pmxcfs there");
     }
 
     /** The ring is quorate, and most of its nodes are not in the group. */
@@ -360,8 +361,9 @@ class GroupReplicatorTest {
         node.groupReplicator.deliver(node.second, node.sent.getFirst(), node.clockReading);
         assertThat(node.groupReplicator.mode()).isEqualTo(SyncMode.UPDATE);
         assertThat(node.lastAnswer())
-                .isEqualTo("warning: returned EBUSY to 1 requests after waiting 30 s:"
-                        + " 1/1001, the leader, has not sent all updates for 2/1002; restart pmxcfs on that node");
+                .isEqualTo(
+                        "warning: returned EBUSY to 1 requests after waiting 30 s:"
+                                + " 1/1001, the leader, has not sent all updates for 2/1002; check the disk of that node, and restart pmxcfs there");
     }
 
     @Test
@@ -377,8 +379,9 @@ class GroupReplicatorTest {
         node.groupReplicator.deliver(node.second, node.sent.getFirst(), node.clockReading);
         assertThat(node.groupReplicator.mode()).isEqualTo(SyncMode.SYNCED);
         assertThat(node.lastAnswer())
-                .isEqualTo("warning: returned EBUSY to 1 requests after waiting 30 s:"
-                        + " 1/1001, the leader, has not sent all updates for 3/1003; restart pmxcfs on that node");
+                .isEqualTo(
+                        "warning: returned EBUSY to 1 requests after waiting 30 s:"
+                                + " 1/1001, the leader, has not sent all updates for 3/1003; check the disk of that node, and restart pmxcfs there");
     }
 
     @Test
