@@ -148,6 +148,37 @@ class SickFileSystemTest {
         assertThat(files.syncs()).isNotEmpty();
     }
 
+    /** The same holds with two_node while the peer's corosync runs and its pmxcfs is still starting. */
+    @ParameterizedTest
+    @ValueSource(ints = {17, 21})
+    void twoNodeDoesNotExemptANodeWhosePeerIsInTheRing(int seed) throws ScenarioSyntaxException {
+        FileSystemSimulation files = run(TWO_NODE + """
+                at 8s files 1 hanging
+                at 14s files 2 stopped
+                at 18s kill 1
+                at 19s start 1
+                seed %d
+                """.formatted(seed), 28);
+
+        assertThat(nodesOf(files.acknowledgements(), 19, 28)).isEmpty();
+    }
+
+    /** Node 2 goes from one quorate ring straight to the next. */
+    @Test
+    void aNodeWhoseCorosyncWasPausedWaitsForTheNodeThatWrote() throws ScenarioSyntaxException {
+        FileSystemSimulation files = run("""
+                at 6s files 3 stopped
+                at 10s pause 2
+                at 20s files 1 stopped
+                at 21s resume 2
+                at 29s check quorate 2
+                """, 30);
+
+        assertThat(nodesOf(files.syncs(), 11, 20)).containsExactly(1);
+        assertThat(nodesOf(files.acknowledgements(), 21, 30)).isEmpty();
+        assertThat(files.conflictCopies()).isZero();
+    }
+
     /** The record of node 2 does not show that the vote of node 3 has kept node 1 quorate. */
     @ParameterizedTest
     @ValueSource(ints = {1, 3})

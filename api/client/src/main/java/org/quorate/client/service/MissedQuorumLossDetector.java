@@ -1,11 +1,9 @@
 package org.quorate.client.service;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.JoinCounts;
 import org.quorate.base.RingId;
 import org.quorate.client.ClusterException;
 import org.quorate.client.ConnectOptions;
@@ -13,7 +11,7 @@ import org.quorate.client.Quorum;
 import org.quorate.client.ReconnectPolicy;
 import org.quorate.client.connection.NodeEndpoint;
 import org.quorate.client.request.CmapRequests;
-import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.cmap.JoinCountReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,9 +23,6 @@ import org.slf4j.LoggerFactory;
  * node that stayed. So if the nodes that stayed have a majority of the votes, no such ring was quorate. If all nodes of
  * the new ring have stayed, no such ring shares a node with it, whereas two majorities always do.
  *
- * <p>The nodes that stayed are read from {@code runtime.members}, which counts every ring (spec 30 §1.6). The lists of
- * joined and left nodes in events omit a merge whose synchronization was interrupted (spec 30 §2.2).
- *
  * <p>Only one thread at a time may use this class, except that any thread may call {@link #disconnect}.
  */
 final class MissedQuorumLossDetector {
@@ -35,8 +30,6 @@ final class MissedQuorumLossDetector {
 
     /** The call timeout, which is short because the next quorum event is not read during a call. */
     private static final Duration CALL_TIMEOUT = Duration.ofMillis(100);
-
-    private static final Optional<CmapValue> JOINED = Optional.of(CmapValue.string("joined"));
 
     private final NodeEndpoint endpoint;
     private final ConnectOptions options;
@@ -46,7 +39,7 @@ final class MissedQuorumLossDetector {
     /** The last quorate ring, or {@code null} after a loss of quorum. */
     private @Nullable RingId ring;
 
-    private Map<Integer, CmapValue> joinCounts = Map.of();
+    private JoinCounts joinCounts = JoinCounts.NONE;
 
     MissedQuorumLossDetector(NodeEndpoint endpoint, ConnectOptions options) {
         this.endpoint = endpoint;
@@ -58,7 +51,7 @@ final class MissedQuorumLossDetector {
     void restartAt(Quorum now) {
         disconnect();
         ring = now.ring();
-        joinCounts = Map.of();
+        joinCounts = JoinCounts.NONE;
         try {
             map = new CmapSession(endpoint, options, CmapRequests.MapKind.CONFIGURATION).open();
             votes = new VotequorumSession(endpoint, options).open();
@@ -85,14 +78,11 @@ final class MissedQuorumLossDetector {
             return true;
         }
         try {
-            Map<Integer, CmapValue> before = joinCounts;
+            JoinCounts before = joinCounts;
             joinCounts = readJoinCounts(now.nodes());
             ring = now.ring();
-            List<Integer> stayed = joinCounts.entrySet().stream()
-                    .filter(node -> node.getValue().equals(before.get(node.getKey())))
-                    .map(Map.Entry::getKey)
-                    .sorted()
-                    .toList();
+            List<Integer> stayed =
+                    joinCounts.stayedSince(before).stream().sorted().toList();
             return stayed.size() == now.nodes().size() || hasMajority(stayed);
         } catch (ClusterException e) {
             LOG.warn("The members of ring {} cannot be read, which counts as a loss of quorum", now.ring(), e);
@@ -100,21 +90,8 @@ final class MissedQuorumLossDetector {
         }
     }
 
-    /**
-     * Reads how often each node has joined. It omits nodes that have left again, because the map may be several rings
-     * ahead of the event.
-     */
-    private Map<Integer, CmapValue> readJoinCounts(List<Integer> nodes) {
-        CmapSession session = connected(map);
-        Map<Integer, CmapValue> counts = new HashMap<>();
-        for (int node : nodes) {
-            String member = "runtime.members." + Integer.toUnsignedString(node);
-            // The status is read first: a node that returns between the two reads then has a higher count.
-            if (session.get(member + ".status").equals(JOINED)) {
-                session.get(member + ".join_count").ifPresent(count -> counts.put(node, count));
-            }
-        }
-        return counts;
+    private JoinCounts readJoinCounts(List<Integer> nodes) {
+        return JoinCountReader.read(connected(map)::get, nodes);
     }
 
     /**

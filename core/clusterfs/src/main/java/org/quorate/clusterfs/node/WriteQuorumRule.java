@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.base.JoinCounts;
 import org.quorate.clusterfs.commit.WriteAuthority;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.replication.VoteLayout;
@@ -17,8 +18,10 @@ import org.quorate.clusterfs.status.ClusterInformation;
  * @param votes the votes by node ID; unlisted nodes have 1
  * @param count how corosync arrives at quorum
  * @param ring the IDs of the nodes in the ring
+ * @param joins the join counts of those nodes, if the ring is quorate
  */
-public record WriteQuorumRule(int needed, Map<Integer, Integer> votes, Count count, Set<Integer> ring) {
+public record WriteQuorumRule(
+        int needed, Map<Integer, Integer> votes, Count count, Set<Integer> ring, JoinCounts joins) {
 
     /**
      * corosync's vote count.
@@ -35,7 +38,7 @@ public record WriteQuorumRule(int needed, Map<Integer, Integer> votes, Count cou
     }
 
     /** The rule when nothing is known about the nodes. */
-    public static final WriteQuorumRule ANY = new WriteQuorumRule(0, Map.of(), Count.UNKNOWN, Set.of());
+    public static final WriteQuorumRule ANY = new WriteQuorumRule(0, Map.of());
 
     private static final int DEFAULT = 1;
 
@@ -72,6 +75,11 @@ public record WriteQuorumRule(int needed, Map<Integer, Integer> votes, Count cou
         ring = Set.copyOf(ring);
     }
 
+    /** Creates a rule that knows neither corosync's count nor the ring. */
+    public WriteQuorumRule(int needed, Map<Integer, Integer> votes) {
+        this(needed, votes, Count.UNKNOWN, Set.of(), JoinCounts.NONE);
+    }
+
     /**
      * Returns the rule that follows from corosync's report. Both the daemon and the simulation get their rules here.
      *
@@ -104,18 +112,16 @@ public record WriteQuorumRule(int needed, Map<Integer, Integer> votes, Count cou
                 needed,
                 cluster.nodes().stream()
                         .collect(Collectors.toMap(
-                                ClusterInformation.Node::nodeId, ClusterInformation.Node::votes, (a, b) -> b)),
-                Count.UNKNOWN,
-                Set.of());
+                                ClusterInformation.Node::nodeId, ClusterInformation.Node::votes, (a, b) -> b)));
     }
 
     WriteQuorumRule counted(Count next) {
-        return new WriteQuorumRule(needed, votes, next, ring);
+        return new WriteQuorumRule(needed, votes, next, ring, joins);
     }
 
     /** Returns the rule for the ring of these nodes. */
-    public WriteQuorumRule inRing(Collection<Integer> nodeIds) {
-        return new WriteQuorumRule(needed, votes, count, Set.copyOf(nodeIds));
+    public WriteQuorumRule inRing(Collection<Integer> nodeIds, JoinCounts joinCounts) {
+        return new WriteQuorumRule(needed, votes, count, Set.copyOf(nodeIds), joinCounts);
     }
 
     VoteLayout layout() {
@@ -123,7 +129,7 @@ public record WriteQuorumRule(int needed, Map<Integer, Integer> votes, Count cou
         int quorum = count.needsMajority() ? count.expected() / 2 + 1 : (count.expected() + 1) / 2;
         boolean hasDevice = count.device() > 0;
         boolean isTwoNode = count.expected() == 2 && !count.needsMajority() && !hasDevice;
-        return new VoteLayout(votes, ring, quorum - count.device(), hasDevice, isTwoNode);
+        return new VoteLayout(votes, ring, joins, quorum - count.device(), hasDevice, isTwoNode);
     }
 
     /** Returns the authority with which these members write in a quorate ring. */

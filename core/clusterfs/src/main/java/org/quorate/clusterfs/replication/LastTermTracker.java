@@ -2,6 +2,7 @@ package org.quorate.clusterfs.replication;
 
 import java.util.HashSet;
 import java.util.Set;
+import org.quorate.base.JoinCounts;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.commit.LastTerm;
 import org.quorate.clusterfs.commit.LastTerm.Standing;
@@ -22,6 +23,9 @@ final class LastTermTracker {
 
     /** The nodes whose last process has said goodbye. */
     private final Set<Integer> informed = new HashSet<>();
+
+    /** The join counts of the last quorate ring. */
+    private JoinCounts joins = JoinCounts.NONE;
 
     private long daemon;
     private long failoverUntil = Long.MIN_VALUE;
@@ -47,11 +51,15 @@ final class LastTermTracker {
         boolean isCutOff = last.standing() == Standing.LEFT_WITH_VOTE
                 && last.members().stream().filter(layout.ring()::contains).allMatch(present::contains);
         // With two_node, a node that starts alone has quorum only if the operator has dispensed with the other one.
-        boolean mayGoOn = layout.isTwoNode() || (layout.hasDevice() && machine.elapsed() <= failoverUntil);
+        boolean isAloneOfTwo = layout.isTwoNode() && present.containsAll(layout.ring());
+        boolean mayGoOn = isAloneOfTwo || (layout.hasDevice() && machine.elapsed() <= failoverUntil);
         return isOverridden || (isCutOff && mayGoOn) ? last.with(Standing.EXEMPT) : last;
     }
 
-    /** Lets the next term begin without the nodes that may have newer files. */
+    /**
+     * Lets the next term begin without the nodes that may have newer files. This lapses with quorum or membership,
+     * because the operator has not given up what other nodes write after that.
+     */
     void override() {
         isOverridden = true;
     }
@@ -108,15 +116,35 @@ final class LastTermTracker {
 
     /** Forgets the last term, because a mixed group writes without terms. */
     void forget() throws StoreException {
+        isOverridden = false;
         set(LastTerm.NONE);
     }
 
     void quorumChanged() throws StoreException {
         if (quorum.isRingWithoutQuorum()) {
             leftWithoutQuorum();
-        } else if (quorum.isQuorate() && log.lastTerm().isOpen()) {
-            set(log.lastTerm().with(quorum.layout().voters()));
+        } else if (quorum.isQuorate()) {
+            VoteLayout layout = quorum.layout();
+            boolean isBreak = mayHaveMissedQuorumLoss(layout);
+            joins = layout.joins();
+            if (isBreak) {
+                end(Standing.LEFT_WITH_VOTE);
+            } else if (log.lastTerm().isOpen()) {
+                set(log.lastTerm().with(layout.voters()));
+            }
         }
+    }
+
+    /**
+     * Returns whether a member of the term has left, and may have had quorum with nodes that have just joined. A node
+     * whose corosync was paused goes from one quorate ring to the next, and never sees the rings in between.
+     */
+    private boolean mayHaveMissedQuorumLoss(VoteLayout layout) {
+        Set<Integer> stayed = layout.joins().stayedSince(joins);
+        return !stayed.containsAll(layout.ring())
+                && !layout.mayBeQuorate(stayed)
+                && log.lastTerm().members().stream()
+                        .anyMatch(node -> joins.byNode().containsKey(node) && !stayed.contains(node));
     }
 
     /** Records that the process has left the group while corosync runs. */
@@ -156,6 +184,7 @@ final class LastTermTracker {
     }
 
     private void end(Standing standing) throws StoreException {
+        isOverridden = false;
         if (log.lastTerm().isOpen()) {
             set(log.lastTerm().with(standing));
         }

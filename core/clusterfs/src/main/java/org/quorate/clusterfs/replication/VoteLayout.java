@@ -3,6 +3,7 @@ package org.quorate.clusterfs.replication;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.base.JoinCounts;
 import org.quorate.clusterfs.commit.LastTerm;
 
 /**
@@ -10,12 +11,18 @@ import org.quorate.clusterfs.commit.LastTerm;
  *
  * @param votes the votes of the configured nodes, by node ID; empty without a node list
  * @param ring the IDs of the nodes in the group's ring
+ * @param joins the join counts of the ring's nodes, if the ring is quorate
  * @param needed the fewest votes of nodes with which a partition can be quorate
  */
 public record VoteLayout(
-        Map<Integer, Integer> votes, Set<Integer> ring, int needed, boolean hasDevice, boolean isTwoNode) {
+        Map<Integer, Integer> votes,
+        Set<Integer> ring,
+        JoinCounts joins,
+        int needed,
+        boolean hasDevice,
+        boolean isTwoNode) {
     /** The layout when nothing is known about the nodes. */
-    public static final VoteLayout UNKNOWN = new VoteLayout(Map.of(), Set.of(), 0, false, false);
+    public static final VoteLayout UNKNOWN = new VoteLayout(Map.of(), Set.of(), JoinCounts.NONE, 0, false, false);
 
     LastTerm.Voters voters() {
         return new LastTerm.Voters(

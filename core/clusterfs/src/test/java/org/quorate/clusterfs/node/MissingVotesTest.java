@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.message.CpgProcessId;
 
@@ -12,8 +11,7 @@ import org.quorate.clusterfs.message.CpgProcessId;
 class MissingVotesTest {
     @Test
     void nodesWithVotesThatAreNotThere() {
-        WriteQuorumRule rule =
-                new WriteQuorumRule(3, Map.of(1, 1, 2, 1, 3, 0, 4, 1, -2, 1), WriteQuorumRule.Count.UNKNOWN, Set.of());
+        WriteQuorumRule rule = new WriteQuorumRule(3, Map.of(1, 1, 2, 1, 3, 0, 4, 1, -2, 1));
         assertThat(rule.missing(List.of(new CpgProcessId(2, 7)))).containsExactly(1, 4, -2);
         assertThat(rule.missing(List.of(new CpgProcessId(1, 7), new CpgProcessId(1, 8), new CpgProcessId(9, 1))))
                 .containsExactly(2, 4, -2);

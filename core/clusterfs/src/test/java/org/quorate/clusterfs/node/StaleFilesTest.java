@@ -64,6 +64,36 @@ class StaleFilesTest extends SteppedGroupTestBase {
     }
 
     @Test
+    void anOverrideThatALossOfQuorumInterruptsLapses() throws Exception {
+        restartInTheWrongOrder();
+        assertThat(c.writing.acceptStaleFiles()).isTrue();
+        group.dropUndelivered();
+        form(false, c);
+        group.formIn(ALL, b, c);
+        assertThat(awaitedBy(c)).containsExactly(1);
+    }
+
+    @Test
+    void aNodeThatWasPausedWaitsIfTheVoterHasBeenElsewhere() throws Exception {
+        shutDown(c);
+        group.formIn(ALL, a, b);
+        group.formIn(List.of(1, 3), a);
+        assertWrites(a);
+        group.countRejoin(c);
+        group.formIn(List.of(2, 3), b);
+        assertThat(awaitedBy(b)).containsExactly(1);
+    }
+
+    @Test
+    void aVoterThatRejoinsDoesNotInterruptTheOnlyMember() throws Exception {
+        restartInTheWrongOrder();
+        group.formIn(List.of(1, 3), a);
+        group.countRejoin(c);
+        group.formIn(List.of(1, 3), a);
+        assertWrites(a);
+    }
+
+    @Test
     void theLastMemberNeedsNobody() throws Exception {
         restartInTheWrongOrder();
         group.formIn(ALL, a);

@@ -6,12 +6,16 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.base.JoinCounts;
 import org.quorate.base.RingId;
 import org.quorate.clusterfs.commit.CommitLog;
 import org.quorate.clusterfs.commit.CommitLogStorage;
@@ -294,6 +298,7 @@ final class SteppedFakeGroup {
     private final List<Node> nodes = new ArrayList<>();
     private final Deque<Sent> sent = new ArrayDeque<>();
     private final ClusterInformation cluster;
+    private final Map<Integer, Long> rejoins = new HashMap<>();
     private long seconds = 1;
     private long rings;
 
@@ -394,8 +399,15 @@ final class SteppedFakeGroup {
     }
 
     private void decide(RingId id, boolean quorate, WriteQuorumRule.Count count, List<Integer> ring, Node... members) {
-        WriteQuorumRule rule = WriteQuorumRule.ofRing(cluster).counted(count).inRing(ring);
+        JoinCounts joins = new JoinCounts(
+                ring.stream().collect(Collectors.toMap(node -> node, node -> rejoins.getOrDefault(node, 0L))));
+        WriteQuorumRule rule = WriteQuorumRule.ofRing(cluster).counted(count).inRing(ring, joins);
         List.of(members).forEach(node -> node.give(() -> node.decide(id, quorate, rule)));
+    }
+
+    /** Makes the next verdict show that this node has been in another ring meanwhile. */
+    void countRejoin(Node node) {
+        rejoins.merge(node.id.nodeId(), 1L, Long::sum);
     }
 
     private static List<Integer> nodeIds(Node... ring) {

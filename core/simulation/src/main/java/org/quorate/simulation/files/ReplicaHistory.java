@@ -124,7 +124,10 @@ final class ReplicaHistory {
         }
         boolean sawNoBreak =
                 isQuorate ? !heard.equals(ring) : votes.qdeviceVotes() > 0 && nowNanos <= deviceVotesUntilNanos;
-        if (quorate && sawNoBreak && wasExcluded) {
+        boolean hasCastingVote = votes.qdeviceVotes() > 0
+                || votes.has(VotequorumInfo.TWO_NODE)
+                || votes.has(VotequorumInfo.AUTO_TIE_BREAKER);
+        if (quorate && sawNoBreak && wasExcluded && hasCastingVote) {
             add(StaleWriteCause.MOVED_VOTE);
         }
         // A node that returns to quorum knows of its break, unless the cause has just been added.

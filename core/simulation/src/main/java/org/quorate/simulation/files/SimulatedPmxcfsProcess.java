@@ -7,12 +7,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.JoinCounts;
 import org.quorate.base.RandomSource;
 import org.quorate.base.RingId;
 import org.quorate.base.StatusCode;
@@ -36,6 +38,7 @@ import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreePath;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.cmap.JoinCountReader;
 import org.quorate.engine.CpgConfiguration;
 import org.quorate.engine.QuorumView;
 import org.quorate.services.cpg.CpgMember;
@@ -103,6 +106,7 @@ public final class SimulatedPmxcfsProcess {
     private boolean isEngineQuorate;
 
     private RingId engineRing = RingId.NONE;
+    private JoinCounts engineJoins = JoinCounts.NONE;
     private long quorateDeliveryNanos = -1;
 
     /**
@@ -416,6 +420,7 @@ public final class SimulatedPmxcfsProcess {
             heardQuorate = isEngineQuorate;
             heardRing = engineRing;
             heardNodes = now.members().stream().map(QuorumView.Voter::nodeId).toList();
+            engineJoins = joinCounts(heardNodes);
             readVotes();
             writing.identified(id(), engine);
             later(VOTES_EVERY_NANOS, this::readVotesNowAndThen);
@@ -449,7 +454,13 @@ public final class SimulatedPmxcfsProcess {
         }
         boolean isDeviceVoteLost = hasDevice && isEngineQuorate && !quorate && ring.equals(engineRing);
         isEngineQuorate = quorate;
-        isInterrupted |= !quorate;
+        JoinCounts joins = joinCounts(nodes);
+        Set<Integer> stayed = joins.stayedSince(engineJoins);
+        boolean hasChangedSides = !stayed.containsAll(nodes)
+                && !stayed.containsAll(engineJoins.byNode().keySet())
+                && !machine.all().isMajorityOf(stayed);
+        engineJoins = joins;
+        isInterrupted |= !quorate || hasChangedSides;
         if (!ring.equals(engineRing)) {
             engineRing = ring;
             current.values().stream().filter(membership -> membership.isMember).forEach(this::notifyRing);
@@ -511,7 +522,12 @@ public final class SimulatedPmxcfsProcess {
                     .quorumHeard(
                             machine.all().nowNanos(), heardQuorate, heardRing, heardNodes.size(), votes, configured);
         }
-        writing.quorumChanged(heardRing, heardQuorate, rule.inRing(heardNodes));
+        writing.quorumChanged(heardRing, heardQuorate, rule.inRing(heardNodes, joinCounts(heardNodes)));
+    }
+
+    private JoinCounts joinCounts(List<Integer> nodes) {
+        return JoinCountReader.read(
+                key -> Optional.ofNullable(node.node().cmap().get(key)), nodes);
     }
 
     private static WriteQuorumRule.Report report(VotequorumInfo votes) {

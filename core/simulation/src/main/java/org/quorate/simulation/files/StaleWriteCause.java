@@ -11,8 +11,8 @@ enum StaleWriteCause {
     /** With {@code two_node}, the node has had quorum in a ring without its peer. */
     TWO_NODE,
     /**
-     * The deciding vote has moved from a partition that wrote to this node, which saw no break in its quorum. With a
-     * QDevice, up to 60 s without quorum are no break.
+     * A QDevice, a tie breaker or {@code two_node} gave quorum to a partition that wrote, and this node saw no break in
+     * its own quorum. With a QDevice, up to 60 s without quorum are no break.
      */
     MOVED_VOTE,
     /**

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.quorate.base.JoinCounts;
 import org.quorate.base.RingId;
 import org.quorate.base.log.Level;
 import org.quorate.client.Cluster;
@@ -31,6 +32,7 @@ import org.quorate.clusterfs.node.WriteQuorumRule;
 import org.quorate.clusterfs.replication.CpgGroupConnection;
 import org.quorate.clusterfs.replication.DeliveredMessage;
 import org.quorate.clusterfs.status.ClusterInformation;
+import org.quorate.config.cmap.JoinCountReader;
 import org.quorate.host.ServiceProblem;
 import org.quorate.pmxcfs.files.ServiceStoppedException;
 import org.quorate.pmxcfs.owner.OwnerActivity;
@@ -387,9 +389,11 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
             WriteQuorumRule rule = votes != null
                     ? VoteInfoConverter.rule(votes, information, needsMajority)
                     : WriteQuorumRule.ofRing(information);
+            JoinCounts joins =
+                    votes != null ? JoinCountReader.read(present.configuration()::get, ringNodes) : JoinCounts.NONE;
             boolean now = quorate;
             RingId of = ring;
-            WriteQuorumRule inRing = rule.inRing(ringNodes);
+            WriteQuorumRule inRing = rule.inRing(ringNodes, joins);
             boolean needsDevice = votes != null && DeviceVoteCheck.isNeeded(votes);
             if (needsDevice) {
                 deviceVote.begin(present.votes()::local);

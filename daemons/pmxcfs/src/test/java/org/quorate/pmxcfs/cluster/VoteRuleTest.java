@@ -42,8 +42,7 @@ class VoteRuleTest {
         assertThat(rule.holdsWith(List.of(new CpgProcessId(2, 1), new CpgProcessId(2, 2), new CpgProcessId(2, 3))))
                 .as("a node counts once")
                 .isFalse();
-        assertThat(new WriteQuorumRule(2, Map.of(), WriteQuorumRule.Count.UNKNOWN, Set.of()).holdsWith(members(8, 9)))
-                .isTrue();
+        assertThat(new WriteQuorumRule(2, Map.of()).holdsWith(members(8, 9))).isTrue();
     }
 
     @Test

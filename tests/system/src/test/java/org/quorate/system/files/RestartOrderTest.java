@@ -12,8 +12,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.system.Deadline;
 import org.quorate.system.InteropTest;
+import org.quorate.system.NodeImplementation;
 import org.quorate.system.PmxcfsNode;
 import org.quorate.system.RingSettings;
 
@@ -91,6 +94,30 @@ class RestartOrderTest extends InteropTest {
             cluster.boot(1);
 
             assertThat(waiting).succeedsWithin(ANSWER_LIMIT);
+            assertKeptByAll(cluster, "missed");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"QUORATE", "COROSYNC"})
+    void aNodeWhoseDaemonWasPausedWaitsForTheNewerFiles(NodeImplementation daemon) throws IOException {
+        try (FilesCluster cluster =
+                new FilesCluster("stale-paused-" + daemon, RingSettings.steady(), List.of(daemon, daemon, daemon))) {
+            cluster.start();
+            cluster.mount(3).stop();
+            write(cluster, 2, "seen");
+            cluster.ring().node(2).pause();
+            cluster.ring().awaitRing(ANSWER_LIMIT, 1, 3);
+            write(cluster, 1, "missed");
+            cluster.mount(1).stop();
+            cluster.ring().node(2).resume();
+            cluster.ring().awaitRing(ANSWER_LIMIT, 1, 2, 3);
+            CompletableFuture<Boolean> waiting = assertWaitsForNodeOne(cluster, 2);
+
+            cluster.mount(1).start();
+
+            assertThat(waiting).succeedsWithin(ANSWER_LIMIT).isEqualTo(true);
+            cluster.mount(3).start();
             assertKeptByAll(cluster, "missed");
         }
     }
