@@ -1,5 +1,6 @@
 package org.quorate.clusterfs.commit;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -57,6 +58,13 @@ public record LastTerm(
         /** Copies the map. */
         public Voters {
             votes = Map.copyOf(votes);
+        }
+
+        /** Returns the votes if each of these nodes may have kept quorum, whichever others have lost it. */
+        public Voters withQuorumOn(Set<Integer> nodes) {
+            Map<Integer, Integer> raised = new HashMap<>(votes);
+            raised.replaceAll((node, own) -> nodes.contains(node) ? Math.max(own, needed) : own);
+            return new Voters(raised, needed);
         }
 
         boolean mayBeQuorateWithout(Set<Integer> gone) {

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.RingId;
@@ -122,6 +123,16 @@ final class QuorumEventGate {
     boolean isRingWithoutQuorum() {
         Verdict verdict = ofRing();
         return verdict != null && !verdict.quorate();
+    }
+
+    /** Returns the nodes of the ring whose verdict denies quorum to the group's current events, if there is one. */
+    Set<Integer> nodesOfRingWithoutQuorum() {
+        if (isRingWithoutQuorum()) {
+            return ruleOfRing().ring();
+        }
+        return latest.quorate() || latest.ring().equals(RingId.NONE)
+                ? Set.of()
+                : latest.rule().ring();
     }
 
     /** Returns the rule for the ring of the group's current events, even if quorum has been lost since. */

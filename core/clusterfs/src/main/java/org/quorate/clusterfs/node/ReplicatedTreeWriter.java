@@ -4,6 +4,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -123,6 +124,11 @@ public final class ReplicatedTreeWriter implements Writing {
         @Override
         public boolean isRingWithoutQuorum() {
             return gate.isRingWithoutQuorum();
+        }
+
+        @Override
+        public Set<Integer> nodesOfRingWithoutQuorum() {
+            return gate.nodesOfRingWithoutQuorum();
         }
 
         @Override

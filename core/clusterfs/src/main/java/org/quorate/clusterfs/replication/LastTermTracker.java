@@ -160,6 +160,13 @@ final class LastTermTracker {
         if (log.lastTerm().standing() == Standing.CURRENT) {
             failoverUntil = machine.elapsed() + DEVICE_VOTES_WITHIN;
         }
+        LastTerm last = log.lastTerm();
+        Set<Integer> ring = new HashSet<>(quorum.nodesOfRingWithoutQuorum());
+        if (last.isOpen() && quorum.layout().votesOf(ring) >= last.voters().needed()) {
+            // Each node counts a QDevice's vote by itself, so another member may have quorum in this ring.
+            ring.retainAll(last.members());
+            set(last.with(last.voters().withQuorumOn(ring)));
+        }
         end(Standing.LEFT_WITH_VOTE);
     }
 

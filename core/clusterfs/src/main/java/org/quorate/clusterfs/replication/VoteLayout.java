@@ -41,7 +41,7 @@ public record VoteLayout(
         return votesOf(nodes) >= needed;
     }
 
-    private long votesOf(Set<Integer> nodes) {
+    long votesOf(Set<Integer> nodes) {
         return nodes.stream().mapToLong(node -> votes.getOrDefault(node, 0)).sum();
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.replication;
 
 import java.util.List;
+import java.util.Set;
 import org.quorate.clusterfs.commit.WriteAuthority;
 import org.quorate.clusterfs.message.CpgProcessId;
 
@@ -46,6 +47,11 @@ public interface WriteQuorum {
     /** Returns whether corosync has denied quorum to the ring in which the group's current events happen. */
     default boolean isRingWithoutQuorum() {
         return !isQuorate();
+    }
+
+    /** Returns the nodes of the ring in which this node lacks quorum, which may be a later ring than the group's. */
+    default Set<Integer> nodesOfRingWithoutQuorum() {
+        return Set.of();
     }
 
     default VoteLayout layout() {

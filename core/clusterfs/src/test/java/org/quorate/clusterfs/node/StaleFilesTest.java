@@ -176,6 +176,22 @@ class StaleFilesTest extends SteppedGroupTestBase {
     }
 
     @Test
+    void aMemberMayHaveKeptTheQdevicesVoteThatThisNodeLostInTheSameRing() throws Exception {
+        begin(4);
+        c = group.member(3);
+        Member d = group.member(4);
+        group.formCounted(new Count(5, 3, 1, true), a, b);
+        group.deliverAll();
+        form(false, a, b);
+        for (Member member : List.of(b, c, d)) {
+            member.restart();
+        }
+        group.formCounted(new Count(5, 4, 1, true), b, c, d);
+        group.deliverAll();
+        assertThat(awaitedBy(c)).containsExactly(1);
+    }
+
+    @Test
     void withTwoNodeANodeMayBootAloneButNotRestartPmxcfsAlone() throws Exception {
         begin(2);
         a.restart();

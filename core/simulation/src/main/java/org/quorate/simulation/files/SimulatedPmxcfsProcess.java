@@ -512,7 +512,8 @@ public final class SimulatedPmxcfsProcess {
         VotequorumInfo votes = node.node().quorumStatus().votes();
         hasDevice = votes != null && votes.qdeviceVotes() > 0;
         isArithmetic = votes != null && (votes.flags() & MORE_THAN_ARITHMETIC) == 0;
-        WriteQuorumRule rule = votes == null
+        // The real process does not read the votes of a ring without quorum.
+        WriteQuorumRule rule = votes == null || !heardQuorate
                 ? WriteQuorumRule.ofRing(information())
                 : WriteQuorumRule.of(report(votes), information(), machine.all().needMajority());
         if (votes != null) {
