@@ -1,5 +1,7 @@
 package org.quorate.simulation;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -28,6 +30,13 @@ class RandomFileSystemFaultsTest {
 
         System.out.println("file systems, " + result.summary());
         assertThat(result.failures()).isEmpty();
+    }
+
+    /** Each of these seeds has an order of power losses that about one in a thousand has. */
+    @ParameterizedTest
+    @ValueSource(longs = {35262490261467L, 35262490263299L, 35262490263699L})
+    void promisesHoldInRareOrders(long seed) throws InterruptedException {
+        assertThat(FailingSeedSearch.ofSeeds(seed, 1, RunKind.FILES, 1).failures()).isEmpty();
     }
 
     /** A client joins, dies and joins again with the same pid during one gather, so its successor receives all three events. */

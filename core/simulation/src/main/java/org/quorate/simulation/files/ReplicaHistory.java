@@ -68,8 +68,9 @@ final class ReplicaHistory {
     }
 
     /** Records that the machine has given up its last changes, because a power loss has erased their lineage. */
-    void gaveUpTail(long nowNanos, TreeRevision rest) {
-        powerLosses.add(new PowerLoss(nowNanos, rest, Set.of()));
+    void gaveUpTail(TreeRevision rest) {
+        // The leader may log new changes before this machine has its tree, so the time of the power loss counts.
+        powerLosses.add(new PowerLoss(powerLosses.getLast().atNanos(), rest, Set.of()));
     }
 
     /** Returns whether a power loss has erased the record of a recovery since all last stored a change together. */

@@ -144,7 +144,7 @@ final class SingleHistory {
     InvariantViolation replaced(int nodeId, TreeRevision own, TreeRevision taken) {
         if (replica(nodeId).hasLostLineage() && own.comesFrom(taken)) {
             // These unsynced changes look like a tail from before the recovery that the node has forgotten.
-            replica(nodeId).gaveUpTail(all.nowNanos(), taken);
+            replica(nodeId).gaveUpTail(taken);
             return null;
         }
         return taken.comesFrom(own) || mayReplace(taken, own)
