@@ -1,6 +1,7 @@
 package org.quorate.base;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -9,21 +10,31 @@ import java.util.stream.Collectors;
  * back, and only these counts show that the others have had rings without it.
  *
  * @param byNode the counts by unsigned node ID. They begin again when the local daemon restarts
+ * @param gone those of the nodes that had left again when the counts were read
  */
-public record JoinCounts(Map<Integer, Long> byNode) {
+public record JoinCounts(Map<Integer, Long> byNode, Set<Integer> gone) {
     /** The counts when none have been read. */
-    public static final JoinCounts NONE = new JoinCounts(Map.of());
+    public static final JoinCounts NONE = new JoinCounts(Map.of(), Set.of());
 
-    /** Copies the map. */
+    /** Copies the collections. */
     public JoinCounts {
         byNode = Map.copyOf(byNode);
+        gone = Set.copyOf(gone);
     }
 
     /** Returns the nodes that have been in every ring of the local node since the earlier counts were read. */
     public Set<Integer> stayedSince(JoinCounts earlier) {
-        return byNode.entrySet().stream()
-                .filter(node -> node.getValue().equals(earlier.byNode.get(node.getKey())))
-                .map(Map.Entry::getKey)
+        return byNode.keySet().stream()
+                .filter(node -> !gone.contains(node) && !earlier.gone.contains(node) && !hasJoined(node, earlier))
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns whether one of the nodes has joined since the earlier counts were read. */
+    public boolean hasJoinSince(JoinCounts earlier) {
+        return byNode.keySet().stream().anyMatch(node -> hasJoined(node, earlier));
+    }
+
+    private boolean hasJoined(int node, JoinCounts earlier) {
+        return !Objects.equals(byNode.get(node), earlier.byNode.get(node));
     }
 }

@@ -1,7 +1,5 @@
 package org.quorate.simulation;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -9,6 +7,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.simulation.FailingSeedSearch.RunKind;
 import org.quorate.simulation.scenario.RandomScenario;
 import org.quorate.simulation.scenario.Scenario;
@@ -36,7 +36,8 @@ class RandomFileSystemFaultsTest {
     @ParameterizedTest
     @ValueSource(longs = {35262490261467L, 35262490263299L, 35262490263699L})
     void promisesHoldInRareOrders(long seed) throws InterruptedException {
-        assertThat(FailingSeedSearch.ofSeeds(seed, 1, RunKind.FILES, 1).failures()).isEmpty();
+        assertThat(FailingSeedSearch.ofSeeds(seed, 1, RunKind.FILES, 1).failures())
+                .isEmpty();
     }
 
     /** A client joins, dies and joins again with the same pid during one gather, so its successor receives all three events. */

@@ -164,18 +164,18 @@ class SickFileSystemTest {
     }
 
     /** Node 2 goes from one quorate ring straight to the next. */
-    @Test
-    void aNodeWhoseCorosyncWasPausedWaitsForTheNodeThatWrote() throws ScenarioSyntaxException {
-        FileSystemSimulation files = run("""
-                at 6s files 3 stopped
+    @ParameterizedTest
+    @ValueSource(strings = {"at 6s files 3 stopped\n", TWO_NODE, QDEVICE})
+    void aNodeWhoseCorosyncWasPausedWaitsForTheNodeThatWrote(String cluster) throws ScenarioSyntaxException {
+        FileSystemSimulation files = run(cluster + """
                 at 10s pause 2
-                at 20s files 1 stopped
-                at 21s resume 2
-                at 29s check quorate 2
-                """, 30);
+                at 30s files 1 stopped
+                at 31s resume 2
+                at 39s check quorate 2
+                """, 40);
 
-        assertThat(nodesOf(files.syncs(), 11, 20)).containsExactly(1);
-        assertThat(nodesOf(files.acknowledgements(), 21, 30)).isEmpty();
+        assertThat(nodesOf(files.syncs(), 11, 30)).containsExactly(1);
+        assertThat(nodesOf(files.acknowledgements(), 31, 40)).isEmpty();
         assertThat(files.conflictCopies()).isZero();
     }
 

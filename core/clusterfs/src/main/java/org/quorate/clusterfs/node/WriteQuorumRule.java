@@ -125,8 +125,10 @@ public record WriteQuorumRule(
     }
 
     VoteLayout layout() {
+        // After the removal of a node the expected votes fall later than the node list, and no event reports that.
+        int expected = votes.isEmpty() ? count.expected() : (int) Math.min(count.expected(), total() + count.device());
         // A tie breaker and its like can give quorum to exactly half of the votes.
-        int quorum = count.needsMajority() ? count.expected() / 2 + 1 : (count.expected() + 1) / 2;
+        int quorum = count.needsMajority() ? expected / 2 + 1 : (expected + 1) / 2;
         boolean hasDevice = count.device() > 0;
         boolean isTwoNode = count.expected() == 2 && !count.needsMajority() && !hasDevice;
         return new VoteLayout(votes, ring, joins, quorum - count.device(), hasDevice, isTwoNode);

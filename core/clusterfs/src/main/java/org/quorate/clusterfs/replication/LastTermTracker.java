@@ -141,8 +141,8 @@ final class LastTermTracker {
      */
     private boolean mayHaveMissedQuorumLoss(VoteLayout layout) {
         Set<Integer> stayed = layout.joins().stayedSince(joins);
-        return !stayed.containsAll(layout.ring())
-                && !layout.mayBeQuorate(stayed)
+        return layout.joins().hasJoinSince(joins)
+                && !layout.isMajority(stayed)
                 && log.lastTerm().members().stream()
                         .anyMatch(node -> joins.byNode().containsKey(node) && !stayed.contains(node));
     }

@@ -37,6 +37,10 @@ public record VoteLayout(
         return !votes.isEmpty() && 2 * votesOf(nodes) >= votesOf(votes.keySet());
     }
 
+    boolean isMajority(Set<Integer> nodes) {
+        return 2 * votesOf(nodes) > votesOf(votes.keySet());
+    }
+
     boolean mayBeQuorate(Set<Integer> nodes) {
         return votesOf(nodes) >= needed;
     }

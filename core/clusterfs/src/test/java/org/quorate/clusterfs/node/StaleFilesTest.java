@@ -130,6 +130,16 @@ class StaleFilesTest extends SteppedGroupTestBase {
     }
 
     @Test
+    void theExpectedVotesOfARemovedNodeDoNotCount() throws Exception {
+        shutDown(c);
+        group.decide(group.formUndecided(a, b), true, new Count(4, 3, 0, true), ALL, a, b);
+        group.deliverAll();
+        b.restart();
+        form(true, b, c);
+        assertThat(awaitedBy(b)).containsExactly(1);
+    }
+
+    @Test
     void aNodeThatWasOffCannotHaveKeptTheAbsentNodeQuorate() throws Exception {
         shutDown(c);
         form(true, a, b);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -398,9 +399,10 @@ final class SteppedFakeGroup {
         decide(id, quorate, new WriteQuorumRule.Count(expected, ring.length, 0, true), nodeIds(ring), ring);
     }
 
-    private void decide(RingId id, boolean quorate, WriteQuorumRule.Count count, List<Integer> ring, Node... members) {
+    void decide(RingId id, boolean quorate, WriteQuorumRule.Count count, List<Integer> ring, Node... members) {
         JoinCounts joins = new JoinCounts(
-                ring.stream().collect(Collectors.toMap(node -> node, node -> rejoins.getOrDefault(node, 0L))));
+                ring.stream().collect(Collectors.toMap(node -> node, node -> rejoins.getOrDefault(node, 0L))),
+                Set.of());
         WriteQuorumRule rule = WriteQuorumRule.ofRing(cluster).counted(count).inRing(ring, joins);
         List.of(members).forEach(node -> node.give(() -> node.decide(id, quorate, rule)));
     }

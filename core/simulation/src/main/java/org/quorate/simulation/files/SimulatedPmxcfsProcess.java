@@ -106,6 +106,8 @@ public final class SimulatedPmxcfsProcess {
     private boolean isEngineQuorate;
 
     private RingId engineRing = RingId.NONE;
+    private RingId countedRing = RingId.NONE;
+    private JoinCounts heardJoins = JoinCounts.NONE;
     private JoinCounts engineJoins = JoinCounts.NONE;
     private long quorateDeliveryNanos = -1;
 
@@ -456,7 +458,7 @@ public final class SimulatedPmxcfsProcess {
         isEngineQuorate = quorate;
         JoinCounts joins = joinCounts(nodes);
         Set<Integer> stayed = joins.stayedSince(engineJoins);
-        boolean hasChangedSides = !stayed.containsAll(nodes)
+        boolean hasChangedSides = joins.hasJoinSince(engineJoins)
                 && !stayed.containsAll(engineJoins.byNode().keySet())
                 && !machine.all().isMajorityOf(stayed);
         engineJoins = joins;
@@ -523,7 +525,11 @@ public final class SimulatedPmxcfsProcess {
                     .quorumHeard(
                             machine.all().nowNanos(), heardQuorate, heardRing, heardNodes.size(), votes, configured);
         }
-        writing.quorumChanged(heardRing, heardQuorate, rule.inRing(heardNodes, joinCounts(heardNodes)));
+        if (heardQuorate && !heardRing.equals(countedRing)) {
+            countedRing = heardRing;
+            heardJoins = joinCounts(heardNodes);
+        }
+        writing.quorumChanged(heardRing, heardQuorate, rule.inRing(heardNodes, heardJoins));
     }
 
     private JoinCounts joinCounts(List<Integer> nodes) {

@@ -19,6 +19,7 @@ import org.quorate.base.RingId;
 import org.quorate.base.log.Level;
 import org.quorate.client.Cluster;
 import org.quorate.client.ClusterException;
+import org.quorate.client.ClusterTimeoutException;
 import org.quorate.client.Quorum;
 import org.quorate.client.RequestRefusedException;
 import org.quorate.client.VoteInfo;
@@ -97,6 +98,10 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
     private RingId ring = RingId.NONE;
 
     private List<Integer> ringNodes = List.of();
+
+    /** The join counts of {@link #ring}, which are read once, when it is quorate. */
+    private JoinCounts joins = JoinCounts.NONE;
+
     private MemberConfigVersions memberConfigVersions = new MemberConfigVersions();
     private int loads;
     private boolean isAtHome;
@@ -280,7 +285,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
 
     private void rememberHome() {
         if (isAtHome) {
-            withCluster(
+            query(
                     "reading the cluster's name",
                     present -> home.remember(
                             CmapClusterInfoReader.read(present.configuration()),
@@ -355,12 +360,29 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
         }
     }
 
+    /**
+     * Works like {@link #withCluster}, but repeats the work later if corosync is busy. cmap does not answer while a
+     * ring synchronizes, which can take 30 s with a QDevice. A process that left its group then would wait for the
+     * dead node.
+     */
+    private void query(String what, Consumer<Cluster> work) {
+        withCluster(what, present -> {
+            try {
+                work.accept(present);
+            } catch (ClusterTimeoutException busy) {
+                log.log(Domain.MAIN, Level.INFO, what + ": " + busy.getMessage() + "; trying again");
+                commands.add(() -> query(what, work));
+            }
+        });
+    }
+
     // ---- quorum and configuration
 
     @SuppressWarnings("ReferenceEquality") // A verdict may have waited in the queue while its connection was replaced.
     private void quorumChanged(Cluster from, Quorum now) {
         if (from == cluster) {
             quorate = now.quorate();
+            joins = now.ring().equals(ring) ? joins : JoinCounts.NONE;
             ring = now.ring();
             ringNodes = now.nodes();
             memberConfigVersions.onMembers(now.nodes());
@@ -381,16 +403,16 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
 
     private void readVotes() {
         votesAt = System.nanoTime();
-        withCluster("reading votes", present -> {
-            // corosync does not answer while a ring is synchronizing, and the loss of quorum must not wait for that.
-            // Without a quorum provider there are no votes.
-            VoteInfo votes =
-                    quorate && !ring.equals(RingId.NONE) ? present.votes().local() : null;
+        query("reading votes", present -> {
+            // The loss of quorum must not wait for an answer. Without a quorum provider there are no votes.
+            boolean hasVotes = quorate && !ring.equals(RingId.NONE);
+            if (hasVotes && joins.equals(JoinCounts.NONE)) {
+                joins = JoinCountReader.read(present.configuration()::get, ringNodes);
+            }
+            VoteInfo votes = hasVotes ? present.votes().local() : null;
             WriteQuorumRule rule = votes != null
                     ? VoteInfoConverter.rule(votes, information, needsMajority)
                     : WriteQuorumRule.ofRing(information);
-            JoinCounts joins =
-                    votes != null ? JoinCountReader.read(present.configuration()::get, ringNodes) : JoinCounts.NONE;
             boolean now = quorate;
             RingId of = ring;
             WriteQuorumRule inRing = rule.inRing(ringNodes, joins);
@@ -412,7 +434,7 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
     }
 
     private void readConfiguration() {
-        withCluster("reading the configuration", present -> {
+        query("reading the configuration", present -> {
             ClusterInformation read = CmapClusterInfoReader.read(present.configuration());
             if (!read.equals(information)) {
                 information = read;

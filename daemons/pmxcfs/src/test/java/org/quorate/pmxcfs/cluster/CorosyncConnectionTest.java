@@ -24,6 +24,7 @@ import org.quorate.base.RingId;
 import org.quorate.client.Cluster;
 import org.quorate.client.ClusterException;
 import org.quorate.client.ClusterMap;
+import org.quorate.client.ClusterTimeoutException;
 import org.quorate.client.Group;
 import org.quorate.client.GroupChange;
 import org.quorate.client.GroupListener;
@@ -58,6 +59,7 @@ class CorosyncConnectionTest {
     private final Semaphore connections = new Semaphore(1);
     private final BlockingQueue<Consumer<Quorum>> quorumListeners = new LinkedBlockingQueue<>();
     private final Semaphore voteQueries = new Semaphore(0);
+    private final Semaphore cmapTimeouts = new Semaphore(0);
     private volatile boolean hasDeviceVote = true;
 
     private static <T> T fake(Class<T> type, InvocationHandler calls) {
@@ -67,7 +69,12 @@ class CorosyncConnectionTest {
     private ClusterMap configuration() {
         CmapValue keyFile = CmapValue.string(directory.resolve("authkey").toString());
         return fake(ClusterMap.class, (_, method, arguments) -> switch (method.getName()) {
-            case "get" -> Optional.of(keyFile).filter(_ -> arguments[0].equals("totem.keyfile"));
+            case "get" -> {
+                if (cmapTimeouts.tryAcquire()) {
+                    throw new ClusterTimeoutException("the node still answers CS_ERR_TRY_AGAIN");
+                }
+                yield Optional.of(keyFile).filter(_ -> arguments[0].equals("totem.keyfile"));
+            }
             case "entries" -> new TreeMap<>();
             default -> null;
         });
@@ -153,6 +160,20 @@ class CorosyncConnectionTest {
 
             assertThat(nextJoins(GROUPS)).containsOnly(true);
             assertThat(connections.hasQueuedThreads()).isFalse();
+        }
+    }
+
+    @Test
+    void aLongSynchronizationOfTheRingDoesNotEndTheMembership() throws Exception {
+        try (var _ = start(this::connect)) {
+            assertThat(nextJoins(GROUPS)).containsOnly(true);
+
+            cmapTimeouts.release(2);
+            quorumListeners.take().accept(new Quorum(true, new RingId(1, 4), List.of(1)));
+            voteQueries.acquire();
+
+            assertThat(cmapTimeouts.availablePermits()).isZero();
+            assertThat(members).hasSize(GROUPS);
         }
     }
 
