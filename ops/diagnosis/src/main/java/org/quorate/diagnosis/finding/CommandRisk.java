@@ -12,7 +12,7 @@ public record CommandRisk(String text) {
     public static final CommandRisk NOTHING = new CommandRisk("nothing");
 
     public static final CommandRisk RESTARTS_COROSYNC = new CommandRisk(
-            "the node's vote for a few seconds, and quorum if the cluster needs that vote; HA may then fence the node");
+            "the node's vote for a few seconds, and quorum if the cluster needs that vote; HA or dlm may then fence the node");
 
     public static final CommandRisk RESTARTS_PMXCFS = new CommandRisk(
             "access to /etc/pve on that node for a few seconds, and the writes that are under way there");

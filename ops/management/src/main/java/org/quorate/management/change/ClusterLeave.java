@@ -17,6 +17,7 @@ import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.ha.HaManagerUnits;
 import org.quorate.management.ha.HaNodeReferences;
 import org.quorate.management.ha.HaPreconditions;
+import org.quorate.management.host.DlmLockspaces;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.JoinBackup;
 import org.quorate.management.host.LocalOperationLock;
@@ -57,6 +58,7 @@ public final class ClusterLeave {
             operator.print("this node is not in a cluster");
             return;
         }
+        DlmLockspaces.requireNone(managedHost);
         if (!isConfirmed
                 && !operator.confirms(
                         "This node will become standalone. It must stop using any storage that the cluster uses.\nLeave the cluster (yes/no)? ")) {

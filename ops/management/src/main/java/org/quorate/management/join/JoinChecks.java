@@ -14,6 +14,7 @@ import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.ha.HaPreconditions;
+import org.quorate.management.host.DlmLockspaces;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.Secrets;
@@ -47,6 +48,7 @@ final class JoinChecks {
         // The node's certificate depends on these settings, and is issued when the join can no longer be rolled back.
         ApiSettings _ = managedHost.apiSettings();
         new HaPreconditions(managedHost).requireNoLocalServices();
+        DlmLockspaces.requireNone(managedHost);
         List<String> errors = new ArrayList<>();
         if (files.isFile(StandardPaths.AUTHKEY)) {
             errors.add("authentication key '" + StandardPaths.AUTHKEY + "' already exists");
