@@ -9,7 +9,8 @@ import org.quorate.runtime.EventLoopHook;
 
 /**
  * Tells whether a stall of the node's thread was spent waiting for a disk. corosync's advice of a longer token timeout
- * would then be wrong. The node cannot know that, so its log line is replaced here.
+ * would then be wrong. The node cannot know that, so its log line is replaced here. A major page fault has no known
+ * duration, and may be another thread's, so it is only mentioned as a possible cause.
  */
 final class StallAttribution implements EventLoopHook {
     private static final long SAMPLE_NANOS = 100_000_000;
@@ -20,10 +21,16 @@ final class StallAttribution implements EventLoopHook {
     private long sampledFaults;
     private long sampledWaitNanos;
 
-    /** The end and the length of the last long interval in which the process has waited for a disk. */
+    /** The end of the last interval in which the thread has waited for a disk, and the measured time of that wait. */
     private long waitEndedNanos;
 
     private long waitNanos;
+
+    /** The end, the length and the major faults of the last interval that had any. */
+    private long faultsEndedNanos;
+
+    private long faultsIntervalNanos;
+    private long faultsInInterval;
 
     /** Creates the hook from two counters that only grow. */
     StallAttribution(LongSupplier majorFaults, LongSupplier diskWaitNanos) {
@@ -39,9 +46,14 @@ final class StallAttribution implements EventLoopHook {
         }
         long faults = majorFaults.getAsLong();
         long waited = diskWaitNanos.getAsLong();
-        if (faults > sampledFaults || waited > sampledWaitNanos) {
+        if (faults > sampledFaults) {
+            faultsEndedNanos = nowNanos;
+            faultsIntervalNanos = nowNanos - sampledNanos;
+            faultsInInterval = faults - sampledFaults;
+        }
+        if (waited > sampledWaitNanos) {
             waitEndedNanos = nowNanos;
-            waitNanos = faults > sampledFaults ? nowNanos - sampledNanos : waited - sampledWaitNanos;
+            waitNanos = waited - sampledWaitNanos;
         }
         sampledNanos = nowNanos;
         sampledFaults = faults;
@@ -56,16 +68,26 @@ final class StallAttribution implements EventLoopHook {
         afterInputs(event.nanos());
         long stallMs = event.data().amount();
         long halfNanos = TimeUnit.MILLISECONDS.toNanos(stallMs) / 2;
-        if (waitNanos < halfNanos || event.nanos() - waitEndedNanos > halfNanos) {
-            return event;
+        if (waitNanos >= halfNanos && event.nanos() - waitEndedNanos <= halfNanos) {
+            return new LogEvent(
+                    event.nanos(),
+                    event.subsystem(),
+                    event.level(),
+                    "Corosync main process was stalled for %d ms, and has waited for a disk for %d ms. Check the kernel"
+                            + " log, and the disk's health and load.",
+                    List.of(stallMs, TimeUnit.NANOSECONDS.toMillis(waitNanos)),
+                    event.data().withSubject("disk"));
         }
-        return new LogEvent(
-                event.nanos(),
-                event.subsystem(),
-                event.level(),
-                "Corosync main process was stalled for %d ms, and has waited for a disk in that time. Check the kernel"
-                        + " log, the disk's health and its load, and whether the machine is short of memory.",
-                List.of(stallMs),
-                event.data().withSubject("disk"));
+        if (faultsIntervalNanos >= halfNanos && event.nanos() - faultsEndedNanos <= halfNanos) {
+            return new LogEvent(
+                    event.nanos(),
+                    event.subsystem(),
+                    event.level(),
+                    "%s The process had %d major page fault(s) in that time, so first rule out a slow disk and a"
+                            + " shortage of memory.",
+                    List.of(event.text(), faultsInInterval),
+                    event.data());
+        }
+        return event;
     }
 }

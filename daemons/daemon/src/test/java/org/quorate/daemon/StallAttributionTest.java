@@ -18,15 +18,21 @@ final class StallAttributionTest {
     private final StallAttribution stalls = new StallAttribution(() -> faults, () -> waitedNanos);
 
     private String fiveSecondsUntil(long second) {
+        return stallUntil(second).text();
+    }
+
+    private LogEvent stallUntil(long second) {
         EventData data = EventData.of(EventCode.STALLED).withAmount(5000);
-        return stalls.explain(new LogEvent(second * SECOND, LogSubsystem.MAIN, Level.WARNING, "token", List.of(), data))
-                .text();
+        return stalls.explain(
+                new LogEvent(second * SECOND, LogSubsystem.MAIN, Level.WARNING, "token", List.of(), data));
     }
 
     @Test
-    void majorFaultsExplainOnlyTheStallInWhichTheyHappen() {
+    void aMajorFaultIsMentionedButDoesNotBlameTheDisk() {
         faults++;
-        assertThat(fiveSecondsUntil(5)).contains("5000 ms", "disk").doesNotContain("token");
+        LogEvent line = stallUntil(5);
+        assertThat(line.text()).startsWith("token").contains("1 major page fault");
+        assertThat(line.data()).isEqualTo(EventData.of(EventCode.STALLED).withAmount(5000));
         assertThat(fiveSecondsUntil(10)).isEqualTo("token");
     }
 
@@ -36,6 +42,6 @@ final class StallAttributionTest {
         assertThat(fiveSecondsUntil(5)).isEqualTo("token");
         waitedNanos += 4 * SECOND;
         stalls.afterInputs(10 * SECOND);
-        assertThat(fiveSecondsUntil(10)).contains("disk");
+        assertThat(fiveSecondsUntil(10)).contains("5000 ms", "disk for 4000 ms").doesNotContain("token");
     }
 }
