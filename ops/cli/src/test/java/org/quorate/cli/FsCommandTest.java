@@ -266,6 +266,9 @@ final class FsCommandTest {
         }
         assertThat(fs("cat", "b", "c")).isZero();
         assertThat(fs("lock", "name", "--", "true")).as("a lock needs no sync").isZero();
+        assertThat(fs("mkdir", "/etc/pve/priv/lock/x")).isZero();
+        assertThat(fs("mkdir", "priv/lock/x")).as("the lock is held").isOne();
+        assertThat(fs("rm", "priv/lock/x")).isZero();
     }
 
     @Test
@@ -273,7 +276,7 @@ final class FsCommandTest {
         served.close();
         served = InProcessPmxcfs.awaitingNode3(directory);
         assertThat(fs("mkdir", "d")).isOne();
-        assertThat(console.err()).contains("wait for node 3", "accept-stale");
+        assertThat(console.err()).contains("wait for node 3", "accept-stale").doesNotContain("busy");
 
         System.setIn(InputStream.nullInputStream());
         assertThat(fs("accept-stale")).isOne();

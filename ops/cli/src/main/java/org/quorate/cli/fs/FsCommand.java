@@ -87,9 +87,26 @@ public final class FsCommand implements Callable<Integer> {
 
         /** Runs an action that changes files, and succeeds once the changes are durable. */
         final int change(ClientAction clientAction) throws CommandFailure, InterruptedException {
-            return run(client -> {
+            return changeWithoutSync(client -> {
                 clientAction.with(client);
                 target.sync();
+            });
+        }
+
+        /**
+         * Does the same, but without the sync if all paths are locks. After a failed sync, the caller would abandon a
+         * lock that it holds, or repeat a release and so remove the lock of the next holder.
+         */
+        final int change(List<String> paths, ClientAction clientAction) throws CommandFailure, InterruptedException {
+            return paths.stream().allMatch(each -> path(each).matches("priv/+lock/+[^/]+/*"))
+                    ? changeWithoutSync(clientAction)
+                    : change(clientAction);
+        }
+
+        final int changeWithoutSync(ClientAction clientAction) throws CommandFailure, InterruptedException {
+            return run(client -> {
+                target.requireCurrentFiles();
+                clientAction.with(client);
             });
         }
 
@@ -195,7 +212,7 @@ public final class FsCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
-            return change(client -> client.makeDirectory(path(path)));
+            return change(List.of(path), client -> client.makeDirectory(path(path)));
         }
     }
 
@@ -207,7 +224,7 @@ public final class FsCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
-            return change(client -> {
+            return change(paths, client -> {
                 for (String each : paths) {
                     client.remove(path(each));
                 }
@@ -263,7 +280,7 @@ public final class FsCommand implements Callable<Integer> {
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
             int[] status = new int[1];
-            int _ = run(client -> {
+            int _ = changeWithoutSync(client -> {
                 if (name.isEmpty() || name.contains("/")) {
                     throw new CommandFailure(
                             ExitCode.USAGE, "a lock name must not be empty or contain a slash: '" + name + "'");
@@ -391,6 +408,9 @@ public final class FsCommand implements Callable<Integer> {
         @Override
         public Integer call() throws CommandFailure, InterruptedException {
             return run(client -> {
+                if (!dryRun) {
+                    target.requireCurrentFiles();
+                }
                 List<String> written =
                         TreeImportExport.read(client, directory, dryRun, new HaRestoreRules(TreeView.of(client)));
                 written.forEach(System.out::println);

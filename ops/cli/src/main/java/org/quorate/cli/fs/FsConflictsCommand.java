@@ -124,6 +124,7 @@ final class FsConflictsCommand implements Callable<Integer> {
                         ExitCode.NOT_QUORATE,
                         "this node has no quorum, so nothing can be restored. Nothing was changed.");
             }
+            target.requireCurrentFiles();
             List<String> named =
                     paths.stream().map(path -> path.replaceAll("^/+|/+$", "")).toList();
             int[] changes = new int[1];

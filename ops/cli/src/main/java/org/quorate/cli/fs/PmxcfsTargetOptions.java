@@ -12,6 +12,7 @@ import org.quorate.cli.selection.LocalClusterOption;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.management.host.Durability;
 import org.quorate.management.host.StaleFiles;
+import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.management.linux.LinuxPmxcfsControl;
 import org.quorate.management.spi.PmxcfsControl;
 import org.quorate.pmxcfs.backup.TreeView;
@@ -70,6 +71,11 @@ final class PmxcfsTargetOptions {
 
     PmxcfsControl control() throws CommandFailure {
         return new LinuxPmxcfsControl(chosenSocket());
+    }
+
+    /** Throws if writes wait for a node with newer files. */
+    void requireCurrentFiles() throws IOException, CommandFailure {
+        StaleFiles.requireNoWait(control(), LinuxManagedHost.INSTANCE.time());
     }
 
     /** Waits until the changes of the command are durable. */

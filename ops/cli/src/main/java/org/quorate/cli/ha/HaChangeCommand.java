@@ -14,6 +14,7 @@ import org.quorate.management.OperatorConsole;
 import org.quorate.management.ha.HaOperations;
 import org.quorate.management.ha.HaRequest;
 import org.quorate.management.ha.HaSnapshot;
+import org.quorate.management.host.StaleFiles;
 
 /** Runs the {@code ha-manager} commands that change a file, for real or as a dry run. */
 record HaChangeCommand(
@@ -132,6 +133,7 @@ record HaChangeCommand(
 
     private void warnOfConfirmation(HaSubcommand.Call call) throws IOException {
         // The operator is not asked about a node that would be refused.
+        StaleFiles.requireNoWait(target.host().pmxcfs(), target.host().time());
         HaOperations.DryRun _ = operations.dryRun(HaRequest.CONFIRM_OFF, call.parameters());
         String node = call.parameters().getOrDefault("node", "");
         Set<String> services = snapshot().status().servicesOn(node).keySet();

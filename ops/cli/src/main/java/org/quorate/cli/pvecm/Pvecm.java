@@ -247,6 +247,7 @@ public final class Pvecm {
         if (status == 0) {
             new ExpectedVotesOverride(managedHost).haWarning().ifPresent(terminal::warn);
         }
+        StaleFiles.notice(managedHost.pmxcfs()).ifPresent(terminal::warn);
         return status;
     }
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.ha.status.Disarm;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.ServiceState;
+import org.quorate.management.spi.PmxcfsControl.AwaitedNode;
 
 /** Tests {@code ha-manager explain}. */
 final class HaExplainTest {
@@ -48,6 +49,27 @@ final class HaExplainTest {
         assertThat(explain(WEB)).contains("The master will move it", "node2  candidate");
         run("set " + WEB + " --failback 0");
         assertThat(explain(WEB)).contains("because failback is off").doesNotContain("will move");
+    }
+
+    @Test
+    void aWaitForNewerFilesIsNamedAndRefusesChanges() throws IOException {
+        cluster.setMembers(true, false);
+        cluster.awaited = List.of(new AwaitedNode(3, "node3"));
+        for (String query : List.of("status", "status --json", "explain " + DB)) {
+            assertThat(cluster.run(query).out()).contains("wait for node 3 (node3)", "accept-stale");
+        }
+        for (String change : List.of("confirm-off node3", "remove " + WEB)) {
+            HaFixture.Result result = cluster.run(change);
+            assertThat(result.status()).isEqualTo(HaCommandLine.FAILED);
+            assertThat(result.err())
+                    .startsWith("writes to /etc/pve wait for node 3")
+                    .contains("accept-stale");
+        }
+
+        cluster.duringPause = () -> cluster.awaited = List.of();
+        assertThat(cluster.run("confirm-off node3").status())
+                .as("a short wait is no error")
+                .isZero();
     }
 
     @Test

@@ -50,6 +50,7 @@ public final class HaFixture {
     final List<String> clusterLog = new ArrayList<>();
     Optional<String> watchdogProblem = Optional.empty();
     List<Integer> ring = List.of(1, 2);
+    List<PmxcfsControl.AwaitedNode> awaited = List.of();
     Runnable duringPause = () -> {};
     Optional<String> openSharedStorage = Optional.empty();
     HaHost.UnitExaminer units = (_, _) -> Optional.empty();
@@ -224,7 +225,7 @@ public final class HaFixture {
 
             @Override
             public List<AwaitedNode> awaitedNodes() {
-                return List.of();
+                return awaited;
             }
 
             @Override

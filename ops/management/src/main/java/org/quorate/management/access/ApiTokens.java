@@ -20,6 +20,7 @@ import org.quorate.management.ParameterSchema;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.conf.PercentEncoding;
 import org.quorate.management.host.ClusterWideLock;
+import org.quorate.management.host.Durability;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
@@ -121,7 +122,10 @@ public final class ApiTokens {
                 "no such token '" + parameters.text("tokenid") + "' for user '" + parameters.text("userid") + "'");
     }
 
-    /** Creates a token with the role {@code PVEAuditor} on everything, and returns its secret. That is never shown again. */
+    /**
+     * Creates a token with the role {@code PVEAuditor} on everything, and returns its secret. That is never shown
+     * again, so a failed sync only adds the member {@code warning} to the answer.
+     */
     public JsonNode create(ValidatedParameters parameters, OperatorConsole log) throws IOException {
         String id = id(parameters);
         String user = parameters.text("userid");
@@ -164,7 +168,12 @@ public final class ApiTokens {
             write(UserConfig.FILE, lines);
         }
         managedHost.logToCluster("created the API token " + id, log);
-        return ApiJson.object().put("full-tokenid", id).put("value", secret).set("info", info(UserConfig.entry(token)));
+        ObjectNode answer = ApiJson.object().put("full-tokenid", id).put("value", secret);
+        Durability.BEST_EFFORT.ensure(managedHost.pmxcfs(), warning -> {
+            log.warn(warning);
+            answer.put("warning", warning);
+        });
+        return answer.set("info", info(UserConfig.entry(token)));
     }
 
     public void remove(ValidatedParameters parameters, OperatorConsole log) throws IOException {

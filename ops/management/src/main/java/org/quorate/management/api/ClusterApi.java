@@ -98,7 +98,11 @@ public final class ClusterApi {
         table.add("GET " + all, AccessLevel.ROOT, ApiTokens.OF_USER, (parameters, _) -> tokens.list(parameters));
         table.add("GET " + one, AccessLevel.ROOT, ApiTokens.OF_TOKEN, (parameters, _) -> tokens.show(parameters));
         table.add(
-                "POST " + one, AccessLevel.ROOT, ApiTokens.CREATION, (parameters, _) -> tokens.create(parameters, log));
+                "POST " + one,
+                AccessLevel.ROOT,
+                Durability.NONE,
+                ApiTokens.CREATION,
+                (parameters, _) -> tokens.create(parameters, log));
         table.add("DELETE " + one, AccessLevel.ROOT, ApiTokens.OF_TOKEN, (parameters, _) -> {
             tokens.remove(parameters, log);
             return null;

@@ -40,13 +40,23 @@ public final class CertificateUpdate {
             operator.print("waiting for pmxcfs mount to appear and get quorate...");
             boolean _ = managedHost.time().waitUntil(5, managedHost.etcPve()::isQuorate);
         }
+        try {
+            managedHost.etcPve().requireCurrentFiles();
+        } catch (OperationException waiting) {
+            if (!parameters.isOn("silent")) {
+                throw waiting;
+            }
+            terminal.warn(waiting.text());
+            return;
+        }
         // pveproxy runs this command with --silent when a join restarts it. That join holds the lock, so the command
         // must not wait for it.
         try (FileAccess.Lock lock = parameters.isOn("silent")
                 ? LocalOperationLock.takeIfFree(managedHost)
                 : LocalOperationLock.take(managedHost, operator)) {
             if (lock != null) {
-                new NodeFileGenerator(managedHost).update(parameters.isOn("force"), "", operator);
+                new NodeFileGenerator(managedHost)
+                        .update(parameters.isOn("force"), "", Durability.BEST_EFFORT, operator);
                 if (parameters.isOn("unmerge-known-hosts")) {
                     operator.print("unmerge SSH known hosts");
                     new SshKeys(managedHost).unmergeKnownHosts();

@@ -100,6 +100,10 @@ public final class ExpectedVotesOverride {
 
     public void set(int expected, boolean othersAreOff, OperatorConsole operator) throws IOException {
         Preview preview = outlook(expected);
+        if (expected >= preview.all || 2 * preview.present > preview.all) {
+            // Lowered votes end a wait for newer files only in a partition that has no majority of all votes.
+            etcPve.requireCurrentFiles();
+        }
         if (!preview.danger.isEmpty()
                 && !othersAreOff
                 && !operator.confirms(preview.danger.replaceFirst("\\?$", " (yes/no)? "))) {

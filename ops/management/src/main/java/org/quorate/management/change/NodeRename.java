@@ -106,6 +106,7 @@ public final class NodeRename {
             throw new OperationException(
                     "the name '" + name + "' does not resolve to this machine\n" + managedHost.hostsAdvice(name));
         }
+        etcPve.requireCurrentFiles();
         new ConfigRolloutVerifier(managedHost).requireOnline(before);
         new HaPreconditions(managedHost).requireEvacuated(old);
         new HaNodeReferences(managedHost, operator).requireRenamable(old, name);

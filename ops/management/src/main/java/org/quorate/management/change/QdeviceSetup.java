@@ -134,7 +134,7 @@ public final class QdeviceSetup {
             operator.advise("If the missing nodes are switched off, run 'pvecm expected "
                     + corosyncControl.members().size() + "' first.");
         }
-        etcPve.requireQuorum();
+        etcPve.requireWritable();
         QnetdInvitation invitation = invitation();
         boolean isSecond = validatedParameters.isOn("second");
         if (!isSecond && needsDeviceForQuorum()) {
@@ -351,25 +351,33 @@ public final class QdeviceSetup {
         if (own.totalVotes() < own.quorum()) {
             corosyncControl.setVotes(own.nodeId(), own.votes() + own.quorum() - own.totalVotes());
         }
-        giveUpFilesOfAbsentNodes();
+        if (!giveUpFilesOfAbsentNodes()) {
+            etcPve.requireCurrentFiles();
+        }
         etcPve.awaitWritable(VOTE_SECONDS);
     }
 
-    /** Does what lowered expected votes do: nodes that are declared to be off are not awaited for their files. */
-    private void giveUpFilesOfAbsentNodes() throws IOException {
+    /**
+     * Does what lowered expected votes do: nodes that are declared to be off are not awaited for their files.
+     *
+     * @return whether that has ended a wait
+     */
+    private boolean giveUpFilesOfAbsentNodes() throws IOException {
         PmxcfsControl pmxcfs = managedHost.pmxcfs();
         if (corosyncControl.absent(conf).isEmpty()
                 || !managedHost
                         .time()
                         .waitUntil(
                                 EXCHANGE_SECONDS, () -> !pmxcfs.awaitedNodes().isEmpty())) {
-            return;
+            return false;
         }
         List<PmxcfsControl.AwaitedNode> awaited = pmxcfs.awaitedNodes();
         List<Integer> running = corosyncControl.members();
         if (awaited.stream().noneMatch(node -> running.contains((int) node.id())) && pmxcfs.acceptStaleFiles()) {
             operator.warn(
                     "going on without " + StaleFiles.names(awaited) + ", which may have newer files in " + EtcPve.ROOT);
+            return true;
         }
+        return false;
     }
 }

@@ -18,6 +18,7 @@ public final class FencingAdvice {
     public static List<String> warnings(HaSnapshot snapshot) {
         FencingReport report = snapshot.status().fencing;
         List<String> warnings = new ArrayList<>(SecondCopies.warnings(snapshot));
+        staleFiles(snapshot).ifPresent(warnings::add);
         warnings.addAll(snapshot.configProblems());
         if (report == null) {
             return warnings;
@@ -30,6 +31,11 @@ public final class FencingAdvice {
         snapshot.lrms().keySet().forEach(node -> withoutWatchdog(snapshot, node).ifPresent(warnings::add));
         snapshot.lrms().keySet().forEach(node -> detached(snapshot, node).ifPresent(warnings::add));
         return warnings;
+    }
+
+    static Optional<String> staleFiles(HaSnapshot snapshot) {
+        return snapshot.staleFiles()
+                .map(notice -> "No service is started, moved or recovered, because " + notice + '.');
     }
 
     private static Optional<String> withoutTakeover(HaSnapshot snapshot, QuorumRelaxation relaxation) {

@@ -34,6 +34,7 @@ import org.quorate.ha.store.PveStore;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ValidatedParameters;
+import org.quorate.management.host.StaleFiles;
 import org.quorate.management.peer.ApiJson;
 
 /** The files of the HA manager as one operation sees them, with the checks that several operations share. */
@@ -259,7 +260,8 @@ final class HaFiles {
                 lrms.keySet().stream()
                         .filter(node -> isConfirmedOff(node, lrms.getOrDefault(node, LrmStatus.MISSING)))
                         .collect(Collectors.toSet()),
-                new ConfigurationReader(path -> host.files().read(path).orElse(""), _ -> {}).problems());
+                new ConfigurationReader(path -> host.files().read(path).orElse(""), _ -> {}).problems(),
+                members.isQuorate() ? StaleFiles.notice(host.pmxcfs()) : Optional.empty());
     }
 
     /** The master remembers a renamed or removed node for an hour. That is of interest only while it has services. */

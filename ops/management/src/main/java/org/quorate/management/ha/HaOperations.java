@@ -44,6 +44,7 @@ public final class HaOperations {
             return runWithoutSync(request, parameters);
         }
         try {
+            StaleFiles.requireNoWait(host.pmxcfs(), host.time());
             JsonNode result = runWithoutSync(request, parameters);
             if (!result.has("blocking-resources")) {
                 durabilityOf(request).ensure(host.pmxcfs(), console);

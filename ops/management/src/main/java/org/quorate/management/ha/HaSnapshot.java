@@ -22,6 +22,7 @@ import org.quorate.ha.status.ServiceEntry;
  * @param nodesWithFenceDevice the nodes that the master can switch off
  * @param confirmedOff the absent nodes whose confirmation counts on this node
  * @param configProblems the lines of the configuration that cannot be read, and what the manager does about them
+ * @param staleFiles for which nodes writes wait and how to end that, or nothing if they do not wait for newer files
  */
 public record HaSnapshot(
         ClusterMembers members,
@@ -34,7 +35,8 @@ public record HaSnapshot(
         Set<String> nodesWithFenceDevice,
         int leasePort,
         Set<String> confirmedOff,
-        List<String> configProblems) {
+        List<String> configProblems,
+        Optional<String> staleFiles) {
     public LrmStatus lrm(String node) {
         return lrms.getOrDefault(node, LrmStatus.MISSING);
     }

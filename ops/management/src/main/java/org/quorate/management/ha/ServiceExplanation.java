@@ -68,6 +68,8 @@ final class ServiceExplanation {
     private void addClusterConditions() {
         if (!snapshot.members().isQuorate()) {
             reasons.add("This node has no quorum, so what it knows may be out of date. Ask a node that has quorum.");
+        } else if (snapshot.staleFiles().isPresent()) {
+            FencingAdvice.staleFiles(snapshot).ifPresent(reasons::add);
         } else if (!entries.isMasterActive()) {
             reasons.add(
                     "No master is active, so no service is started, moved or recovered, and this state may be out of date. If that"

@@ -58,6 +58,7 @@ public final class ClusterWideLock implements AutoCloseable {
 
     public static ClusterWideLock take(ManagedHost managedHost, String id, OperatorConsole operator)
             throws IOException {
+        managedHost.etcPve().requireCurrentFiles();
         ClusterWideLock lock = new ClusterWideLock(managedHost, id, operator);
         if (!lock.tryToTake()) {
             operator.warn("trying to acquire cfs lock '" + id + "' ...");

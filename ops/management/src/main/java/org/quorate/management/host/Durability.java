@@ -25,13 +25,14 @@ public enum Durability {
 
     private static final int BEST_EFFORT_SECONDS = 5;
 
-    /** Syncs all changes that have been made so far. */
-    public void ensure(PmxcfsControl pmxcfs, OperatorConsole operator) throws IOException {
+    /** Syncs all changes that have been made so far. Returns false if a sync failed that was not required. */
+    public boolean ensure(PmxcfsControl pmxcfs, OperatorConsole operator) throws IOException {
         if (this == NONE) {
-            return;
+            return true;
         }
         try {
             pmxcfs.sync(this == REQUIRED ? REQUIRED_SECONDS : BEST_EFFORT_SECONDS);
+            return true;
         } catch (InterruptedIOException interrupted) {
             throw interrupted;
         } catch (IOException e) {
@@ -43,6 +44,7 @@ public enum Durability {
             if (!operator.wantsClassic()) {
                 operator.warn("warning: " + message);
             }
+            return false;
         }
     }
 }

@@ -63,10 +63,17 @@ public final class EtcPve {
         return JSON.readTree(files.bytes(ROOT.resolve(".members")));
     }
 
-    public void requireQuorum() throws IOException {
+    /** Throws if this node has no quorum, or waits for a node with newer files. */
+    public void requireWritable() throws IOException {
         if (!isQuorate()) {
             throw new OperationException("cluster not ready - no quorum?");
         }
+        requireCurrentFiles();
+    }
+
+    /** Throws if this node waits for a node with newer files. */
+    public void requireCurrentFiles() throws IOException {
+        StaleFiles.requireNoWait(managedHost.pmxcfs(), managedHost.time());
     }
 
     /**

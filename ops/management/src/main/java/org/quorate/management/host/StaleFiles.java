@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.management.OperationException;
+import org.quorate.management.spi.HostClock;
 import org.quorate.management.spi.PmxcfsControl;
 import org.quorate.management.spi.PmxcfsControl.AwaitedNode;
 
@@ -13,7 +14,19 @@ public final class StaleFiles {
     public static final String REMEDY =
             "start pve-cluster and corosync there, or run 'quorate fs accept-stale' to go on without those files";
 
+    /** When nodes start together, quorum comes a moment before the last pmxcfs has joined. */
+    private static final int JOIN_SECONDS = 3;
+
     private StaleFiles() {}
+
+    /** Throws the {@link #notice} if it lasts for 3 s. A write would block for 30 s, and then fail without a reason. */
+    public static void requireNoWait(PmxcfsControl pmxcfs, HostClock time) throws IOException {
+        Optional<String> notice = notice(pmxcfs);
+        if (notice.isPresent()
+                && !time.waitUntil(JOIN_SECONDS, () -> notice(pmxcfs).isEmpty())) {
+            throw new OperationException(notice.get());
+        }
+    }
 
     /** Returns a list such as {@code node 2 (beta), node 3 (gamma)}. */
     public static String names(List<AwaitedNode> nodes) {

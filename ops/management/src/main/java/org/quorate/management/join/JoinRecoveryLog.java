@@ -121,7 +121,7 @@ public final class JoinRecoveryLog {
             if (probation.isPresent()) {
                 probation.get().resume(managedHost);
             }
-            managedHost.etcPve().requireQuorum();
+            managedHost.etcPve().requireWritable();
             operator.warn("a join was interrupted after this node had become a member: finishing it");
             journal.finish();
             return true;

@@ -55,7 +55,7 @@ public final class JoinServer {
 
     /** Adds a node as Proxmox's pvecm does, so that its votes count at once (spec 70 §1.6). */
     public JsonNode addNode(ValidatedParameters parameters) throws IOException {
-        etcPve.requireQuorum();
+        etcPve.requireWritable();
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator);
                 CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, operator)) {
             NodelistEntry node = NodeAdditionPlanner.plan(etcPve.conf(), parameters);

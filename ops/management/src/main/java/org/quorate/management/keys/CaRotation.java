@@ -44,7 +44,7 @@ public final class CaRotation {
     }
 
     public void run(OperatorConsole operator) throws IOException {
-        etcPve.requireQuorum();
+        etcPve.requireWritable();
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator)) {
             operator.print("generating new keys");
             // This key takes seconds to generate, so that is done before the cluster-wide lock is taken.

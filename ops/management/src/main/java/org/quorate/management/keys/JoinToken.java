@@ -41,7 +41,7 @@ public record JoinToken(String host, String fingerprint, String secret) {
                             + managedHost.address()
                             + "' on the new machine. That needs root's password, but no invitation.");
         }
-        managedHost.etcPve().requireQuorum();
+        managedHost.etcPve().requireWritable();
         for (Path old : managedHost.files().filesBelow(DIRECTORY)) {
             if (!isOpen(managedHost, old.getFileName() + REALM)) {
                 managedHost.files().deleteIfExists(old);

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.quorate.clusterfs.tree.ObservedFiles;
 import org.quorate.management.OperatorConsole;
+import org.quorate.management.host.Durability;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
@@ -32,13 +33,19 @@ public final class NodeFileGenerator {
      * @param keys ssh public keys to authorize in addition to the current ones
      */
     public void update(boolean newCertificate, String keys, OperatorConsole operator) throws IOException {
+        update(newCertificate, keys, Durability.REQUIRED, operator);
+    }
+
+    /** Does the same, with the durability of the sync that precedes the linking of root's authorized keys. */
+    public void update(boolean newCertificate, String keys, Durability durability, OperatorConsole operator)
+            throws IOException {
         operator.print("(re)generate node files");
         if (newCertificate) {
             operator.print("generate new node certificate");
         }
         new ClusterCertificates(managedHost).update(newCertificate, operator);
         operator.print("merge authorized SSH keys");
-        new SshKeys(managedHost).share(keys, operator);
+        new SshKeys(managedHost).share(keys, durability, operator);
         new SshKeys(managedHost).publishHostKey();
         new SshKeys(managedHost).shareAllHostKeys(operator);
         if (!files.exists(SCHEDULE)) {

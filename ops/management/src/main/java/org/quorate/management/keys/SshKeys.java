@@ -25,6 +25,7 @@ import org.quorate.management.OperatorConsole;
 import org.quorate.management.conf.EditableCorosyncConf;
 import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.host.ClusterWideLock;
+import org.quorate.management.host.Durability;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
@@ -157,6 +158,11 @@ public final class SshKeys {
      * authorized_keys to that list.
      */
     public void share(String more, OperatorConsole operator) throws IOException {
+        share(more, Durability.REQUIRED, operator);
+    }
+
+    /** Does the same, but keeps root's own file if the list cannot be synced and the durability allows that. */
+    void share(String more, Durability durability, OperatorConsole operator) throws IOException {
         prepareClient();
         try (ClusterWideLock _ = lock(operator)) {
             String own = ownKey(managedHost.name());
@@ -169,6 +175,10 @@ public final class SshKeys {
                     SHARED,
                     new InheritedSshKeys(managedHost)
                             .withoutRevoked(String.join("\n", authorized(), more, own), own, operator));
+        }
+        if (hasOwnLines(AUTHORIZED) && !durability.ensure(managedHost.pmxcfs(), operator)) {
+            operator.warn(AUTHORIZED + " is not yet linked to the cluster's list; run 'pvecm updatecerts' again later");
+            return;
         }
         link(AUTHORIZED, SHARED);
         new InheritedSshKeys(managedHost).forgetUnlinking();
@@ -282,6 +292,9 @@ public final class SshKeys {
                             files.text(HOSTS),
                             managedHost.name().toLowerCase(Locale.ROOT) + ' ' + key,
                             managedHost.address() + " " + key));
+            if (hasOwnLines(HOSTS)) {
+                managedHost.etcPve().sync();
+            }
             link(HOSTS, SHARED_HOSTS);
         }
     }
@@ -394,11 +407,12 @@ public final class SshKeys {
         }
     }
 
+    /** Such a file may become a link only after a sync, because only the target has its lines from then on. */
+    private boolean hasOwnLines(Path file) throws IOException {
+        return files.exists(file) && !files.isLink(file);
+    }
+
     void link(Path file, Path target) throws IOException {
-        if (files.exists(file) && !files.isLink(file)) {
-            // From now on, only the target has the lines of this file.
-            managedHost.etcPve().sync();
-        }
         Path next = file.resolveSibling(file.getFileName() + ".pvecm-link");
         files.deleteIfExists(next);
         files.createLink(next, target);

@@ -14,7 +14,9 @@ import static org.quorate.management.simulation.OperationScenarios.withHaGuest;
 import static org.quorate.management.simulation.OperationScenarios.withMachine;
 import static org.quorate.management.simulation.OperationScenarios.write;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.management.api.ClusterApi;
+import org.quorate.management.change.ExpectedVotesOverride;
 import org.quorate.management.host.EtcPve;
+import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.simulation.OperationScenario.Operation;
 import org.quorate.management.spi.PmxcfsControl.AwaitedNode;
@@ -32,6 +36,7 @@ class DurabilityTest {
     private static final FakeCluster ONE = after(firstMachine(), OperationScenarios.create());
     private static final FakeCluster TWO = after(withMachine(ONE, "b", "b", 2), add("b"));
     private static final List<AwaitedNode> NODE_B = List.of(new AwaitedNode(2, "b"));
+    private static final String TOKEN = "/access/users/root@pam/token/monitor";
     private static final String KEY = "/root/.ssh/id_rsa";
 
     private static Operation request(String line, Map<String, String> parameters) {
@@ -49,9 +54,9 @@ class DurabilityTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"POST /access/users/root@pam/token/monitor", "DELETE /cluster/ha/resources/vm:500"})
+    @ValueSource(strings = {"DELETE " + TOKEN, "DELETE /cluster/ha/resources/vm:500"})
     void aRequestSucceedsOnlyWhenItsLastChangeIsSynced(String line) {
-        FakeCluster healthy = withHaGuest(TWO, "a");
+        FakeCluster healthy = withHaGuest(after(TWO, request("POST " + TOKEN, Map.of())), "a");
         FakeCluster sick = healthy.copy();
         FakeCluster stale = healthy.copy();
         Operation change = request(line, Map.of());
@@ -65,6 +70,69 @@ class DurabilityTest {
 
         stale.node("a").pmxcfs.awaited = NODE_B;
         assertRun(stale, change, false, "wait for node 2 (b)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTokensSecretIsShownWhetherOrNotItIsSynced(boolean isDiskHanging) {
+        FakeCluster cluster = TWO.copy();
+        FakePmxcfs pmxcfs = cluster.node("a").pmxcfs;
+        pmxcfs.isDiskHanging = isDiskHanging;
+        Operation creation = on("a", (host, log) -> {
+            JsonNode answer = new ClusterApi(host, log).answer(LoginTickets.ROOT, "POST", TOKEN, Map.of());
+            assertThat(host.files().text(EtcPve.PRIVATE.resolve("token.cfg")))
+                    .contains(answer.required("value").asText());
+            assertThat(answer.has("warning")).isEqualTo(isDiskHanging);
+            assertThat(pmxcfs.syncedVersion < pmxcfs.tree().version()).isEqualTo(isDiskHanging);
+        });
+        assertRun(cluster, creation, true);
+    }
+
+    @Test
+    void commandsNameTheWaitBeforeTheyTryToWrite() {
+        for (Operation command : List.of(
+                updatecerts(),
+                OperationScenarios.delnode("b"),
+                on("a", (host, log) -> new ExpectedVotesOverride(host).set(2, false, log)),
+                on("a", (host, _) -> JoinToken.issue(host, Duration.ofMinutes(1))),
+                request("POST " + TOKEN, Map.of()))) {
+            FakeCluster cluster = TWO.copy();
+            cluster.node("a").pmxcfs.awaited = NODE_B;
+            Instant start = cluster.now();
+            assertRun(cluster, command, false, "wait for node 2 (b)", "accept-stale");
+            assertThat(cluster.now()).isBefore(start.plusSeconds(5));
+        }
+    }
+
+    @Test
+    void updatecertsAtBootOnlyWarnsOfTheWait() {
+        FakeCluster cluster = TWO.copy();
+        cluster.node("a").pmxcfs.awaited = NODE_B;
+        assertRun(cluster, updatecerts("silent", "1"), true, "accept-stale");
+    }
+
+    @Test
+    void updatecertsKeepsRootsOwnListUntilTheSharedOneIsDurable() {
+        Path list = Path.of("/root/.ssh/authorized_keys");
+        FakeCluster cluster = after(TWO, on("a", (host, _) -> {
+            host.files().delete(list);
+            host.files().write(list, "ssh-rsa AAAAmine me\n");
+        }));
+        cluster.node("a").pmxcfs.isDiskHanging = true;
+        Instant start = cluster.now();
+        assertRun(cluster, updatecerts(), true, "not yet linked");
+        assertThat(cluster.now()).isBefore(start.plusSeconds(15));
+        assertRun(
+                cluster,
+                on("a", (host, _) -> assertThat(host.files().isLink(list)).isFalse()),
+                true);
+
+        cluster.node("a").pmxcfs.isDiskHanging = false;
+        assertRun(cluster, updatecerts(), true);
+        assertRun(
+                cluster,
+                on("a", (host, _) -> assertThat(host.files().isLink(list)).isTrue()),
+                true);
     }
 
     @Test
@@ -91,6 +159,9 @@ class DurabilityTest {
         cluster.idle();
         cluster.node("a").pmxcfs.awaited = NODE_B;
         assertRun(cluster, replace("new-b"), false, "wait for node 2 (b)", "accept-stale");
+        Instant start = cluster.now();
+        assertRun(cluster, on("a", (host, log) -> new ExpectedVotesOverride(host).set(2, true, log)), false);
+        assertThat(cluster.now()).isBefore(start.plusSeconds(5));
         assertRun(cluster, removeDevice("others-are-off", "1"), true, "going on without node 2 (b)");
     }
 
