@@ -9,6 +9,7 @@ module org.quorate.system {
     requires org.quorate.config;
     requires org.quorate.daemon;
     requires org.quorate.embedded;
+    requires org.quorate.host;
     requires org.quorate.ipc;
     requires transitive org.quorate.simulation;
 

@@ -1,11 +1,7 @@
 package org.quorate.daemon;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.base.log.Level;
 import org.quorate.base.log.Log;
 import org.quorate.base.log.LogSubsystem;
+import org.quorate.host.ProcStat;
 import org.quorate.posix.process.CpuScheduling;
 
 final class CohostedServiceThreadTest {
@@ -53,13 +50,9 @@ final class CohostedServiceThreadTest {
     }
 
     private static int niceOfThisThread() {
-        try {
-            String stat = Files.readString(Path.of("/proc/thread-self/stat"), UTF_8);
-            // After the name in parentheses, the state is field 3 and the nice value is field 19.
-            return Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[16]);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ProcStat.readIfVisible(Path.of("/proc/thread-self"))
+                .orElseThrow()
+                .nice();
     }
 
     @Test

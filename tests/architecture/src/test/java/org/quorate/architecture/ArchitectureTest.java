@@ -113,7 +113,8 @@ class ArchitectureTest {
                 "java\\.io\\.File",
                 "java\\.lang\\.(Thread\\.|Process|System\\.(nanoTime|currentTimeMillis))",
                 "java\\.time\\..*\\.now\\(",
-                "org\\.quorate\\.host\\.(Subprocess|LocalHostEnvironment|HostName)\\."));
+                "org\\.quorate\\.host\\.(Subprocess|LocalHostEnvironment|HostName)\\.",
+                "org\\.quorate\\.host\\.(BootId|ProcStat)\\.read"));
         check(noClasses()
                 .that()
                 .resideInAPackage("org.quorate.management..")

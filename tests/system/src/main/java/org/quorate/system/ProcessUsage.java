@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.quorate.host.ProcStat;
 
 /**
  * Reads the CPU and memory usage of a running process from {@code /proc}.
@@ -11,16 +12,11 @@ import java.nio.file.Path;
  * @param pid the process id
  */
 public record ProcessUsage(long pid) {
-    private static final double TICKS_A_SECOND = 100;
-    private static final int USER_TICKS = 11;
-    private static final int SYSTEM_TICKS = 12;
-
     /** Returns the CPU time used since the start, in seconds. */
     public double cpuSeconds() {
         try {
-            String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
-            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-            return (Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS])) / TICKS_A_SECOND;
+            ProcStat stat = new ProcStat(Files.readString(Path.of("/proc/" + pid + "/stat")));
+            return stat.cpuTicks() * ProcStat.TICK_MILLIS / 1000.0;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

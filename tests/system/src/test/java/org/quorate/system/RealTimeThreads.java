@@ -9,13 +9,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.quorate.host.ProcStat;
 
 /** What the real-time threads of a process have read from disks, by thread id. */
 record RealTimeThreads(Map<String, Reads> threads) {
-    // These positions in /proc/PID/stat count from the field after the name.
-    private static final int MAJOR_FAULTS = 9;
-    private static final int PRIORITY = 37;
-
     record Reads(String thread, int priority, long bytes, long majorFaults) {}
 
     /** Takes the counters from a directory of /proc, as soon as the process has locked its code. */
@@ -34,16 +31,9 @@ record RealTimeThreads(Map<String, Reads> threads) {
         for (String id : Objects.requireNonNull(process.resolve("task").toFile().list())) {
             Path thread = process.resolve("task", id);
             try {
-                String stat = Files.readString(thread.resolve("stat"));
-                String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+                ProcStat stat = new ProcStat(Files.readString(thread.resolve("stat")));
                 String bytes = Files.readString(thread.resolve("io")).replaceAll("(?s).*read_bytes: (\\d+).*", "$1");
-                all.put(
-                        id,
-                        new Reads(
-                                stat.substring(stat.indexOf('(') + 1, stat.lastIndexOf(')')),
-                                Integer.parseInt(fields[PRIORITY]),
-                                Long.parseLong(bytes),
-                                Long.parseLong(fields[MAJOR_FAULTS])));
+                all.put(id, new Reads(stat.name(), stat.realTimePriority(), Long.parseLong(bytes), stat.majorFaults()));
             } catch (IOException e) {
                 if (Files.exists(thread)) {
                     throw new UncheckedIOException(e);

@@ -1,8 +1,8 @@
 package org.quorate.pmxcfs.cluster;
 
 import org.jspecify.annotations.Nullable;
+import org.quorate.host.ProcStat;
 import org.quorate.pmxcfs.owner.OwnerActivity.Sample;
-import org.quorate.pmxcfs.owner.ProcStat;
 
 /**
  * Tells a busy holder of the tree's lock from a blocked one. It counts samples instead of reading a clock, so that a

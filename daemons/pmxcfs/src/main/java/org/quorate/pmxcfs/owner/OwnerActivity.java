@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.host.ProcStat;
 
 /** Shows another thread, without blocking it, what the holder of the tree's lock is doing. */
 public final class OwnerActivity {
@@ -62,6 +63,6 @@ public final class OwnerActivity {
     /** Returns the running task, or {@code null} if the lock is free. */
     public @Nullable Sample sample() {
         Running now = running;
-        return now == null ? null : new Sample(now.task(), now.procDirectory().flatMap(ProcStat::read));
+        return now == null ? null : new Sample(now.task(), now.procDirectory().flatMap(ProcStat::readIfVisible));
     }
 }

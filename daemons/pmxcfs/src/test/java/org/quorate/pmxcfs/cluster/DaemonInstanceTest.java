@@ -23,6 +23,12 @@ class DaemonInstanceTest {
     }
 
     @Test
+    void theNumbersThatCommitLogsHoldStayValid() throws IOException {
+        assertThat(DaemonInstance.of(proc, 7)).as("without /proc").isEqualTo(0xa1d9df0f66d27183L);
+        assertThat(instance("a", 7, 100, 1)).isEqualTo(0x812db9717e057817L);
+    }
+
+    @Test
     void onlyTheSameProcessOfTheSameBootHasTheSameNumber() throws IOException {
         assertThat(instance("a", 7, 100, 1))
                 .isEqualTo(instance("a", 7, 100, 2))

@@ -7,15 +7,20 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.quorate.host.ProcStat;
 import org.quorate.pmxcfs.cluster.OwnerStallDetector.State;
 import org.quorate.pmxcfs.owner.OwnerActivity.Sample;
-import org.quorate.pmxcfs.owner.ProcStat;
 
 class OwnerStallDetectorTest {
     private final OwnerStallDetector detector = new OwnerStallDetector();
 
     private static Sample sleeping(long task, long majorFaults, long cpuTicks) {
-        return new Sample(task, Optional.of(new ProcStat(false, majorFaults, cpuTicks, 0)));
+        return sample(task, 'D', majorFaults, cpuTicks);
+    }
+
+    private static Sample sample(long task, char state, long majorFaults, long cpuTicks) {
+        String stat = "7 (owner) %c 1 7 7 0 -1 0 0 0 %d 0 %d 0".formatted(state, majorFaults, cpuTicks);
+        return new Sample(task, Optional.of(new ProcStat(stat)));
     }
 
     /** Returns the states after the first sample, four for each second. */
@@ -36,7 +41,7 @@ class OwnerStallDetectorTest {
 
     @Test
     void aHolderThatWaitsForACpuIsBusyForAtMostAMinute() {
-        Sample runnable = new Sample(1, Optional.of(new ProcStat(true, 0, 0, 0)));
+        Sample runnable = sample(1, 'R', 0, 0);
 
         assertThat(during(60, _ -> runnable)).containsOnly(State.BUSY);
         assertThat(during(2, _ -> runnable)).doesNotContain(State.BUSY).endsWith(State.STALLED);

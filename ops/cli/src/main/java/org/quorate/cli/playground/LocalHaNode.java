@@ -5,7 +5,6 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -26,6 +25,7 @@ import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.Locks;
 import org.quorate.ha.store.PveLocks;
 import org.quorate.ha.store.PveStore;
+import org.quorate.host.ProcStat;
 
 /**
  * Runs the CRM and the LRM of a local node. They are those of a real node, with the safe policy; only the clock, the watchdog, the driver
@@ -84,9 +84,8 @@ public final class LocalHaNode {
 
     /** The watchdog kills the group that has this process's id. */
     private static boolean leadsProcessGroup() throws IOException {
-        String status = Files.readString(Path.of("/proc/self/stat"));
-        String group = status.substring(status.lastIndexOf(')') + 2).split(" ", -1)[2];
-        return Long.parseLong(group) == ProcessHandle.current().pid();
+        ProcStat self = ProcStat.read(Path.of("/proc/self")).orElseThrow(() -> new IOException("/proc is not mounted"));
+        return self.processGroup() == ProcessHandle.current().pid();
     }
 
     private boolean run() throws IOException, InterruptedException {

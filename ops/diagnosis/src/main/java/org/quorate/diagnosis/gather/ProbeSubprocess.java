@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.quorate.host.ProcStat;
 import org.quorate.host.Subprocess;
 
 /**
@@ -58,8 +59,9 @@ final class ProbeSubprocess {
     /** Returns whether the process is sleeping in the kernel. A zombie does not count. */
     private static boolean waitsInKernel(ProcessHandle process) {
         return process.isAlive()
-                && ProcAndSysFiles.text(Path.of("/proc/" + process.pid() + "/stat"))
-                        .matches("(?s).*\\) [DS] .*");
+                && ProcStat.readIfVisible(Path.of("/proc/" + process.pid()))
+                        .filter(ProcStat::isSleeping)
+                        .isPresent();
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import org.quorate.diagnosis.fact.CpuAndMemoryFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.host.ProcStat;
 import org.quorate.host.ServiceProblem;
 import org.quorate.host.ServiceProblemFile;
 import org.quorate.posix.process.UnixAccounts;
@@ -17,15 +18,7 @@ import org.quorate.posix.process.UnixAccounts;
 /** Reads the state of a node's processes, and of the machine that they run on. */
 final class ProcessProbe {
     private static final Path PROC = Path.of("/proc");
-    /** USER_HZ is 100 on every architecture that Quorate runs on. */
-    private static final int TICK_MS = 10;
-
     private static final int SETUID = 04000;
-
-    // These are field numbers in /proc/PID/stat, counted from the state field.
-    private static final int USER_TICKS = 11;
-    private static final int SYSTEM_TICKS = 12;
-    private static final int START_TICKS = 19;
 
     private ProcessProbe() {}
 
@@ -84,9 +77,8 @@ final class ProcessProbe {
 
     static Optional<ProcessFacts> program(String name, long pid) {
         Path directory = PROC.resolve(Long.toString(pid));
-        String stat = ProcAndSysFiles.text(directory.resolve("stat"));
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ");
-        if (fields.length <= START_TICKS || fields[0].equals("Z")) {
+        ProcStat stat = ProcStat.readIfVisible(directory).orElse(null);
+        if (stat == null || stat.hasExited()) {
             return Optional.empty();
         }
         String status = ProcAndSysFiles.text(directory.resolve("status"));
@@ -94,11 +86,11 @@ final class ProcessProbe {
                 name,
                 pid,
                 ProcAndSysFiles.text(directory.resolve("cmdline")).contains("org.quorate."),
-                fields[0].equalsIgnoreCase("T"),
-                ProcAndSysFiles.uptimeMs() - TICK_MS * Long.parseLong(fields[START_TICKS]),
+                stat.isStopped(),
+                ProcAndSysFiles.uptimeMs() - ProcStat.TICK_MILLIS * stat.startTicks(),
                 ProcAndSysFiles.number(status, "VmRSS"),
                 ProcAndSysFiles.number(status, "VmSwap"),
-                TICK_MS * (Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS])),
+                ProcStat.TICK_MILLIS * stat.cpuTicks(),
                 diskStall(name, pid)));
     }
 

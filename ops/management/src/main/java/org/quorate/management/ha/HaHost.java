@@ -3,7 +3,6 @@ package org.quorate.management.ha;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.function.Supplier;
 import org.quorate.ha.HaException;
 import org.quorate.ha.spi.ClusterFileSystem;
 import org.quorate.ha.spi.HaClock;
+import org.quorate.host.BootId;
 import org.quorate.host.WatchdogAvailability;
 import org.quorate.host.systemd.UnitReport;
 import org.quorate.management.OperationException;
@@ -41,8 +41,6 @@ public record HaHost(
         HaAgents agents,
         UnitExaminer units,
         Supplier<String> bootId) {
-    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
-
     /** Asks corosync for the ids of the nodes in its ring. */
     @FunctionalInterface
     public interface Ring {
@@ -72,7 +70,7 @@ public record HaHost(
 
     private static String bootIdOf(ManagedHost machine) {
         try {
-            return machine.files().text(BOOT_ID).strip();
+            return machine.files().text(BootId.FILE).strip();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

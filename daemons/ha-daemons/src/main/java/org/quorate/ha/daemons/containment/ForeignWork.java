@@ -14,6 +14,7 @@ import org.quorate.ha.daemons.systemd.WorkFinder;
 import org.quorate.host.BlockedUnits;
 import org.quorate.host.KernelFiles;
 import org.quorate.host.ManageableUnit;
+import org.quorate.host.ProcStat;
 import org.quorate.host.systemd.CgroupHierarchy;
 import org.quorate.host.systemd.Systemctl;
 import org.quorate.host.systemd.UnitProperties;
@@ -28,8 +29,7 @@ import org.quorate.host.systemd.UnitProperties;
 public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) implements WorkFinder {
     public static final ForeignWork LOCAL = new ForeignWork(Systemctl.LOCAL, Path.of("/"), Set.of());
 
-    /** The kernel gives the start of a process in these units, on all architectures that have a JDK. */
-    private static final long MICROS_PER_TICK = 10_000;
+    private static final long MICROS_PER_TICK = 1000L * ProcStat.TICK_MILLIS;
 
     /** What systemd starts on demand, and the processes of the HA manager's own jobs. */
     private static final Pattern SYSTEM_UNIT = Pattern.compile(
@@ -38,8 +38,8 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
     /** A runtime that creates no cgroups, as on a machine that is itself a container, leaves its work in those of these daemons. */
     private static final Pattern RUNTIME_UNIT = Pattern.compile("(containerd|docker|libvirtd|virtqemud)\\.service");
 
-    /** Matches the beginning of the file {@code stat} of a process that exists once for each container or guest. */
-    private static final Pattern RUNTIME_WORK = Pattern.compile("\\d+ \\((containerd-shim|qemu-system-|kvm\\))");
+    /** Matches the beginning of the name of a process that exists once for each container or guest. */
+    private static final Pattern RUNTIME_WORK = Pattern.compile("containerd-shim|qemu-system-|kvm$");
 
     private static final Pattern SESSION = Pattern.compile("session-(\\w+)\\.scope");
 
@@ -106,8 +106,7 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
 
     private boolean isYoung(ControlGroup group, long sinceTicks) throws IOException {
         for (String pid : group.pids()) {
-            String stat = statOf(pid);
-            if (!stat.isEmpty() && startTicks(stat) < sinceTicks) {
+            if (statOf(pid).filter(stat -> stat.startTicks() < sinceTicks).isPresent()) {
                 return false;
             }
         }
@@ -116,21 +115,16 @@ public record ForeignWork(Systemctl systemctl, Path root, Set<Path> guarded) imp
 
     private boolean hasYoungWork(ControlGroup runtime, long sinceTicks) throws IOException {
         for (String pid : runtime.pids()) {
-            String stat = statOf(pid);
-            if (RUNTIME_WORK.matcher(stat).lookingAt() && startTicks(stat) >= sinceTicks) {
+            if (statOf(pid)
+                    .filter(stat -> RUNTIME_WORK.matcher(stat.name()).lookingAt() && stat.startTicks() >= sinceTicks)
+                    .isPresent()) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Returns an empty string if the process has ended. */
-    private String statOf(String pid) throws IOException {
-        return KernelFiles.attribute(root.resolve("proc", pid, "stat"));
-    }
-
-    /** The start is the 20th field after the name, which can contain anything. */
-    private static long startTicks(String stat) {
-        return Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[19]);
+    private Optional<ProcStat> statOf(String pid) throws IOException {
+        return ProcStat.read(root.resolve("proc", pid));
     }
 }

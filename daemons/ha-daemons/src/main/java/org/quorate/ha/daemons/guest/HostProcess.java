@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.quorate.host.ProcStat;
 
 /**
  * A live process that is not part of a guest.
@@ -25,7 +26,6 @@ record HostProcess(
     /** The guard has a small heap, and a command line can have megabytes. */
     private static final int MAX_COMMAND_BYTES = 512;
 
-    private static final long KERNEL_THREAD_FLAG = 0x200000;
     private static final Pattern IN_GUEST =
             Pattern.compile("^0::/(qemu\\.slice|lxc|lxc\\.monitor)/", Pattern.MULTILINE);
     private static final Pattern PREFIX = Pattern.compile("^((\\S*/)?(perl|bash|sh) (-\\S+ )*)?(\\S*/)?");
@@ -53,12 +53,10 @@ record HostProcess(
     }
 
     private static Optional<HostProcess> read(Path directory, Object ownUser) throws IOException {
-        String stat = Files.readString(directory.resolve("stat"), ISO_8859_1);
-        // These are the fields of proc_pid_stat(5) from the third on. The second can contain anything.
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-        boolean hasExited = "ZX".contains(fields[0]) && Long.parseLong(fields[17]) <= 1;
-        if (hasExited
-                || (Long.parseLong(fields[6]) & KERNEL_THREAD_FLAG) != 0
+        ProcStat stat = ProcStat.read(directory).orElse(null);
+        if (stat == null
+                || (stat.hasExited() && stat.threadCount() <= 1)
+                || stat.isKernelThread()
                 || IN_GUEST.matcher(Files.readString(directory.resolve("cgroup"), ISO_8859_1))
                         .find()) {
             return Optional.empty();
@@ -69,10 +67,10 @@ record HostProcess(
                     .strip();
             return Optional.of(new HostProcess(
                     Long.parseLong(String.valueOf(directory.getFileName())),
-                    Long.parseLong(fields[1]),
-                    Long.parseLong(fields[2]),
-                    Long.parseLong(fields[3]),
-                    Long.parseLong(fields[19]),
+                    stat.parentPid(),
+                    stat.processGroup(),
+                    stat.session(),
+                    stat.startTicks(),
                     Files.getAttribute(directory, "unix:uid").equals(ownUser),
                     PREFIX.matcher(line).replaceFirst("")));
         }

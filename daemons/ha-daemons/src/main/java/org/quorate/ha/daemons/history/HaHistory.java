@@ -19,6 +19,7 @@ import org.quorate.ha.history.ResetReason;
 import org.quorate.ha.lease.Guard;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
+import org.quorate.host.BootId;
 import org.quorate.host.HaAutostart;
 
 /**
@@ -35,7 +36,6 @@ public final class HaHistory implements AutoCloseable {
 
     private static final int MAX_BATCH = 100;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
-    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     /** The process that records. Each has its own file. */
     public enum Writer {
@@ -91,9 +91,9 @@ public final class HaHistory implements AutoCloseable {
     public static HaHistory start(Path directory, Writer writer, Consumer<String> log) {
         String boot;
         try {
-            boot = Files.readAllLines(BOOT_ID).getFirst();
+            boot = BootId.read();
         } catch (IOException e) {
-            log.accept("cannot read " + BOOT_ID + ", so the reason for a reset will not be reported: " + e);
+            log.accept("cannot read " + BootId.FILE + ", so the reason for a reset will not be reported: " + e);
             boot = "unknown";
         }
         return start(directory, writer, log, boot);

@@ -20,6 +20,7 @@ import org.quorate.ha.HaException;
 import org.quorate.ha.config.FenceDevice;
 import org.quorate.ha.spi.Machine;
 import org.quorate.ha.spi.Machine.PowerOutcome;
+import org.quorate.host.BootId;
 import org.quorate.host.FenceAgent;
 import org.quorate.host.SharedStorageScan;
 import org.quorate.host.Subprocess;
@@ -27,8 +28,6 @@ import org.quorate.host.systemd.Systemctl;
 
 /** The machine that the manager runs on. */
 public final class LinuxMachine implements Machine {
-    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
-
     /** The package creates this file before it goes back to a manager that knows nothing of leases. */
     private static final Path WITHOUT_LEASES = Path.of("/run/quorate/ha-without-leases");
 
@@ -150,10 +149,10 @@ public final class LinuxMachine implements Machine {
 
     private static String readBootId(Consumer<String> warnings) {
         try {
-            return Files.readString(BOOT_ID).strip();
+            return BootId.read();
         } catch (IOException e) {
-            warnings.accept("this node takes no part in a shutdown of the cluster, because it cannot read " + BOOT_ID
-                    + " - " + e);
+            warnings.accept("this node takes no part in a shutdown of the cluster, because it cannot read "
+                    + BootId.FILE + " - " + e);
             return "";
         }
     }

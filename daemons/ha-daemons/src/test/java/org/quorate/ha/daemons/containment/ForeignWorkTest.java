@@ -59,6 +59,8 @@ class ForeignWorkTest {
             containerd.service, containerd-shim, 400, false
             containerd.service, containerd,      600, false
             libvirtd.service,   qemu-system-x86, 600, true
+            libvirtd.service,   kvm,             600, true
+            libvirtd.service,   kvm-pit,         600, false
             """)
     void workWithoutACgroupOfItsOwnIsFoundInThatOfItsRuntime(
             String unit, String program, int startTicks, boolean isSuspect, @TempDir Path root) throws IOException {
