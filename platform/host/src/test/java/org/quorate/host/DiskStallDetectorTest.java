@@ -29,7 +29,10 @@ class DiskStallDetectorTest {
 
     @AfterEach
     void awaitTheProblemFile() {
-        problems.flush();
+        // Each call gives up after a second, which a busy disk can exceed.
+        for (int i = 0; i < 60; i++) {
+            problems.flush();
+        }
     }
 
     @Test
@@ -120,7 +123,7 @@ class DiskStallDetectorTest {
     }
 
     private Optional<String> problem() {
-        problems.flush();
+        awaitTheProblemFile();
         return ServiceProblemFile.read(directory, "unit").map(ServiceProblem::code);
     }
 }

@@ -52,8 +52,8 @@ class ColdPackageTest extends InteropTest {
     }
 
     @BeforeAll
-    static void requireFuse() {
-        requireMount();
+    static void requireDevices() {
+        requireLoopDisk();
     }
 
     private static Cluster cluster(String name) {

@@ -45,7 +45,7 @@ class CommandPowerLossTest extends InteropTest {
     @ParameterizedTest
     @EnumSource(PowerCut.class)
     void whatACommandHasReportedSurvives(PowerCut variant) {
-        requireMount();
+        requireLoopDisk();
         List<String> commands = List.of(
                 // The first HA resource would need a watchdog.
                 "mkdir -p /etc/pve/ha; echo 'vm: 100' >/etc/pve/ha/resources.cfg;"

@@ -31,8 +31,7 @@ class FilesRecoveryTest extends InteropTest {
             awaitWritable(nodes);
             write(1, "saved");
             String backup = directory.resolve("tree.db").toString();
-            quorate("fs", "backup", "--socket", node(1).socket().toString(), backup)
-                    .output();
+            node(1).fs("backup", backup);
 
             restartInTheWrongOrderAndAcceptStaleFiles();
             restoreWhileTheClusterRuns(backup);
@@ -45,14 +44,7 @@ class FilesRecoveryTest extends InteropTest {
 
     private void restartInTheWrongOrderAndAcceptStaleFiles() throws IOException {
         makeNodes1And2Wait();
-        assertThat(quorate(
-                                "fs",
-                                "accept-stale",
-                                "--yes",
-                                "--socket",
-                                node(2).socket().toString())
-                        .output())
-                .contains("no longer wait for node 3");
+        assertThat(node(2).fs("accept-stale", "--yes")).contains("no longer wait for node 3");
         write(1, "accepted");
         node(3).start();
         awaitWritable(nodes);
@@ -95,7 +87,9 @@ class FilesRecoveryTest extends InteropTest {
         cluster.awaitRing(LIMIT, 1);
         cluster.node(1).setExpectedVotes(1);
         awaitWritable(List.of(node(1)));
-        quorate("fs", "rm", "--socket", node(1).socket().toString(), FILE).output();
+        assertThat(node(1).path(FILE)).hasContent("saved");
+        node(1).fs("rm", FILE);
+        assertThat(node(1).fs("ls")).doesNotContain(FILE);
     }
 
     private PmxcfsNode node(int id) {

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuardInQemuTest {
     /**
      * The reset follows the last sign of life by at most this time. The guest gives one every 20 ms, but shares its only
-     * CPU with the guard's real-time threads, which Linux lets run for 950 ms of each second.
+     * CPU with the guard's real-time threads, which Linux lets run for 950 ms of each second. A larger value makes
+     * the check against the end of the lease stricter.
      */
     private static final long PULSE_GAP_MILLIS = 1000;
 

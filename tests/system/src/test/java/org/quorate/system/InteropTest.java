@@ -18,18 +18,27 @@ public abstract class InteropTest {
 
     @BeforeAll
     static void requirePrograms() {
-        SystemTestPrerequisites.missing().ifPresent(reason -> {
-            note("skipped: " + reason);
-            Assumptions.abort(reason);
-        });
+        SystemTestPrerequisites.missing().ifPresent(InteropTest::skip);
     }
 
     /** Skips the test unless FUSE file systems can be mounted. */
     protected static void requireMount() {
         if (!FuseMount.obstacle().isEmpty()) {
-            note("skipped: " + FuseMount.obstacle());
-            Assumptions.abort(FuseMount.obstacle());
+            skip(FuseMount.obstacle());
         }
+    }
+
+    /** Skips the test unless a {@link LoopDisk} can be created, which needs FUSE too. */
+    protected static void requireLoopDisk() {
+        requireMount();
+        if (!Files.isWritable(Path.of("/dev/loop-control"))) {
+            skip("this test needs loop devices");
+        }
+    }
+
+    private static void skip(String reason) {
+        note("skipped: " + reason);
+        Assumptions.abort(reason);
     }
 
     /** Waits for a condition, and shows the logs of these pmxcfs instances if it times out. */

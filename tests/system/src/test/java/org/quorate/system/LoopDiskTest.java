@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Checks that the disk's faults take effect, because the tests that use it would also pass on a healthy disk. */
 class LoopDiskTest extends InteropTest {
     @BeforeAll
-    static void requireFuse() {
-        requireMount();
+    static void requireDevices() {
+        requireLoopDisk();
     }
 
     @Test

@@ -54,7 +54,7 @@ class PowerLossTest extends InteropTest {
 
     @Test
     void noSyncedFileIsLost() throws Exception {
-        requireMount();
+        requireLoopDisk();
         List<Integer> rounds = ShardPart.of(IntStream.range(0, ROUNDS).boxed()).toList();
         try (ExecutorService threads = Executors.newCachedThreadPool();
                 Cluster cluster = Cluster.of(
@@ -139,7 +139,10 @@ class PowerLossTest extends InteropTest {
             writers.add(threads.submit(() -> keepWriting(machine, true)));
             writers.add(threads.submit(() -> keepWriting(machine, false)));
         }
-        awaitThat("files to be synced", () -> synced.size() >= before + 9);
+        // A writer that has failed ends the wait, so that its error is reported below.
+        awaitThat(
+                "files to be synced",
+                () -> synced.size() >= before + 9 || writers.stream().anyMatch(Future::isDone));
         Thread.sleep(extraMillis);
         if (endsUnsynced) {
             isSyncing = false;

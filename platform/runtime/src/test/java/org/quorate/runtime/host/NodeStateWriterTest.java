@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.base.log.Log;
 
-@Timeout(30)
+// The writer's waits ignore interrupts, so a failure would otherwise hang the build.
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class NodeStateWriterTest {
     private final StateDirectory state;
     private final Path lastRing = Files.createTempFile(Path.of("/dev/shm"), "last-ring", "");

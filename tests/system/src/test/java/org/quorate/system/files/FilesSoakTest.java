@@ -26,8 +26,8 @@ class FilesSoakTest extends InteropTest {
     private static final Duration LONG_RUN = Duration.ofMinutes(2);
 
     @BeforeAll
-    static void aMountIsPossible() {
-        requireMount();
+    static void requireDevices() {
+        requireLoopDisk();
     }
 
     @Test

@@ -76,6 +76,7 @@ class PmxcfsEvictionTest extends InteropTest {
 
     @Test
     void onCorosyncAProcessWhoseDiskHangsLeavesByItself() throws Exception {
+        requireLoopDisk();
         try (FilesCluster cluster = new FilesCluster("evict-corosync", TWO_NODES, List.of(REAL, REAL))) {
             LoopDisk disk = cluster.ring().node(2).attachDisk();
             cluster.start();

@@ -93,7 +93,7 @@ class RestartOrderTest extends InteropTest {
 
             cluster.boot(1);
 
-            assertThat(waiting).succeedsWithin(ANSWER_LIMIT);
+            assertThat(waiting).succeedsWithin(ANSWER_LIMIT).isEqualTo(true);
             assertKeptByAll(cluster, "missed");
         }
     }

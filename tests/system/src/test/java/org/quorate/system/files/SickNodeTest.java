@@ -63,8 +63,8 @@ class SickNodeTest extends InteropTest {
     }
 
     @BeforeAll
-    static void aMountIsPossible() {
-        requireMount();
+    static void requireDevices() {
+        requireLoopDisk();
     }
 
     static Stream<Scenario> scenarios() {
@@ -158,7 +158,7 @@ class SickNodeTest extends InteropTest {
     }
 
     private static void removeThirdNode(FilesCluster cluster, Scenario scenario) {
-        if (scenario.nodes == THIRD) {
+        if (cluster.ids().contains(THIRD)) {
             cluster.mount(THIRD).stop();
         }
         if (scenario == Scenario.THIRD_NODE_LEAVES) {

@@ -13,14 +13,14 @@ import org.quorate.system.LoopDisk;
 import org.quorate.system.PmxcfsNode;
 import org.quorate.system.RingSettings;
 
-/** A member whose disk takes 500 ms for each request keeps up. Of two nodes, each write needs both. */
+/** A member whose disk takes 500 ms for each request is seldom evicted. Of two nodes, each write needs both. */
 @Tag("soak")
 class SlowDiskTest extends InteropTest {
     private static final String EVICTED = "evicted from the group";
 
     @Test
     void aMemberKeepsUpThroughFlushesARejoinAndARoll() throws Exception {
-        requireMount();
+        requireLoopDisk();
         RingSettings settings = RingSettings.quick().with("token", "5000").withoutRecording();
         try (FilesCluster cluster = new FilesCluster("slow-disk", settings, List.of(QUORATE, QUORATE))) {
             LoopDisk disk = cluster.ring().node(2).attachDisk();
