@@ -98,7 +98,7 @@ final class PmxcfsServices implements AutoCloseable {
         this.connection = connection;
         this.configuration = configuration;
         this.failure = failure;
-        storage.startSyncs(thread::execute);
+        storage.startSyncs(thread::execute, failure::set);
     }
 
     /** Performs steps 8 to 14 of spec 60 §1.3. */

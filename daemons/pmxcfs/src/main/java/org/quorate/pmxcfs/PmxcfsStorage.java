@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import org.quorate.base.log.Level;
 import org.quorate.clusterfs.commit.BackgroundSync;
 import org.quorate.clusterfs.commit.CommitLog;
@@ -67,9 +68,9 @@ final class PmxcfsStorage implements AutoCloseable {
         return sync;
     }
 
-    /** Starts the periodic and the requested syncs. */
-    void startSyncs(Executor owner) {
-        sync.startThread(owner);
+    /** Starts the periodic and the requested syncs. An internal error ends them and goes to {@code onFailure}. */
+    void startSyncs(Executor owner, Consumer<Throwable> onFailure) {
+        sync.startThread(owner, onFailure);
     }
 
     /** Reads the commit log of the loaded tree, and rewrites it now, while no other node waits for this one. */

@@ -39,9 +39,18 @@ final class WalSyncThread implements BackgroundSync, AutoCloseable {
         this.requested = requested;
     }
 
-    /** Starts the thread, which reports the results of requests through {@code owner}. */
-    void startThread(Executor owner) {
-        thread = Thread.ofPlatform().daemon().name("write-ahead log sync").start(() -> run(owner));
+    /**
+     * Starts the thread, which reports the results of requests through {@code owner}.
+     *
+     * @param onFailure receives the internal error that has ended the thread. It must stop the service, because nothing
+     *     limits what a power failure loses from then on.
+     */
+    void startThread(Executor owner, Consumer<Throwable> onFailure) {
+        thread = Thread.ofPlatform()
+                .daemon()
+                .name("write-ahead log sync")
+                .uncaughtExceptionHandler((_, failure) -> onFailure.accept(failure))
+                .start(() -> run(owner));
     }
 
     @Override

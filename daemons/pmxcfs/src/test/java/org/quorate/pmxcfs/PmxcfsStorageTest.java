@@ -47,7 +47,7 @@ class PmxcfsStorageTest {
             CommitLog commits = storage.openCommitLog(storage.database().loadTree(STAMP), true);
             commits.adopt(commits.state().withLineage(lineage));
             CompletableFuture<Boolean> synced = new CompletableFuture<>();
-            storage.startSyncs(Runnable::run);
+            storage.startSyncs(Runnable::run, synced::completeExceptionally);
             storage.backgroundSync().start(synced::complete);
             assertThat(synced).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(true);
         }
