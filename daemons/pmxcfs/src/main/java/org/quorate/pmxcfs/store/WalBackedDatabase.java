@@ -18,7 +18,6 @@ import org.quorate.base.log.Level;
 import org.quorate.clusterfs.journal.ChangeRecord;
 import org.quorate.clusterfs.journal.HeartbeatFilter;
 import org.quorate.clusterfs.journal.Segment;
-import org.quorate.clusterfs.journal.TreeVersion;
 import org.quorate.clusterfs.journal.WalRecordBuilder;
 import org.quorate.clusterfs.journal.WalReplay;
 import org.quorate.clusterfs.log.Domain;
@@ -428,28 +427,19 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
         } catch (UncheckedIOException spoolFailed) {
             throw new StoreException(String.valueOf(spoolFailed.getMessage()), spoolFailed);
         }
-        Set<Long> own = new LinkedHashSet<>(dirty);
-        own.remove(Entry.ROOT_INODE);
-        own.removeAll(change.deleted());
-        change.written().forEach(entry -> own.remove(entry.inode()));
-        List<Long> deleted = new ArrayList<>(change.deleted());
-        List<Entry> written = new ArrayList<>(change.written());
-        collect(known, own, deleted, written);
+        // The leader's version may be one that this segment passes through, and a restart would then replay the
+        // discarded changes. So they leave the newest segment now, while a failure can still refuse the takeover.
+        // An empty segment stays, so that the retries of a failing takeover do not pile up files.
+        boolean isEmptyOnDisk = journal.length() == Segment.HEADER && journal.sync();
+        flushAndWait(!isEmptyOnDisk);
         Entry root = change.root() == null ? known.entry(Entry.ROOT_INODE) : change.root();
-        flusher.commit(new Change(deleted, written, root, change.rootType()), record.tree());
+        flusher.commit(new Change(change.deleted(), change.written(), root, change.rootType()), record.tree());
         isNextTakeoverDurable = false;
-        TreeVersion replaced = known.tree();
         known.made(change, record);
         rootType = change.rootType();
-        dirty.clear();
         schedule.flushBegan();
-        caughtUp();
         // The segment must end here, because its next record would not follow from the previous one.
         try {
-            // The leader's version may be one that this segment passes through. If no new segment can begin, only the
-            // marker keeps the discarded changes from being replayed.
-            flusher.mark(replaced, journal.length());
-            boolean _ = journal.sync();
             flushAndWait(true);
             journal.append(record);
             journal.requestSync();
@@ -457,17 +447,6 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
             // Only file versions are lost. The next change or retry begins a segment.
             journal.close();
             log(Level.WARNING, "cannot record the file versions received from the leader: " + e.getMessage());
-        }
-    }
-
-    private static void collect(WalRecordBuilder known, Set<Long> inodes, List<Long> deleted, List<Entry> written) {
-        for (long inode : inodes) {
-            Entry entry = known.entry(inode);
-            if (entry == null) {
-                deleted.add(inode);
-            } else if (inode != Entry.ROOT_INODE) {
-                written.add(entry);
-            }
         }
     }
 
@@ -537,7 +516,14 @@ public final class WalBackedDatabase implements TreeStore, AutoCloseable {
     private Change dirtyRows(WalRecordBuilder known) {
         List<Long> deleted = new ArrayList<>();
         List<Entry> written = new ArrayList<>();
-        collect(known, dirty, deleted, written);
+        for (long inode : dirty) {
+            Entry entry = known.entry(inode);
+            if (entry == null) {
+                deleted.add(inode);
+            } else if (inode != Entry.ROOT_INODE) {
+                written.add(entry);
+            }
+        }
         Entry root = dirty.contains(Entry.ROOT_INODE) ? known.entry(Entry.ROOT_INODE) : null;
         return new Change(deleted, written, root, rootType);
     }

@@ -23,6 +23,7 @@ import org.quorate.clusterfs.journal.ChangeRecord;
 import org.quorate.clusterfs.log.LogSink;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Checksum;
+import org.quorate.clusterfs.tree.EntryType;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.StoreException;
@@ -54,7 +55,8 @@ class BackgroundFlushTest {
         final List<Path> unsyncedNames = new ArrayList<>();
         Runnable whileWaiting = () -> {};
         int waits;
-        boolean refusesSegments;
+        Runnable afterTakeover = () -> {};
+        boolean isFull;
 
         private void waitForDevice() {
             waits++;
@@ -77,10 +79,15 @@ class BackgroundFlushTest {
         }
 
         @Override
-        void rename(Path from, Path to) throws IOException {
-            if (refusesSegments) {
+        void write(FileChannel channel, byte[] bytes, long position) throws IOException {
+            if (isFull) {
                 throw new IOException("No space left on device");
             }
+            super.write(channel, bytes, position);
+        }
+
+        @Override
+        void rename(Path from, Path to) throws IOException {
             super.rename(from, to);
             unsyncedNames.add(to.getFileName());
         }
@@ -94,6 +101,9 @@ class BackgroundFlushTest {
         @Override
         void commit(SqliteTreeDatabase target, Change change) throws StoreException {
             super.commit(target, change);
+            if (change.rootType() == EntryType.DIRECTORY) {
+                afterTakeover.run();
+            }
             waitForDevice();
         }
     }
@@ -242,10 +252,12 @@ class BackgroundFlushTest {
     private void discardAChangeWithoutANewSegment() throws Exception {
         Tree leader = RandomTreeChanges.copy(tree);
         replace("f", "discarded");
-        disk.refusesSegments = true;
+        assertThat(database.sync()).isTrue();
+        disk.afterTakeover = () -> disk.isFull = true;
         database.makeNextTakeoverDurable();
         tree.commitUpdates(tree.index(), leader.index(), leader.entries(), 0);
-        disk.refusesSegments = false;
+        disk.afterTakeover = () -> {};
+        disk.isFull = false;
         assertThat(tree.checksum()).isEqualTo(leader.checksum());
     }
 
@@ -256,6 +268,25 @@ class BackgroundFlushTest {
         try (WalBackedDatabase restarted = WalBackedDatabase.open(afterPowerLoss(), SETTINGS, LogSink.NONE)) {
             assertThat(restarted.loadTree(STAMP).checksum()).isEqualTo(tree.checksum());
         }
+    }
+
+    @Test
+    void aTakeoverFailsIfTheDiscardedChangesCannotLeaveTheNewestSegment() throws Exception {
+        Tree leader = RandomTreeChanges.copy(tree);
+        replace("f", "kept");
+        Checksum before = tree.checksum();
+        disk.isFull = true;
+        database.makeNextTakeoverDurable();
+
+        assertThat(tree.commitUpdates(tree.index(), leader.index(), leader.entries(), 0))
+                .isFalse();
+        assertSurvivesCrash(List.of(before));
+
+        disk.isFull = false;
+        assertThat(tree.tryStoreAgain()).isTrue();
+        assertThat(tree.commitUpdates(tree.index(), leader.index(), leader.entries(), 0))
+                .isTrue();
+        assertThat(restart(afterPowerLoss(), true)).isEqualTo(leader.checksum());
     }
 
     @Test
