@@ -11,7 +11,10 @@ final class LockExpiryTable {
     /** The number of seconds without renewal after which a lock may be removed. */
     static final long LIFETIME_SECONDS = 120;
 
-    private record Seen(long localSeconds, Checksum checksum) {}
+    /** This covers two rounds of an HA daemon, and leaves most of the lifetime for a renewal that was applied late. */
+    private static final long JUST_RENEWED_SECONDS = 20;
+
+    private record Seen(long localSeconds, Checksum checksum, boolean isRenewal) {}
 
     private final Map<TreePath, Seen> locks = new HashMap<>();
     private final LogSink log;
@@ -21,7 +24,20 @@ final class LockExpiryTable {
     }
 
     void register(TreePath path, Checksum checksum, long localSeconds) {
-        locks.put(path, new Seen(localSeconds, checksum));
+        locks.put(path, new Seen(localSeconds, checksum, false));
+    }
+
+    void renew(TreePath path, Checksum checksum, long localSeconds) {
+        locks.put(path, new Seen(localSeconds, checksum, true));
+    }
+
+    /** A renewal restarts the timer on every member. A timer that only this node has restarted does not count. */
+    boolean wasJustRenewed(TreePath path, Checksum checksum, long localSeconds) {
+        Seen seen = locks.get(path);
+        return seen != null
+                && seen.isRenewal
+                && seen.checksum.equals(checksum)
+                && localSeconds - seen.localSeconds <= JUST_RENEWED_SECONDS;
     }
 
     void remove(TreePath path) {

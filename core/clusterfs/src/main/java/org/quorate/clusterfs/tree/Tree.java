@@ -119,6 +119,14 @@ public final class Tree {
         return operations.unlockable(change);
     }
 
+    /** Returns whether the change asks for the removal of a lock that is far from expiring, and would be refused. */
+    boolean isFutileUnlock(Operation.SetMtime change, long localSeconds) {
+        Entry lock = unlockable(change);
+        return lock != null
+                && lock.mtime() != change.mtime()
+                && state.locks.wasJustRenewed(change.path(), lock.lockChecksum(), localSeconds);
+    }
+
     /** Returns whether the member with the lowest node ID has to answer a request with {@link Operation.Unlock}. */
     public boolean mayUnlock(Operation.UnlockRequest request, long localSeconds) {
         return operations.mayUnlock(request.path(), request.checksum(), localSeconds);

@@ -147,7 +147,7 @@ final class TreeOperationExecutor {
         }
         state.counters.touch(path);
         if (isLock) {
-            state.locks.register(path, entry.lockChecksum(), stamp.localSeconds());
+            state.locks.renew(path, entry.lockChecksum(), stamp.localSeconds());
         }
         return Result.OK;
     }

@@ -57,6 +57,20 @@ public final class WriteAdmission {
     }
 
     /**
+     * Works like {@link #decide(Operation, boolean)}, but refuses at once to unlock a lock that was just renewed. Each
+     * standby HA manager asks for that in every round, and every member would write the request to its commit log.
+     *
+     * @param localSeconds this node's monotonic clock
+     */
+    public Decision decide(Operation operation, boolean quorate, long localSeconds) {
+        return !tree.hasFailed()
+                        && operation instanceof Operation.SetMtime change
+                        && tree.isFutileUnlock(change, localSeconds)
+                ? refused(Errno.EACCES)
+                : decide(operation, quorate);
+    }
+
+    /**
      * Returns the error if there is no space for what the operation adds, or null. A tree that exceeds a limit may
      * change but not grow.
      */

@@ -310,6 +310,37 @@ class TreeTest {
     }
 
     @Test
+    void askingToUnlockSendsNothingShortlyAfterARenewal() {
+        mkdir("priv");
+        mkdir("priv/lock");
+        mkdir("priv/lock/l");
+        WriteAdmission admission = new WriteAdmission(tree);
+        Operation renew = new Operation.SetMtime(path("priv/lock/l"), NOW + 1);
+        Operation unlock = new Operation.SetMtime(path("priv/lock/l"), 0);
+        assertThat(admission.decide(unlock, true, localSeconds)).isInstanceOf(WriteAdmission.Send.class);
+
+        assertThat(apply(renew)).isNull();
+
+        assertThat(admission.decide(unlock, true, localSeconds + 20))
+                .isEqualTo(new WriteAdmission.Answer(Result.refused(Errno.EACCES)));
+        assertThat(admission.decide(unlock, true, localSeconds + 21)).isInstanceOf(WriteAdmission.Send.class);
+        assertThat(admission.decide(renew, true, localSeconds)).isInstanceOf(WriteAdmission.Send.class);
+    }
+
+    @Test
+    void aRestartedNodeAsksToUnlockAtOnce() throws Exception {
+        mkdir("priv");
+        mkdir("priv/lock");
+        mkdir("priv/lock/l");
+        assertThat(apply(new Operation.SetMtime(path("priv/lock/l"), NOW + 1))).isNull();
+
+        WriteAdmission restarted = new WriteAdmission(Tree.load(store.rows(), store, log, stamp(0)));
+
+        assertThat(restarted.decide(new Operation.SetMtime(path("priv/lock/l"), 0), true, localSeconds))
+                .isInstanceOf(WriteAdmission.Send.class);
+    }
+
+    @Test
     void aChangeThatCannotBeStoredIsNotSeenAndNothingGoesOnAfterIt() {
         create("f");
         Checksum before = tree.checksum();
