@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.system.ClusterNode;
@@ -38,15 +39,11 @@ class DiskWearTest extends InteropTest {
     private static final Duration WARM_UP = Duration.ofSeconds(20);
 
     private static final Duration MEASURED = Duration.ofSeconds(270);
+
+    /** By default the kernel writes back a file 30 to 35 s after it became dirty. */
     private static final Duration WRITEBACK = Duration.ofSeconds(30);
 
-    /** The node whose disk has the default options. */
-    private static final int PLAIN = 1;
-
-    /** The node whose disk is written back as often as by the kernel's default, whatever this machine's setting is. */
-    private static final int EAGER = 2;
-
-    /** The node whose disk does not journal each change of an mtime, which leaves the flushes that pmxcfs asks for. */
+    /** The node whose disk does not journal each change of an mtime. The others have the default options. */
     private static final int LAZYTIME = 3;
 
     private static final String MANAGER_LOCK = "priv/lock/ha_manager_lock";
@@ -55,31 +52,35 @@ class DiskWearTest extends InteropTest {
 
     @Test
     void haStatusWritesWearTheDiskLittle() throws Exception {
-        requireMount();
+        requireLoopDisk();
         try (FilesCluster active = cluster("wear-active");
                 FilesCluster idle = cluster("wear-idle")) {
             start(active);
             start(idle);
             run(active, idle, WARM_UP);
+            writeBack(active);
+            writeBack(idle);
             List<LoopDisk.Counters> activeBefore = counters(active);
             List<LoopDisk.Counters> idleBefore = counters(idle);
             for (long i = MEASURED.dividedBy(WRITEBACK); i > 0; i--) {
                 run(active, idle, WRITEBACK);
-                writeBack(active.ring().node(EAGER).disk());
-                writeBack(idle.ring().node(EAGER).disk());
+                writeBack(active);
+                writeBack(idle);
             }
             List<LoopDisk.Counters> activeHour = perHour("six services", activeBefore, counters(active));
             List<LoopDisk.Counters> idleHour = perHour("no services", idleBefore, counters(idle));
 
-            assertThat(activeHour.get(PLAIN - 1).flushes()).isBetween(1L, 1350L);
+            assertThat(activeHour).allSatisfy(hour -> assertAtMost(hour, 15_000_000, 1200));
             // Any file that is written this often makes ext4 commit its journal every 5 s, which is 1440 flushes.
-            assertThat(idleHour.get(PLAIN - 1).flushes()).isBetween(1L, 1550L);
-            assertThat(List.of(activeHour, idleHour)).allSatisfy(hour -> {
-                assertThat(hour.get(EAGER - 1).bytesWritten()).isBetween(1_000_000L, 24_000_000L);
-                assertThat(hour.get(LAZYTIME - 1).bytesWritten()).isBetween(1_000_000L, 15_000_000L);
-                assertThat(hour.get(LAZYTIME - 1).flushes()).isBetween(1L, 600L);
-            });
+            assertThat(idleHour).allSatisfy(hour -> assertAtMost(hour, 16_000_000, 1500));
+            assertAtMost(activeHour.get(LAZYTIME - 1), 10_000_000, 600);
+            assertAtMost(idleHour.get(LAZYTIME - 1), 10_000_000, 600);
         }
+    }
+
+    private static void assertAtMost(LoopDisk.Counters hour, long bytes, long flushes) {
+        assertThat(hour.bytesWritten()).isBetween(1_000_000L, bytes);
+        assertThat(hour.flushes()).isBetween(1L, flushes);
     }
 
     private static FilesCluster cluster(String name) {
@@ -118,12 +119,28 @@ class DiskWearTest extends InteropTest {
         }
     }
 
-    private static void writeBack(LoopDisk disk) {
-        execute("sync", "--file-system", disk.root().toString());
+    /**
+     * Does what the kernel's periodic writeback does, whatever this machine's interval is: it writes the dirty pages of
+     * the files and of the device, which has the metadata. A sync would add a journal commit and flushes of its own.
+     */
+    private static void writeBack(FilesCluster cluster) throws IOException {
+        for (ClusterNode node : cluster.ring().nodes()) {
+            try (Stream<Path> all = Files.walk(node.disk().root())) {
+                // SQLite syncs the database, and opening it would make pmxcfs update it.
+                all.filter(file -> Files.isRegularFile(file)
+                                && !file.getFileName().toString().startsWith("config.db"))
+                        .forEach(DiskWearTest::writeBack);
+            }
+            writeBack(node.disk().device());
+        }
+    }
+
+    /** POSIX_FADV_DONTNEED starts the writeback of a file's dirty pages. */
+    private static void writeBack(Path file) {
+        execute("dd", "if=" + file, "iflag=nocache", "count=0");
     }
 
     private static List<LoopDisk.Counters> counters(FilesCluster cluster) {
-        cluster.ring().nodes().forEach(node -> writeBack(node.disk()));
         return cluster.ring().nodes().stream()
                 .map(node -> node.disk().counters())
                 .toList();
