@@ -25,6 +25,7 @@ import org.quorate.clusterfs.replication.CommittingMember;
 import org.quorate.clusterfs.replication.CpgGroupConnection;
 import org.quorate.clusterfs.replication.DeliveredMessage;
 import org.quorate.clusterfs.replication.GroupReplicator;
+import org.quorate.clusterfs.replication.QdeviceTimeouts;
 import org.quorate.clusterfs.replication.ReplicatedState;
 import org.quorate.clusterfs.replication.ReplicationProgress;
 import org.quorate.clusterfs.replication.ReplicationSettings;
@@ -64,6 +65,7 @@ public final class ReplicatedTreeWriter implements Writing {
     private @Nullable CpgProcessId self;
     private @Nullable CommittingMember committing;
     private boolean quorate;
+    private QdeviceTimeouts deviceTimeouts = QdeviceTimeouts.DEFAULT;
     private long seenVersion;
     private long lastChange;
 
@@ -132,6 +134,11 @@ public final class ReplicatedTreeWriter implements Writing {
         }
 
         @Override
+        public QdeviceTimeouts deviceTimeouts() {
+            return deviceTimeouts;
+        }
+
+        @Override
         public VoteLayout layout() {
             return gate.ruleOfRing().layout();
         }
@@ -168,7 +175,7 @@ public final class ReplicatedTreeWriter implements Writing {
 
     @Override
     public void change(Operation operation, Consumer<Result> caller) {
-        switch (admission.decide(operation, quorate)) {
+        switch (admission.decide(operation, quorate, clock.get().elapsed())) {
             case WriteAdmission.Send(List<Operation> _, Operation.Write write)
             when write.isAtomicAppend() -> caller.accept(Result.refused(Errno.EFBIG));
             case WriteAdmission.Answer(Result result) -> caller.accept(result);
@@ -403,6 +410,10 @@ public final class ReplicatedTreeWriter implements Writing {
         show(false);
         gate.engineLost();
         answerIfLost(wasQuorate);
+    }
+
+    public void deviceTimeoutsChanged(QdeviceTimeouts timeouts) {
+        deviceTimeouts = timeouts;
     }
 
     public void clusterChanged(ClusterInformation information) {

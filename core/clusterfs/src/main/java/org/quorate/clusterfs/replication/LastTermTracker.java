@@ -10,12 +10,6 @@ import org.quorate.clusterfs.tree.StoreException;
 
 /** Keeps this node's {@link LastTerm} up to date as the process joins and leaves groups, and as quorum comes and goes. */
 final class LastTermTracker {
-    /**
-     * For how many seconds after the loss of quorum a QDevice's vote counts as part of the same failover. The vote can
-     * take the device's sync timeout and a handover to arrive, and the survivor must not wait for the dead node then.
-     */
-    private static final long DEVICE_VOTES_WITHIN = 60;
-
     private final ReplicationStateMachine machine;
     private final WriteQuorum quorum;
     private final CommitLog log;
@@ -86,7 +80,7 @@ final class LastTermTracker {
                         ? new LastTerm(
                                 number,
                                 machine.members().nodeIds(),
-                                round.reach(),
+                                versionWithAllCommits(round),
                                 quorum.layout().voters(),
                                 uninformed,
                                 daemon,
@@ -98,6 +92,11 @@ final class LastTermTracker {
     boolean isCurrentInMajority() {
         return log.lastTerm().standing() == Standing.CURRENT
                 && log.state().term().isOfMajority();
+    }
+
+    /** A current member has all commits, even if another tree has a higher version, such as one from local mode. */
+    private long versionWithAllCommits(CommitHelloRound round) {
+        return isCurrentInMajority() ? Math.min(round.reach(), log.state().reach()) : round.reach();
     }
 
     private Standing standingInNewTerm() {
@@ -158,7 +157,7 @@ final class LastTermTracker {
 
     private void leftWithoutQuorum() throws StoreException {
         if (log.lastTerm().standing() == Standing.CURRENT) {
-            failoverUntil = machine.elapsed() + DEVICE_VOTES_WITHIN;
+            failoverUntil = machine.elapsed() + quorum.deviceTimeouts().failoverSeconds();
         }
         LastTerm last = log.lastTerm();
         Set<Integer> ring = new HashSet<>(quorum.nodesOfRingWithoutQuorum());

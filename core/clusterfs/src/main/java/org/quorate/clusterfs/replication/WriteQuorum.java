@@ -54,6 +54,10 @@ public interface WriteQuorum {
         return Set.of();
     }
 
+    default QdeviceTimeouts deviceTimeouts() {
+        return QdeviceTimeouts.DEFAULT;
+    }
+
     default VoteLayout layout() {
         return VoteLayout.UNKNOWN;
     }

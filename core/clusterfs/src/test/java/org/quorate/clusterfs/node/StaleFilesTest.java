@@ -6,10 +6,11 @@ import static org.quorate.clusterfs.node.SteppedFakeGroup.files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.node.SteppedFakeGroup.Member;
 import org.quorate.clusterfs.node.WriteQuorumRule.Count;
+import org.quorate.clusterfs.replication.QdeviceTimeouts;
 import org.quorate.clusterfs.tree.Result;
 import org.quorate.clusterfs.tree.StoreException;
 
@@ -162,9 +163,10 @@ class StaleFilesTest extends SteppedGroupTestBase {
     }
 
     @ParameterizedTest(name = "after {0} s")
-    @ValueSource(ints = {0, 55})
-    void theSurvivorWritesWhenTheQdeviceVotesForIt(int seconds) throws Exception {
+    @CsvSource({"0, 10000", "55, 2000", "100, 40000"})
+    void theSurvivorWritesWhenTheQdeviceVotesForIt(int seconds, int timeout) throws Exception {
         begin(2);
+        b.writing.deviceTimeoutsChanged(new QdeviceTimeouts(timeout, 30_000));
         formWithDevice(a, b);
         create(b, "interrupted");
         form(false, b);

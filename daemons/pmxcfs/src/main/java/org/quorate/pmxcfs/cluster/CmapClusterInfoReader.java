@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.client.ClusterMap;
+import org.quorate.clusterfs.replication.QdeviceTimeouts;
 import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.host.DefaultPaths;
@@ -43,6 +44,19 @@ final class CmapClusterInfoReader {
                 map.get("totem.cluster_name").map(CmapValue::asString).orElse(""),
                 map.get("totem.config_version").map(CmapValue::asLong).orElse(0L),
                 nodes);
+    }
+
+    static QdeviceTimeouts deviceTimeouts(ClusterMap map) {
+        return new QdeviceTimeouts(
+                number(map, "quorum.device.timeout", QdeviceTimeouts.DEFAULT.timeout()),
+                number(map, "quorum.device.sync_timeout", QdeviceTimeouts.DEFAULT.syncTimeout()));
+    }
+
+    private static long number(ClusterMap map, String key, long otherwise) {
+        return map.get(key)
+                .filter(value -> value.type().isInteger())
+                .map(CmapValue::asLong)
+                .orElse(otherwise);
     }
 
     /** Returns the ring's authkey, or an empty array if there is none or this process may not read it. */

@@ -32,6 +32,7 @@ import org.quorate.clusterfs.node.ReplicatedTreeWriter;
 import org.quorate.clusterfs.node.WriteQuorumRule;
 import org.quorate.clusterfs.replication.CpgGroupConnection;
 import org.quorate.clusterfs.replication.DeliveredMessage;
+import org.quorate.clusterfs.replication.QdeviceTimeouts;
 import org.quorate.clusterfs.status.ClusterInformation;
 import org.quorate.config.cmap.JoinCountReader;
 import org.quorate.host.ServiceProblem;
@@ -435,6 +436,8 @@ public final class CorosyncConnection implements CpgGroupSession.Events, Corosyn
 
     private void readConfiguration() {
         query("reading the configuration", present -> {
+            QdeviceTimeouts timeouts = CmapClusterInfoReader.deviceTimeouts(present.configuration());
+            runOnOwner(() -> writing.deviceTimeoutsChanged(timeouts));
             ClusterInformation read = CmapClusterInfoReader.read(present.configuration());
             if (!read.equals(information)) {
                 information = read;

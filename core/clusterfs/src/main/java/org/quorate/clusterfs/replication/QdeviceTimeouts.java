@@ -1,0 +1,25 @@
+package org.quorate.clusterfs.replication;
+
+/**
+ * The settings on which it depends how long a QDevice's vote can take to reach the survivor of a failure.
+ *
+ * @param timeout {@code quorum.device.timeout}, in ms
+ * @param syncTimeout {@code quorum.device.sync_timeout}, in ms
+ */
+public record QdeviceTimeouts(long timeout, long syncTimeout) {
+    /** The defaults of corosync.conf. */
+    public static final QdeviceTimeouts DEFAULT = new QdeviceTimeouts(10_000, 30_000);
+
+    private static final long SHORTEST_FAILOVER_SECONDS = 60;
+
+    /** A handover takes 2.4 timeouts. */
+    private static final int HANDOVER_TIMEOUTS = 3;
+
+    /**
+     * Returns for how many seconds after the loss of quorum the vote counts as part of the same failover. The survivor
+     * must not wait for the dead node then.
+     */
+    long failoverSeconds() {
+        return Math.max(SHORTEST_FAILOVER_SECONDS, (syncTimeout + HANDOVER_TIMEOUTS * timeout) / 1000);
+    }
+}
