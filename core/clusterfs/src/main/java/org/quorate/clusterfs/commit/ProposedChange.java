@@ -4,6 +4,7 @@ import java.util.zip.CRC32C;
 import org.quorate.clusterfs.message.CpgProcessId;
 import org.quorate.clusterfs.message.PmxcfsMessage;
 import org.quorate.clusterfs.message.TreeOperationCodec;
+import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Stamp;
 import org.quorate.clusterfs.tree.Tree;
@@ -21,9 +22,12 @@ public record ProposedChange(CpgProcessId sender, PmxcfsMessage.Normal message) 
     public Operation operation(Tree tree) {
         Operation operation =
                 TreeOperationCodec.decode(message.subtype(), message.body()).orThrow();
-        return operation instanceof Operation.Write write && write.isAtomicAppend()
-                ? Operation.Write.atEnd(write.path(), tree.find(write.path()), write.data())
-                : operation;
+        if (!(operation instanceof Operation.Write write)) {
+            return operation;
+        }
+        Entry file = tree.find(write.path());
+        // Another node may have emptied the file since the sender checked its truncate.
+        return write.isAtomicAppend() ? Operation.Write.atEnd(write.path(), file, write.data()) : write.filling(file);
     }
 
     /**

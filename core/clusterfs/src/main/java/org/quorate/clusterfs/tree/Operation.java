@@ -37,6 +37,20 @@ public sealed interface Operation {
             return new Write(path, size, new byte[0], true);
         }
 
+        /**
+         * Returns an equivalent write that leaves no size without data (spec 60 §2.4.1). An empty file is grown by
+         * writing its new last byte, which fills the rest with zeros. {@code file} is null if the file does not exist.
+         */
+        public Write filling(@Nullable Entry file) {
+            boolean growsWithoutBytes = data.length == 0
+                    && offset != 0
+                    && !FileContentWriter.exceedsLimit(this)
+                    && file != null
+                    && !file.isDirectory()
+                    && !file.hasData();
+            return growsWithoutBytes ? new Write(path, offset - 1, new byte[1], truncate) : this;
+        }
+
         /** Returns whether the other operation writes the same data at the same place. */
         public boolean isSameAs(Write other) {
             return path.equals(other.path)

@@ -50,7 +50,7 @@ public final class WriteAdmission {
         }
         return switch (operation) {
             case Operation.Rename rename -> decideRename(rename);
-            case Operation.Write write -> decideWrite(write);
+            case Operation.Write write -> send(write.filling(tree.find(write.path())));
             case Operation.SetMtime change -> decideMtime(change);
             default -> send(operation);
         };
@@ -125,20 +125,6 @@ public final class WriteAdmission {
             }
         }
         return send(rename);
-    }
-
-    /** Decides on a write. An empty file is grown by writing its new last byte, which fills the rest with zeros. */
-    private Decision decideWrite(Operation.Write write) {
-        @Nullable Entry file = tree.find(write.path());
-        boolean growsWithoutBytes = write.data().length == 0
-                && write.offset() != 0
-                && !FileContentWriter.exceedsLimit(write)
-                && file != null
-                && !file.isDirectory()
-                && !file.hasData();
-        return growsWithoutBytes
-                ? send(new Operation.Write(write.path(), write.offset() - 1, new byte[1], write.truncate()))
-                : send(write);
     }
 
     private Decision decideMtime(Operation.SetMtime change) {

@@ -14,6 +14,7 @@ import org.quorate.base.RingId;
 import org.quorate.clusterfs.node.SteppedFakeGroup.Member;
 import org.quorate.clusterfs.node.SteppedFakeGroup.Node;
 import org.quorate.clusterfs.replication.ReplicationSettings;
+import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Operation;
 import org.quorate.clusterfs.tree.Result;
@@ -413,5 +414,19 @@ class SafeDeliveryTest extends SteppedGroupTestBase {
 
         assertThat(files(a, b, c)).containsExactly("alone", "together");
         assertThat(List.of(a, b, c)).allMatch(member -> member.kept.isEmpty());
+    }
+
+    @Test
+    void aTruncateOfAFileThatAnotherNodeHasJustEmptiedLeavesData() {
+        TreePath path = TreePath.of("old");
+        a.writing.change(new Operation.Write(path, 0, new byte[] {1, 2, 3}, false), results::add);
+        group.deliverAll();
+
+        a.writing.change(Operation.Write.truncateTo(path, 0), results::add);
+        b.writing.change(Operation.Write.truncateTo(path, 2), results::add);
+        group.deliverAll();
+
+        assertThat(results).hasSize(3).allMatch(Result::isOk);
+        assertThat(c.tree.find(path)).returns(true, Entry::hasData).returns(2, Entry::size);
     }
 }
