@@ -185,6 +185,8 @@ class OldCpuTest extends InteropTest {
         programsRun.add("shorten-leases");
         machine.output("/usr/lib/quorate/bin/convert-negative-rules /nonexistent");
         programsRun.add("convert-negative-rules");
+        machine.output("/usr/lib/quorate/bin/dlm-obstacle");
+        programsRun.add("dlm-obstacle");
         TOOLS.entrySet().parallelStream().forEach(tool -> run(machine, tool.getKey(), tool.getValue()));
     }
 
