@@ -100,6 +100,7 @@ public final class Pmxcfs {
             return startInBackground(errors);
         }
         Pmxcfs process = new Pmxcfs(options, new PmxcfsLogger(options.debug(), errors));
+        Thread.setDefaultUncaughtExceptionHandler(process.log::threadFailed);
         int status;
         try (var _ = process.log.openEventLog(options.stateDirectory())) {
             status = process.runHere(out);

@@ -85,6 +85,18 @@ final class PmxcfsLogger implements LogSink, DebugSwitch {
         record(data, Level.NOTICE, text);
     }
 
+    /** Logs the exception that ended a thread. The JVM prints it only to standard error, which the unit discards. */
+    void threadFailed(Thread thread, Throwable failure) {
+        log(
+                Domain.MAIN,
+                Level.CRIT,
+                "internal error in the thread '%s', please report it and restart pve-cluster: %s"
+                        .formatted(thread.getName(), failure));
+        if (toStandardError) {
+            failure.printStackTrace(errors);
+        }
+    }
+
     private void record(EventData data, Level level, String text) {
         BackgroundEventLog opened = events;
         if (opened != null) {
