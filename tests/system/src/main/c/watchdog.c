@@ -19,6 +19,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/ioctl.h>
+#include <sys/mman.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -270,9 +271,11 @@ int main(int argc, char **argv)
 	}
 	if (prctl(PR_SET_PDEATHSIG, SIGKILL) < 0 || getppid() != command)
 		errx(1, "%s has already exited", argv[4]);
-	/* A real timer does not wait for a CPU. */
+	/* A real timer does not wait for a CPU or a disk. */
 	if (setsid() < 0 || setpriority(PRIO_PROCESS, 0, -20) < 0)
 		warn("cannot raise the priority");
+	if (mlockall(MCL_CURRENT | MCL_FUTURE) < 0)
+		warn("cannot lock the memory");
 	serve(command);
 	return 0;
 }

@@ -33,7 +33,7 @@ public final class ResidentCode {
 
     private static final Pattern CODE_FILE = Pattern.compile("(\\.so(\\.\\d+)*|\\.aot|\\.jsa|/bin/java|/LC_\\w+)$");
 
-    /** Work that is done in the background. */
+    /** Work that reads the disk. */
     @FunctionalInterface
     interface Step {
         void run() throws IOException;
@@ -47,28 +47,37 @@ public final class ResidentCode {
      * @param onFailure receives the reason, in that thread, if some code may remain on disk
      */
     public static void lock(Consumer<String> onFailure) {
-        inBackground(
-                () -> {
-                    try {
-                        loadLazyFiles();
-                        lockMappings();
-                    } finally {
-                        ModuleJars.openAndLock();
-                    }
-                },
-                onFailure);
+        inBackground(ResidentCode::lockAll, onFailure);
+    }
+
+    /** Works like {@link #lock}, but in the calling thread, which waits for the disk. */
+    public static void lockAndWait(Consumer<String> onFailure) {
+        run(ResidentCode::lockAll, onFailure);
+    }
+
+    private static void lockAll() throws IOException {
+        try {
+            loadLazyFiles();
+            lockMappings();
+        } finally {
+            ModuleJars.openAndLock();
+        }
     }
 
     static void inBackground(Step step, Consumer<String> onFailure) {
         Thread.ofPlatform().daemon().name("resident code").start(() -> {
             CpuScheduling.leaveRealTime();
-            try {
-                step.run();
-            } catch (IOException e) {
-                onFailure.accept("The program's code cannot be locked in memory, so a disk that hangs may stall it: "
-                        + e.getMessage());
-            }
+            run(step, onFailure);
         });
+    }
+
+    private static void run(Step step, Consumer<String> onFailure) {
+        try {
+            step.run();
+        } catch (IOException e) {
+            onFailure.accept("The program's code cannot be locked in memory, so a disk that hangs may stall it: "
+                    + e.getMessage());
+        }
     }
 
     /** Makes the JDK and the C library load the libraries and settings that they would open on first use. */

@@ -37,6 +37,7 @@ class HaColdDiskTest extends HaLeaseTestBase {
         LoopDisk disk = LoopDisk.create();
         room.<Closeable>attach(disk::close);
         bootSecondMachineFrom(disk);
+        assertAStallAtTheGuardsStartResetsNothing(disk);
         addServices();
         Map<Path, RealTimeThreads> before = new HashMap<>();
         for (String unit : List.of("corosync", "watchdog-mux")) {
@@ -68,6 +69,20 @@ class HaColdDiskTest extends HaLeaseTestBase {
         assertThat(two.output("cat /var/lib/corosync/history"))
                 .contains("hangs or is very slow")
                 .doesNotContain("Consider token timeout increase");
+    }
+
+    private void assertAStallAtTheGuardsStartResetsNothing(LoopDisk disk) {
+        assertThat(two.watchdogEvents()).isEmpty();
+        disk.dropCaches();
+        two.output("systemctl start --no-block watchdog-mux");
+        Deadline.seconds(60)
+                .await(
+                        "the guard to arm the watchdog",
+                        () -> !two.watchdogEvents().isEmpty());
+        Duration beyondTimeout = Duration.ofSeconds(13);
+        disk.hang(beyondTimeout);
+        Deadline.in(beyondTimeout).elapse();
+        assertThat(two.watchdogEvents()).containsExactly("armed");
     }
 
     private void bootSecondMachineFrom(LoopDisk disk) throws IOException {

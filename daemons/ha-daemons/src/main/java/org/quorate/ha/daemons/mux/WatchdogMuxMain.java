@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.quorate.base.log.Level;
 import org.quorate.ha.daemons.guest.GuestStartBarrier;
 import org.quorate.ha.daemons.history.HaHistory;
@@ -108,6 +109,7 @@ public final class WatchdogMuxMain {
                         new WatchdogMuxServer(SOCKET, ACTIVE_MARKER, epoll, clock::millis, this::report)) {
             Optional<GuardHandover> handover =
                     inherited.isPresent() ? Optional.of(files.takeHandover()) : Optional.empty();
+            lockMemory(handover.isPresent());
             WatchdogDevice device = handover.isEmpty()
                     ? watchdog.arm()
                     : watchdog.resume(inherited.getAsInt(), handover.get().timeouts(), history::released);
@@ -131,7 +133,7 @@ public final class WatchdogMuxMain {
                 }
                 epoll.add(signals.fd(), Epoll.IN, signals.fd());
                 epoll.add(wake.fd(), Epoll.IN, wake.fd());
-                protectFromLoad();
+                raisePriority();
                 guard.resume(handover);
                 GuardControlServer.start(GuardFrames.SOCKET, guard::ask, line -> journal.log(Level.NOTICE, line));
                 files.endUpgrade(true);
@@ -244,15 +246,27 @@ public final class WatchdogMuxMain {
         history.guardEvent(event, text);
     }
 
-    /** Fencing is safe without either measure. They only prevent needless resets of a busy machine. */
-    private void protectFromLoad() {
+    /**
+     * Fencing is safe without this, which only prevents needless resets. The code is read before the device is armed,
+     * because a disk that stalled in between would reset the node. An inherited device must be fed meanwhile.
+     */
+    private void lockMemory(boolean isArmed) {
+        Consumer<String> onFailure = reason -> journal.log(Level.NOTICE, reason);
         try {
             MemoryLock.unlimit();
             MemoryLock.lockAll();
-            ResidentCode.lock(reason -> journal.log(Level.NOTICE, reason));
+            if (isArmed) {
+                ResidentCode.lock(onFailure);
+            } else {
+                ResidentCode.lockAndWait(onFailure);
+            }
         } catch (PosixException e) {
-            journal.log(Level.NOTICE, "running without locked memory: " + e.getMessage());
+            onFailure.accept("running without locked memory: " + e.getMessage());
         }
+    }
+
+    /** Fencing is safe without this, which only prevents needless resets of a busy machine. */
+    private void raisePriority() {
         try {
             CpuScheduling.roundRobin(CpuScheduling.maxRoundRobinPriority());
             JvmThreadPriorities.raiseServices(CpuScheduling.maxRoundRobinPriority());
