@@ -84,7 +84,7 @@ public final class Crm {
         authority = new PartitionAuthority(env, leases);
         lock = new ManagerLock(env, lockWatch);
 
-        scheduler = new RoundScheduler(env, leases, HURRIED_ROUND_MILLIS);
+        scheduler = new RoundScheduler(env, leases, authority, HURRIED_ROUND_MILLIS);
         deviceTester = new MasterDeviceTester(env);
         succession = new MasterSuccession(env, leases, lockWatch, authority);
         enter(State.WAIT_FOR_QUORUM);

@@ -94,7 +94,7 @@ public final class LeaseMode {
         Optional<GuardStatus> after = query();
         current = after.isPresent() ? read : Set.of();
         extensions.keySet().retainAll(nodes);
-        after.ifPresent(status -> read.forEach(node -> noteExtension(node, status.now())));
+        after.ifPresent(status -> read.forEach(node -> noteExtension(node, leaseOf(node), status.now())));
         read.forEach(node -> unheardSince.putIfAbsent(node, lastReport(node).readAt()));
         unheardSince.keySet().removeIf(node -> isHeard(node) || !nodes.contains(node));
         heardAgainAt.keySet().retainAll(nodes);
@@ -163,9 +163,27 @@ public final class LeaseMode {
         }
     }
 
-    private void noteExtension(String node, long now) {
-        long extendedAt = leaseOf(node).map(LeaseReport::extendedAt).orElse(0L);
-        long millis = leaseOf(node).map(LeaseReport::extensionMillis).orElse(0L);
+    /**
+     * Asks the guard between two rounds, and looks for new extensions of the other nodes that rely on one. An extension
+     * counts from when it is first seen, so waiting for the next round would add up to 10 s to a failover.
+     */
+    Optional<GuardStatus> poll() {
+        Map<String, Optional<LeaseReport>> read = new HashMap<>();
+        extensions.forEach((node, extension) -> {
+            if (!node.equals(env.node()) && extension.millis() > 0 && guard != null && extension.end() > guard.now()) {
+                read.put(node, rereadLease(node));
+            }
+        });
+        read.values().removeIf(Optional::isEmpty);
+        Optional<GuardStatus> after = query();
+        after.ifPresent(status -> read.forEach((node, lease) -> noteExtension(node, lease, status.now())));
+        return after;
+    }
+
+    /** The time must have been taken after the report was read, because only then is it later than the write. */
+    private void noteExtension(String node, Optional<LeaseReport> lease, long now) {
+        long extendedAt = lease.map(LeaseReport::extendedAt).orElse(0L);
+        long millis = lease.map(LeaseReport::extensionMillis).orElse(0L);
         Extension last = extensions.get(node);
         if (last == null || last.extendedAt() != extendedAt || last.millis() != millis) {
             extensions.put(node, new Extension(extendedAt, millis, now + LeaseTimes.withDrift(millis)));

@@ -234,6 +234,15 @@ public final class PartitionAuthority {
                 || leases.roster().orElseThrow().isBlocking(silent);
     }
 
+    /**
+     * Returns whether the wait for forgotten versions is over within this many milliseconds, except for the reports
+     * that the other LRMs must write afterwards. It returns false again once those are overdue.
+     */
+    boolean needsReportsWithin(long millis) {
+        long left = gapEndMillis + HaTimes.RESET_BOUND - env.clock().monotonicMillis();
+        return wasQuorate && !knowsNewestVersion && left <= millis && left >= -NEWS_MILLIS;
+    }
+
     /** Returns whether the files may lack what another partition has done, even if none of that still runs. */
     public boolean mayHaveOldFiles(VoteStatus votes) {
         return noteLateVote(votes) || (mayHaveMissedChanges && dependsOnBorrowedVotes(votes));

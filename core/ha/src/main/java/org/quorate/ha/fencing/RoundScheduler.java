@@ -36,18 +36,21 @@ public final class RoundScheduler {
 
     private final HaEnvironment env;
     private final LeaseMode leases;
+    private final PartitionAuthority authority;
     private final long hurriedRoundMillis;
     private Set<Integer> heard = Set.of();
     private Set<Integer> renewing = Set.of();
     private long hurriedUntil;
+    private long testimoniesExpectedUntil;
     private long roundBeganAt;
     private long servicePollMillis = Long.MAX_VALUE;
     private long answerExpectedUntil;
     private long guardAskedAt;
 
-    public RoundScheduler(HaEnvironment env, LeaseMode leases, long hurriedRoundMillis) {
+    public RoundScheduler(HaEnvironment env, LeaseMode leases, PartitionAuthority authority, long hurriedRoundMillis) {
         this.env = env;
         this.leases = leases;
+        this.authority = authority;
         this.hurriedRoundMillis = hurriedRoundMillis;
     }
 
@@ -104,7 +107,7 @@ public final class RoundScheduler {
             return false;
         }
         guardAskedAt = env.clock().monotonicMillis();
-        GuardStatus guard = leases.query().orElse(null);
+        GuardStatus guard = leases.poll().orElse(null);
         long now = env.clock().monotonicMillis();
         if (guard != null && !(heard.equals(guard.heard()) && renewing.equals(guard.renewing()))) {
             // Only a node that falls silent has a lease that must run out first.
@@ -114,13 +117,26 @@ public final class RoundScheduler {
             heard = guard.heard();
             renewing = guard.renewing();
         }
-        if (env.view().members().keySet().stream().anyMatch(this::isLosingLease)) {
+        if (authority.needsReportsWithin(PRELUDE_MILLIS) && dependsOnFiles()) {
+            // The master writes no new version during that wait, so the proof of an expiry can only begin after it.
+            testimoniesExpectedUntil = now + HaTimes.IDLE_ROUND;
+        }
+        if (now < testimoniesExpectedUntil
+                || env.view().members().keySet().stream().anyMatch(this::isLosingLease)) {
             hurry();
-            if (heard.isEmpty() && now - roundBeganAt >= TESTIMONY_ROUND_MILLIS) {
+            if (dependsOnFiles() && now - roundBeganAt >= TESTIMONY_ROUND_MILLIS) {
                 return true;
             }
         }
         return now < hurriedUntil && hasRested();
+    }
+
+    /** Returns whether no guard answers, or that of a node in the ring does not. */
+    private boolean dependsOnFiles() {
+        return heard.isEmpty()
+                || env.view().members().keySet().stream()
+                        .anyMatch(node ->
+                                !node.equals(env.node()) && env.view().isPresent(node) && !leases.isHeard(node));
     }
 
     private long lossMillis(GuardStatus guard) {

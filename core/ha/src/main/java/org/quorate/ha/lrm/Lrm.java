@@ -70,7 +70,7 @@ public final class Lrm implements LrmDaemon {
         authority = new PartitionAuthority(env, leases);
         gate = new RejoinGate(env, authority, leases);
         lease = new LeaseHold(env, leases, services, gate, statuses);
-        scheduler = new RoundScheduler(env, leases, HURRIED_ROUND_MILLIS);
+        scheduler = new RoundScheduler(env, leases, authority, HURRIED_ROUND_MILLIS);
         instructions = new InstructionWatch(env, queue.health());
         clusterShutdown = new ClusterShutdown(env);
         publisher = new StatusPublisher(env, authority, services, lease, statuses, this::statusWith);

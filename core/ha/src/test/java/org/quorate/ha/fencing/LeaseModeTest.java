@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.fake.FakeCluster;
 import org.quorate.ha.lease.GuardStatus;
+import org.quorate.ha.lease.LeaseTimes;
 import org.quorate.ha.lease.Roster;
 import org.quorate.ha.store.PveStore;
 
@@ -80,6 +81,28 @@ final class LeaseModeTest {
         leases.update();
         assertThat(hasExpiredAfter(EXTENSION)).isFalse();
         assertThat(hasExpiredAfter(1000)).isTrue();
+    }
+
+    @Test
+    void anExtensionCountsFromThePollThatFirstSeesIt() {
+        extend();
+        now += 500;
+        assertThat(leases.poll()).isPresent();
+        now += 9000;
+        assertThat(leases.poll()).isPresent();
+        leases.update();
+
+        assertThat(hasExpiredAfter(LeaseTimes.withDrift(EXTENSION) - 9000)).isFalse();
+        assertThat(hasExpiredAfter(1)).isTrue();
+    }
+
+    @Test
+    void aPollThatCannotReadTheReportKeepsTheExtension() {
+        cluster.node("n1").isMounted = false;
+        assertThat(leases.poll()).isPresent();
+        cluster.node("n1").isMounted = true;
+
+        assertThat(hasExpiredAfter(1)).isFalse();
     }
 
     @Test

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the scripts in {@code ha-schedules}, and enforces their comments {@code # right: RESULT}. No invariant may be violated, which is all
@@ -40,14 +41,21 @@ final class HaSchedulesTest {
     @ParameterizedTest
     @MethodSource("usual")
     void aScheduleHasItsRightResult(Path file) throws IOException {
-        enforce(file);
+        enforce(Files.readString(file));
     }
 
     @ParameterizedTest
     @MethodSource("rare")
     @Tag("soak")
     void aRareScheduleHasItsRightResult(Path file) throws IOException {
-        enforce(file);
+        enforce(Files.readString(file));
+    }
+
+    /** The seed decides whether the managers start before or after the ring has evicted the dead node. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void survivorsWithoutHeartbeatsRecoverWheneverTheirManagersStart(int seed) throws IOException {
+        enforce("seed " + seed + "\n" + Files.readString(FOLDER.resolve("soak/closed-port-between-survivors.scn")));
     }
 
     /** The master would power off a node that cannot reset itself, if it took the wait for a surrender. */
@@ -83,8 +91,7 @@ final class HaSchedulesTest {
                 .noneMatch(note -> note.contains("switched off"));
     }
 
-    private static void enforce(Path file) throws IOException {
-        String script = Files.readString(file);
+    private static void enforce(String script) {
         HaSimulation ha = HaScripts.runTimed(script);
 
         assertThat(script.lines().filter(line -> line.startsWith(RIGHT)))
