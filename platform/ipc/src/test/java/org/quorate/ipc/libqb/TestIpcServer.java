@@ -92,10 +92,9 @@ final class TestIpcServer implements AutoCloseable {
                 wake.drain();
             }
         }
-        Runnable task = tasks.poll();
-        while (task != null) {
-            task.run();
-            task = tasks.poll();
+        // A task that is added meanwhile waits for the next turn, so that requests are served between any two calls.
+        for (int waiting = tasks.size(); waiting > 0; waiting--) {
+            tasks.remove().run();
         }
         listening.flush(nowNanos());
     }
