@@ -121,7 +121,8 @@ class ReloadTest extends InteropTest {
             assertThat(sharesInClear(cluster, clients)).isZero();
             rekey(cluster, clients, 1, encrypted, KEY_B, HEAVY);
             rekey(cluster, clients, 3, encrypted, KEY_A, HEAVY);
-            rekey(cluster, clients, 1, clear, KEY_A, HEAVY);
+            // corosync logs and stalls in the same way until it has dropped its last key.
+            rekey(cluster, clients, 1, clear, KEY_A, LIGHT);
             assertThat(sharesInClear(cluster, clients)).isEqualTo(1);
             assertOneUndisturbedRing(cluster, before);
             for (ClusterNode node : phaseWitnesses(cluster)) {
