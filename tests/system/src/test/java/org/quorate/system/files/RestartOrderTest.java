@@ -99,7 +99,7 @@ class RestartOrderTest extends InteropTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"QUORATE", "COROSYNC"})
+    @EnumSource(names = {"QUORATE", "REAL"})
     void aNodeWhoseDaemonWasPausedWaitsForTheNewerFiles(NodeImplementation daemon) throws IOException {
         try (FilesCluster cluster =
                 new FilesCluster("stale-paused-" + daemon, RingSettings.steady(), List.of(daemon, daemon, daemon))) {
