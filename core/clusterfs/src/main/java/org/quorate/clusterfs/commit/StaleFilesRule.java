@@ -1,5 +1,6 @@
 package org.quorate.clusterfs.commit;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,9 +50,25 @@ public final class StaleFilesRule {
         }
         // If all members have lost the tree with which the term began, a node that left earlier may have synced it.
         boolean isTreeLost = !hasTree && absent(LastTerm::members).findAny().isEmpty();
-        return absent(term -> isTreeLost ? term.voters().votes().keySet() : term.members())
+        Stream<Integer> members =
+                absent(term -> isTreeLost ? term.voters().votes().keySet() : term.members());
+        return Stream.concat(members, isMajority ? Stream.empty() : absent(this::unawareVoters))
+                .distinct()
                 .sorted(Integer::compareUnsigned)
                 .toList();
+    }
+
+    /**
+     * Returns the former members whose votes the term needed to its end, although they had left without a goodbye.
+     * Their records may say that quorum ended with them, and have let a majority write since.
+     */
+    private Set<Integer> unawareVoters(LastTerm term) {
+        Set<Integer> nodes = new HashSet<>(term.uninformed());
+        nodes.removeIf(
+                node -> present.containsKey(node) || term.voters().votes().getOrDefault(node, 0) == 0);
+        return term.standing() == Standing.LEFT_WITH_VOTE && !term.voters().mayBeQuorateWithout(nodes)
+                ? nodes
+                : Set.of();
     }
 
     private boolean has(Standing standing) {

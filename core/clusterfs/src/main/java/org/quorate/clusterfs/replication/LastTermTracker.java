@@ -59,6 +59,13 @@ final class LastTermTracker {
     }
 
     void promise(CommitHelloRound round, StoredRingReports rings) throws StoreException {
+        long number = round.term().number();
+        log.promise(number);
+        if (round.tracksTerms() && quorum.isRingWithoutQuorum() && !mayOthersHaveQuorum()) {
+            // The hellos have outlived their ring's quorum. This term can commit nothing, and its record would let the
+            // group write later without the members that have just left.
+            return;
+        }
         isOverridden = false;
         failoverUntil = Long.MIN_VALUE;
         Set<Integer> uninformed = new HashSet<>(round.formerMembers());
@@ -73,8 +80,6 @@ final class LastTermTracker {
             informed.clear();
             uninformed.addAll(quorum.absent(machine.members().all()));
         }
-        long number = round.term().number();
-        log.promise(number);
         log.setLastTerm(
                 round.tracksTerms()
                         ? new LastTerm(
@@ -160,13 +165,18 @@ final class LastTermTracker {
             failoverUntil = machine.elapsed() + quorum.deviceTimeouts().failoverSeconds();
         }
         LastTerm last = log.lastTerm();
-        Set<Integer> ring = new HashSet<>(quorum.nodesOfRingWithoutQuorum());
-        if (last.isOpen() && quorum.layout().votesOf(ring) >= last.voters().needed()) {
-            // Each node counts a QDevice's vote by itself, so another member may have quorum in this ring.
+        if (last.isOpen() && mayOthersHaveQuorum()) {
+            Set<Integer> ring = new HashSet<>(quorum.nodesOfRingWithoutQuorum());
             ring.retainAll(last.members());
             set(last.with(last.voters().withQuorumOn(ring)));
         }
         end(Standing.LEFT_WITH_VOTE);
+    }
+
+    /** Each node counts a QDevice's vote by itself, so others may have quorum in a ring in which this node has none. */
+    private boolean mayOthersHaveQuorum() {
+        return quorum.layout().votesOf(quorum.nodesOfRingWithoutQuorum())
+                >= log.lastTerm().voters().needed();
     }
 
     /** Records a new connection to corosync. */

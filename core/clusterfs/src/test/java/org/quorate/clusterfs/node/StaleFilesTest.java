@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.clusterfs.node.SteppedFakeGroup.files;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.base.RingId;
 import org.quorate.clusterfs.message.PmxcfsGroup;
 import org.quorate.clusterfs.node.SteppedFakeGroup.Member;
 import org.quorate.clusterfs.node.WriteQuorumRule.Count;
@@ -98,6 +101,24 @@ class StaleFilesTest extends SteppedGroupTestBase {
     void theLastMemberNeedsNobody() throws Exception {
         restartInTheWrongOrder();
         group.formIn(ALL, a);
+        assertWrites(a);
+    }
+
+    /** A corosync that shuts down takes its clients out of the group a moment before it leaves the ring. */
+    @ParameterizedTest(name = "quorum ends after {0} messages")
+    @ValueSource(ints = {0, 1, 2})
+    void aNodeThatWasLastOnlyForAMomentWaitsForAMajority(int delivered) throws Exception {
+        form(false, c);
+        form(true, a, b);
+        RingId ring = group.formUndecided(a);
+        group.decide(ring, true, new Count(3, 2, 0, true), List.of(1, 2), a);
+        IntStream.range(0, delivered).forEach(_ -> group.deliverNext());
+        group.decide(ring, false, Count.UNKNOWN, List.of(1), a);
+        group.deliverAll();
+
+        group.formIn(List.of(1, 3), a);
+        assertThat(awaitedBy(a)).containsExactly(2);
+        form(true, a, c);
         assertWrites(a);
     }
 

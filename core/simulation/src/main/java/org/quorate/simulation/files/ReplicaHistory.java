@@ -28,7 +28,10 @@ final class ReplicaHistory {
     private final Set<StaleWriteCause> causes = EnumSet.noneOf(StaleWriteCause.class);
     private boolean hasStoppedCleanly;
     private boolean hasLentVote;
-    private boolean hasLostLineage;
+
+    /** When a power loss erased the record of a recovery of this tree; negative if none has. */
+    private long lineageLostNanos = -1;
+
     private boolean wasExcluded;
     private RingId ring = RingId.NONE;
     private boolean isQuorate;
@@ -52,10 +55,13 @@ final class ReplicaHistory {
     }
 
     void powerLost(long nowNanos, TreeRevision tree, CommitLog before, CommitLog log) {
-        hasLostLineage |= !before.state()
-                .lineage()
-                .recoveries()
-                .equals(log.state().lineage().recoveries());
+        if (hasLostLineage()
+                || !before.state()
+                        .lineage()
+                        .recoveries()
+                        .equals(log.state().lineage().recoveries())) {
+            lineageLostNanos = nowNanos;
+        }
         powerLosses.add(new PowerLoss(nowNanos, tree, pendingIn(log)));
     }
 
@@ -67,15 +73,20 @@ final class ReplicaHistory {
                         !loss.tree().comesFrom(change) && !loss.pending().contains(hash));
     }
 
+    /** Records a takeover, because a tree is copied together with what is known of its lineage. */
+    void tookTreeOf(ReplicaHistory source) {
+        lineageLostNanos = Math.max(lineageLostNanos, source.lineageLostNanos);
+    }
+
     /** Records that the machine has given up its last changes, because a power loss has erased their lineage. */
     void gaveUpTail(TreeRevision rest) {
         // The leader may log new changes before this machine has its tree, so the time of the power loss counts.
-        powerLosses.add(new PowerLoss(powerLosses.getLast().atNanos(), rest, Set.of()));
+        powerLosses.add(new PowerLoss(lineageLostNanos, rest, Set.of()));
     }
 
     /** Returns whether a power loss has erased the record of a recovery since all last stored a change together. */
     boolean hasLostLineage() {
-        return hasLostLineage;
+        return lineageLostNanos >= 0;
     }
 
     /** Returns the causes that have arisen since all machines last stored a change together. */
@@ -90,7 +101,7 @@ final class ReplicaHistory {
     void allHaveCaughtUp() {
         causes.clear();
         hasLentVote = false;
-        hasLostLineage = false;
+        lineageLostNanos = -1;
         wasExcluded = false;
     }
 

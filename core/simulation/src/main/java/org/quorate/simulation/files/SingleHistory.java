@@ -147,6 +147,9 @@ final class SingleHistory {
             replica(nodeId).gaveUpTail(taken);
             return null;
         }
+        all.machines().stream()
+                .filter(source -> source.store().state().equals(taken))
+                .forEach(source -> replica(nodeId).tookTreeOf(source.history()));
         return taken.comesFrom(own) || mayReplace(taken, own)
                 ? null
                 : violation("node %d had shown version %d, and version %d, which lacks it, has replaced it"
