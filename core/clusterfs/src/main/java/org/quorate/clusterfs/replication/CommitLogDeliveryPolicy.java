@@ -195,7 +195,7 @@ final class CommitLogDeliveryPolicy implements DeliveryPolicy {
 
     void sayGoodbye() {
         store(() -> {
-            lastTerm.left(false);
+            lastTerm.stopped();
             log.sync();
             machine.sendExtension(DcdbExtensionMessage.GOODBYE, new byte[0]);
         });

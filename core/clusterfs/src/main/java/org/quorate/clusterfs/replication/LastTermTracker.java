@@ -160,6 +160,11 @@ final class LastTermTracker {
         }
     }
 
+    /** Records a clean stop. The node goes on voting, even if the verdict for its ring has not arrived yet. */
+    void stopped() throws StoreException {
+        end(Standing.LEFT_VOTE_BEHIND);
+    }
+
     private void leftWithoutQuorum() throws StoreException {
         if (log.lastTerm().standing() == Standing.CURRENT) {
             failoverUntil = machine.elapsed() + quorum.deviceTimeouts().failoverSeconds();

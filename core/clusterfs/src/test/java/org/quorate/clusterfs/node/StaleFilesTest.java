@@ -133,6 +133,16 @@ class StaleFilesTest extends SteppedGroupTestBase {
     }
 
     @Test
+    void aCleanStopBeforeTheVerdictOfANewRingLeavesTheVoteBehind() throws Exception {
+        form(true, a, b);
+        var _ = group.formUndecided(a, b);
+        shutDown(b);
+        c.restart();
+        form(true, b, c);
+        assertThat(awaitedBy(c)).containsExactly(1);
+    }
+
+    @Test
     void aMajorityWritesAfterAPowerFailureButOneOfItsMembersDoesNot() throws Exception {
         b.restart();
         c.restart();
