@@ -21,6 +21,9 @@ final class LastTermTracker {
     /** The join counts of the last quorate ring. */
     private JoinCounts joins = JoinCounts.NONE;
 
+    /** Whether a loss of quorum has ended the record, but the process has stayed in the group and in the same ring. */
+    private boolean hasOnlyLostQuorum;
+
     private long daemon;
     private long failoverUntil = Long.MIN_VALUE;
     private boolean isOverridden;
@@ -67,6 +70,7 @@ final class LastTermTracker {
             return;
         }
         isOverridden = false;
+        hasOnlyLostQuorum = false;
         failoverUntil = Long.MIN_VALUE;
         Set<Integer> uninformed = new HashSet<>(round.formerMembers());
         uninformed.removeAll(informed);
@@ -121,19 +125,23 @@ final class LastTermTracker {
     /** Forgets the last term, because a mixed group writes without terms. */
     void forget() throws StoreException {
         isOverridden = false;
+        hasOnlyLostQuorum = false;
         set(LastTerm.NONE);
     }
 
     void quorumChanged() throws StoreException {
         if (quorum.isRingWithoutQuorum()) {
+            hasOnlyLostQuorum |= log.lastTerm().isOpen();
             leftWithoutQuorum();
         } else if (quorum.isQuorate()) {
             VoteLayout layout = quorum.layout();
             boolean isBreak = mayHaveMissedQuorumLoss(layout);
+            hasOnlyLostQuorum &= joins.equals(layout.joins());
             joins = layout.joins();
             if (isBreak) {
                 end(Standing.LEFT_WITH_VOTE);
-            } else if (log.lastTerm().isOpen()) {
+            } else if (log.lastTerm().isOpen() || hasOnlyLostQuorum) {
+                // Nobody has begun a term without this member, even if a reload has taken its quorum for a moment.
                 set(log.lastTerm().with(layout.voters()));
             }
         }
@@ -153,6 +161,7 @@ final class LastTermTracker {
 
     /** Records that the process has left the group while corosync runs. */
     void left(boolean isEvicted) throws StoreException {
+        hasOnlyLostQuorum = false;
         if (isEvicted || quorum.isQuorate()) {
             end(Standing.LEFT_VOTE_BEHIND);
         } else {
@@ -192,6 +201,7 @@ final class LastTermTracker {
 
     /** Ends a membership whose end the process did not see. If corosync has outlived it, the node's vote stayed. */
     void endInterruptedMembership() throws StoreException {
+        hasOnlyLostQuorum = false;
         informed.clear();
         end(log.lastTerm().daemon() == daemon ? Standing.LEFT_VOTE_BEHIND : Standing.LEFT_WITH_VOTE);
     }

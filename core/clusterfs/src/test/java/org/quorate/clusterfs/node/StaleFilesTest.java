@@ -123,6 +123,21 @@ class StaleFilesTest extends SteppedGroupTestBase {
     }
 
     @Test
+    void aReloadThatTakesQuorumForAMomentMakesNoMajorityWait() throws Exception {
+        form(false, b);
+        RingId ring = group.formUndecided(a, c);
+        group.decide(ring, true, 3, a, c);
+        group.deliverAll();
+        group.decide(ring, false, 3, a, c);
+        group.decide(ring, true, 3, a, c);
+        group.dropUndelivered();
+
+        form(true, a, b);
+
+        assertWrites(b);
+    }
+
+    @Test
     void aCleanStopIsRememberedAcrossAReboot() throws Exception {
         form(true, a, b);
         shutDown(b);
