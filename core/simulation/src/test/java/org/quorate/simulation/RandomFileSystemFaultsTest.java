@@ -34,7 +34,7 @@ class RandomFileSystemFaultsTest {
 
     /** Each of these seeds has an order of power losses that about one in a thousand has. */
     @ParameterizedTest
-    @ValueSource(longs = {35262490261467L, 35262490263299L, 35262490263699L, 9000035, 9000543, 12001385})
+    @ValueSource(longs = {35262490261467L, 35262490263299L, 35262490263699L, 9000035, 9000543, 12001385, 300992797})
     void promisesHoldInRareOrders(long seed) throws InterruptedException {
         assertThat(FailingSeedSearch.ofSeeds(seed, 1, RunKind.FILES, 1).failures())
                 .isEmpty();

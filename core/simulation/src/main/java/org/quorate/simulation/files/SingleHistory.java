@@ -150,10 +150,23 @@ final class SingleHistory {
         all.machines().stream()
                 .filter(source -> source.store().state().equals(taken))
                 .forEach(source -> replica(nodeId).tookTreeOf(source.history()));
-        return taken.comesFrom(own) || mayReplace(taken, own)
+        return taken.comesFrom(own) || mayReplace(taken, own) || mayPendingChangeReplace(taken, own)
                 ? null
                 : violation("node %d had shown version %d, and version %d, which lacks it, has replaced it"
                         .formatted(nodeId, own.version(), taken.version()));
+    }
+
+    /** Works like {@link #mayReplace} for a winner whose first change of its own is logged, but not yet applied. */
+    private boolean mayPendingChangeReplace(TreeRevision winner, TreeRevision loser) {
+        Commit lost = loser.comesFrom(winner) ? commits.get(loser.firstChangeAfter(winner)) : null;
+        return lost != null
+                && all.machines().stream()
+                        .filter(machine -> machine.store().state().equals(winner))
+                        .flatMap(machine -> Stream.ofNullable(machine.process()))
+                        .flatMap(process -> Stream.ofNullable(process.commitLog()))
+                        .flatMap(log -> ReplicaHistory.pendingIn(log).stream())
+                        .flatMap(hash -> Stream.ofNullable(origins.get(hash)))
+                        .anyMatch(origin -> isWithout(origin, lost));
     }
 
     /**
@@ -178,11 +191,10 @@ final class SingleHistory {
         Commit b = commits.get(other);
         // A slow process may apply the change of the earlier group last, so either may be the group that continued
         // without the other.
-        return a != null && b != null && (isWithout(a, b) || isWithout(b, a));
+        return a != null && b != null && (isWithout(a.origin(), b) || isWithout(b.origin(), a));
     }
 
-    private boolean isWithout(Commit writing, Commit other) {
-        Origin origin = writing.origin();
+    private boolean isWithout(Origin origin, Commit other) {
         List<Integer> keepers =
                 origin.group().stream().filter(other.keepers()::contains).toList();
         return keepers.isEmpty()
