@@ -3,7 +3,9 @@ package org.quorate.host;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
@@ -86,6 +88,8 @@ public final class ResidentCode {
         var _ = Errno.text(Errno.EAGAIN);
         var _ = Object.class.getResource("Object.class");
         new Inflater().end();
+        // The first Unix socket reads conf/net.properties.
+        SocketChannel.open(StandardProtocolFamily.UNIX).close();
         try (DatagramChannel channel = DatagramChannel.open()) {
             var _ = channel.supportedOptions();
             var _ = Cipher.getMaxAllowedKeyLength("AES");
