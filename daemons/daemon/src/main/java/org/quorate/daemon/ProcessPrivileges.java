@@ -80,7 +80,7 @@ final class ProcessPrivileges {
         if (CpuScheduling.isRoundRobin()) {
             try {
                 JvmThreadPriorities.raiseServices(CpuScheduling.maxRoundRobinPriority());
-                JvmThreadPriorities.raiseCompilersAnd(LogSinks.THREAD);
+                JvmThreadPriorities.niceCompilersAnd(LogSinks.THREAD);
             } catch (IOException e) {
                 warnOfJvmThreads(e);
             }

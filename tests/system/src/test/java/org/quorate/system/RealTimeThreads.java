@@ -44,7 +44,9 @@ record RealTimeThreads(Map<String, Reads> threads) {
     }
 
     void assertNoReadsSince(RealTimeThreads earlier) {
-        assertThat(threads.values()).anyMatch(each -> each.thread.equals("VM Thread") && each.priority == 99);
+        assertThat(threads.values()).anyMatch(each -> each.thread.equals("VM Thread"));
+        // A thread with a lower real-time priority starves if the others spin on a lock that it holds.
+        assertThat(threads.values()).allMatch(each -> each.priority == 99);
         assertThat(threads)
                 .allSatisfy((id, now) -> assertThat(now)
                         .isEqualTo(earlier.threads.getOrDefault(id, new Reads(now.thread, now.priority, 0, 0))));

@@ -14,6 +14,9 @@ import org.quorate.posix.PosixException;
  * Raises the priority of the threads for which a real-time thread may have to wait
  * (docs/internals/real-time.md#priorities). A garbage collection runs on the JVM's own thread, and cannot begin until
  * every running Java thread has got enough CPU time to stop.
+ *
+ * <p>No thread may get a lower real-time priority than the others. The JVM waits for some of its locks by calling
+ * sched_yield in a loop, and the holder would never run again while such waiters occupy all cores.
  */
 public final class JvmThreadPriorities {
     /** The names are cut to 15 bytes, as the kernel stores them. These threads work briefly, and on demand. */
@@ -29,7 +32,8 @@ public final class JvmThreadPriorities {
             "Common-Cleaner");
 
     private static final Set<String> COMPILERS = Set.of("C1 CompilerThre", "C2 CompilerThre", "Training replay");
-    private static final int LOWEST_REAL_TIME = 1;
+
+    private static final int HIGHEST_NICE = -20;
 
     @FunctionalInterface
     private interface Change {
@@ -43,14 +47,21 @@ public final class JvmThreadPriorities {
         change(SERVICES::contains, thread -> CpuScheduling.roundRobin(thread, priority));
     }
 
+    /** Puts the compilers and the named thread under SCHED_RR with this priority. Their work must be brief. */
+    public static void raiseCompilersAnd(String name, int priority) throws IOException {
+        change(compilersAnd(name), thread -> CpuScheduling.roundRobin(thread, priority));
+    }
+
     /**
-     * Gives the compilers and the named thread the lowest real-time priority. Ordinary processes then cannot delay
-     * them, and they cannot delay the real-time thread, as they would by a time slice of 100 ms at an equal priority.
+     * Gives the compilers and the named thread the highest ordinary priority. They take no time slice of 100 ms from a
+     * real-time thread, and still get the share of the CPU that the kernel reserves for ordinary threads.
      */
-    public static void raiseCompilersAnd(String name) throws IOException {
-        change(
-                each -> COMPILERS.contains(each) || each.equals(name),
-                thread -> CpuScheduling.roundRobin(thread, LOWEST_REAL_TIME));
+    public static void niceCompilersAnd(String name) throws IOException {
+        change(compilersAnd(name), thread -> CpuScheduling.nice(thread, HIGHEST_NICE));
+    }
+
+    private static Predicate<String> compilersAnd(String name) {
+        return each -> COMPILERS.contains(each) || each.equals(name);
     }
 
     /** Sets the nice value of the collector, of the JVM's service threads and of the named threads. */

@@ -270,7 +270,7 @@ public final class WatchdogMuxMain {
         try {
             CpuScheduling.roundRobin(CpuScheduling.maxRoundRobinPriority());
             JvmThreadPriorities.raiseServices(CpuScheduling.maxRoundRobinPriority());
-            JvmThreadPriorities.raiseCompilersAnd(JournalWriter.THREAD);
+            JvmThreadPriorities.raiseCompilersAnd(JournalWriter.THREAD, CpuScheduling.maxRoundRobinPriority());
         } catch (IOException e) {
             journal.log(Level.NOTICE, "running without real-time priority: " + e.getMessage());
         }
