@@ -12,7 +12,7 @@ import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.HttpServer;
 import org.quorate.agent.http.Router;
 import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.diagnosis.gather.ClusterFactsCollector;
+import org.quorate.diagnosis.transport.ClusterFactsCollector;
 import org.quorate.management.OperationException;
 
 /** Serves the dashboard and the metrics over plain HTTP, without logins or actions. */

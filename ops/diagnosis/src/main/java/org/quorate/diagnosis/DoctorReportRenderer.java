@@ -1,8 +1,8 @@
 package org.quorate.diagnosis;
 
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.diagnosis.gather.RenderedReport;
-import org.quorate.diagnosis.gather.ReportRequest;
+import org.quorate.diagnosis.transport.RenderedReport;
+import org.quorate.diagnosis.transport.ReportRequest;
 
 /** Turns facts into the output and exit status of {@code quorate doctor}, in the command or in the service on its behalf. */
 public final class DoctorReportRenderer implements RenderedReport.Renderer {

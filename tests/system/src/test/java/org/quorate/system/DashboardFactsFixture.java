@@ -109,25 +109,23 @@ record DashboardFactsFixture(int size, boolean isBroken, String stem, boolean ha
         PmxcfsFacts.State mount = isDead(id)
                 ? PmxcfsFacts.State.READ_ONLY
                 : isBroken && id == 2 ? PmxcfsFacts.State.SILENT : PmxcfsFacts.State.WRITABLE;
-        return new NodeFacts(
-                id,
-                stem + id,
-                "1.0",
-                System.currentTimeMillis(),
-                new ConfigFileFacts(
+        return NodeFacts.builder(stem + id, System.currentTimeMillis())
+                .nodeId(id)
+                .version("1.0")
+                .conf(new ConfigFileFacts(
                         "/etc/corosync/corosync.conf",
                         BEGIN_MS - 900 * MINUTE_MS,
                         settings(),
                         "",
                         Map.of(),
                         "key",
-                        List.of()),
-                isDead(id) ? null : ring(links),
-                Stream.of(ProcessFacts.FILES, ProcessFacts.ENGINE)
+                        List.of()))
+                .ring(isDead(id) ? null : ring(links))
+                .programs(Stream.of(ProcessFacts.FILES, ProcessFacts.ENGINE)
                         .limit(isDead(id) ? 1 : 2)
                         .map(name -> new ProcessFacts(name, 700, true, false, 300 * MINUTE_MS, 90_000, 0, 5000))
-                        .toList(),
-                List.of(new SystemdUnitFacts(
+                        .toList())
+                .units(List.of(new SystemdUnitFacts(
                         SystemdUnitFacts.ENGINE,
                         isDead(id) ? "failed" : "active",
                         3 * MINUTE_MS,
@@ -136,34 +134,24 @@ record DashboardFactsFixture(int size, boolean isBroken, String stem, boolean ha
                         true,
                         false,
                         false,
-                        "")),
-                Stream.of(0, 1)
+                        "")))
+                .adapters(Stream.of(0, 1)
                         .map(link -> new InterfaceFacts(
                                 "eth" + link, true, true, 1500, Map.of(address(id, link), 24), false, List.of(), ""))
-                        .toList(),
-                echoes,
-                List.of(),
-                List.of(),
-                null,
-                new PmxcfsFacts(
-                        "/etc/pve", mount, settings(), Map.of(), Map.of(), "", false, false, 1_300_000, 52_000, 0),
-                null,
-                events(id),
-                List.of(
+                        .toList())
+                .echoes(echoes)
+                .tree(new PmxcfsFacts(
+                        "/etc/pve", mount, settings(), Map.of(), Map.of(), "", false, false, 1_300_000, 52_000, 0))
+                .events(events(id))
+                .log(List.of(
                         new CollectedLogLine(
                                 BEGIN_MS - 200 * MINUTE_MS,
                                 "notice",
                                 "Completed service synchronization, ready to provide service."),
                         new CollectedLogLine(
-                                BEGIN_MS - 90 * MINUTE_MS, "warning", "host: " + stem + " has no active links")),
-                "",
-                hasHa ? ha() : null,
-                null,
-                null,
-                null,
-                null,
-                List.of(),
-                Map.of());
+                                BEGIN_MS - 90 * MINUTE_MS, "warning", "host: " + stem + " has no active links")))
+                .ha(hasHa ? ha() : null)
+                .build();
     }
 
     /** Each node has one service. That of a crashed node waits for proof that the node is off. */

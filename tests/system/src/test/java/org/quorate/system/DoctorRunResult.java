@@ -15,7 +15,7 @@ import org.quorate.diagnosis.DiagnosisJson;
 import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.archive.ReportArchiveReader;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.diagnosis.gather.FactsJson;
+import org.quorate.diagnosis.probe.FactsJson;
 
 /**
  * The result of one run of the doctor on one machine.

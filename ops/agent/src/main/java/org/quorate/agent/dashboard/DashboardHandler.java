@@ -16,7 +16,7 @@ import org.quorate.agent.http.Client;
 import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
-import org.quorate.diagnosis.gather.ClusterFactsCollector;
+import org.quorate.diagnosis.transport.ClusterFactsCollector;
 
 /** Serves the page, its static files, and the event stream at {@code /events} that keeps it up to date. */
 public final class DashboardHandler {

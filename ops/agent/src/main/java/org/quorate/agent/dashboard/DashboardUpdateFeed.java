@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
-import org.quorate.diagnosis.gather.ClusterFactsCollector;
+import org.quorate.diagnosis.transport.ClusterFactsCollector;
 
 /**
  * Shares one collection of facts among all viewers. It has no thread of its own: the first viewer that needs an update

@@ -125,9 +125,7 @@ class DashboardActionHandlerTest {
                 List.of(),
                 List.of(),
                 Map.of());
-        NodeFacts facts = new NodeFacts(
-                1, "n1", "", 0, null, ring, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), null,
-                null, null, List.of(), List.of(), "", null, null, null, null, null, List.of(), Map.of());
+        NodeFacts facts = NodeFacts.builder("n1", 0).nodeId(1).ring(ring).build();
         MaintenanceAction maintenance = new MaintenanceAction(() -> facts);
         return maintenance.plan(maintenance.parameters().check(Map.of("verb", verb)));
     }

@@ -82,32 +82,12 @@ class MaintenanceActionTest {
                 Map.of());
         PmxcfsFacts tree = new PmxcfsFacts(
                 "/etc/pve", mount, CorosyncSettings.NONE, Map.of(), Map.of(), "", false, false, 0, 0, 0);
-        NodeFacts facts = new NodeFacts(
-                1,
-                "n1",
-                "",
-                NOW,
-                null,
-                ring,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                null,
-                tree,
-                null,
-                List.of(),
-                List.of(),
-                "",
-                ha.facts(),
-                null,
-                null,
-                null,
-                null,
-                List.of(),
-                Map.of());
+        NodeFacts facts = NodeFacts.builder("n1", NOW)
+                .nodeId(1)
+                .ring(ring)
+                .tree(tree)
+                .ha(ha.facts())
+                .build();
         MaintenanceAction maintenance = new MaintenanceAction(() -> facts);
         return maintenance.plan(maintenance.parameters().check(Map.of("verb", verb)));
     }

@@ -113,21 +113,13 @@ final class DashboardClusterFixture {
                 members.stream().collect(Collectors.toMap(each -> each, this::votesOf)));
         RingFacts ring = new RingFacts(
                 settings, "1.4", total >= quorum, members, counted, links, Map.of(), List.of(), List.of(), Map.of());
-        return new NodeFacts(
-                id,
-                "n" + id,
-                "1.0",
-                System.currentTimeMillis(),
-                new ConfigFileFacts("corosync.conf", 0, settings, "", Map.of(), "", List.of()),
-                withoutEngine.contains(id) ? null : ring,
-                List.of(),
-                List.of(),
-                List.of(),
-                heard,
-                List.of(),
-                List.of(),
-                null,
-                new PmxcfsFacts(
+        return NodeFacts.builder("n" + id, System.currentTimeMillis())
+                .nodeId(id)
+                .version("1.0")
+                .conf(new ConfigFileFacts("corosync.conf", 0, settings, "", Map.of(), "", List.of()))
+                .ring(withoutEngine.contains(id) ? null : ring)
+                .echoes(heard)
+                .tree(new PmxcfsFacts(
                         "/etc/pve",
                         mounts.getOrDefault(id, PmxcfsFacts.State.WRITABLE),
                         settings,
@@ -138,18 +130,9 @@ final class DashboardClusterFixture {
                         false,
                         -1,
                         -1,
-                        0),
-                null,
-                List.of(),
-                List.of(),
-                "",
-                ha,
-                null,
-                null,
-                null,
-                null,
-                List.of(),
-                Map.of());
+                        0))
+                .ha(ha)
+                .build();
     }
 
     private long votesOf(long id) {

@@ -20,8 +20,8 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.gather.FactsJson;
 import org.quorate.diagnosis.history.ClusterTimeline;
+import org.quorate.diagnosis.probe.FactsJson;
 
 /** Checks that the page never contradicts itself, on the facts of every recorded drill and on seeded variations of them. */
 class DashboardConsistencyTest {

@@ -96,23 +96,19 @@ final class ExampleNodeFacts {
                 List.of(),
                 List.of(),
                 groups);
-        return new NodeFacts(
-                1,
-                "pve1",
-                "1.0",
-                NOW_MS,
-                new ConfigFileFacts("/etc/corosync/corosync.conf", 0, settings, "", Map.of(), "", List.of()),
-                runs ? ring : null,
-                runs
-                        ? List.of(new ProcessFacts(ProcessFacts.ENGINE, 700, isQuorate, false, 60_000, 90_000, 0, 1234))
-                        : List.of(),
-                List.of(),
-                List.of(),
-                echoes,
-                List.of(),
-                List.of(new DiskFacts("/var/lib/corosync", "/", 50L << 30, 100L << 30, false, 3)),
-                null,
-                new PmxcfsFacts(
+        return NodeFacts.builder("pve1", NOW_MS)
+                .nodeId(1)
+                .version("1.0")
+                .conf(new ConfigFileFacts("/etc/corosync/corosync.conf", 0, settings, "", Map.of(), "", List.of()))
+                .ring(runs ? ring : null)
+                .programs(
+                        runs
+                                ? List.of(new ProcessFacts(
+                                        ProcessFacts.ENGINE, 700, isQuorate, false, 60_000, 90_000, 0, 1234))
+                                : List.of())
+                .echoes(echoes)
+                .disks(List.of(new DiskFacts("/var/lib/corosync", "/", 50L << 30, 100L << 30, false, 3)))
+                .tree(new PmxcfsFacts(
                         "/etc/pve",
                         isQuorate ? PmxcfsFacts.State.WRITABLE : PmxcfsFacts.State.READ_ONLY,
                         settings,
@@ -123,18 +119,12 @@ final class ExampleNodeFacts {
                         false,
                         40_960,
                         512,
-                        0),
-                hasDevice ? new QdeviceFacts("qnetd", 5403, "", NOW_MS) : null,
-                events,
-                List.of(),
-                "",
-                ha,
-                null,
-                null,
-                null,
-                null,
-                List.of(),
-                unknown);
+                        0))
+                .device(hasDevice ? new QdeviceFacts("qnetd", 5403, "", NOW_MS) : null)
+                .events(events)
+                .ha(ha)
+                .unknown(unknown)
+                .build();
     }
 
     private RingFacts.Votes votes() {

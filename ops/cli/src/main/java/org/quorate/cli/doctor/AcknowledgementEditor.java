@@ -16,7 +16,7 @@ import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.Acknowledgements;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
-import org.quorate.diagnosis.gather.AcknowledgementFile;
+import org.quorate.diagnosis.probe.AcknowledgementFile;
 
 /** Adds, withdraws and lists acknowledgements, and prints the result. */
 final class AcknowledgementEditor {

@@ -29,8 +29,8 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SecretRedactor;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.gather.FactsJson;
 import org.quorate.diagnosis.history.ClusterTimeline;
+import org.quorate.diagnosis.probe.FactsJson;
 import org.quorate.host.ProductVersion;
 
 /** Assembles the members of the archive of {@code quorate report}. Whatever cannot be read is left out, and listed as missing. */

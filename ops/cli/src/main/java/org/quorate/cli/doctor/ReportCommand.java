@@ -18,7 +18,7 @@ import org.quorate.cli.selection.DiagnosisTargetOptions;
 import org.quorate.diagnosis.archive.JournalExcerpts;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.gather.NodePaths;
+import org.quorate.diagnosis.probe.NodePaths;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -14,8 +14,8 @@ import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.archive.ReportArchiveReader;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.diagnosis.gather.AcknowledgementFile;
-import org.quorate.diagnosis.gather.FactsJson;
+import org.quorate.diagnosis.probe.AcknowledgementFile;
+import org.quorate.diagnosis.probe.FactsJson;
 
 class AcknowledgementEditorTest {
     private static final String BLOCKED_PORT = "QR-LINK-003";

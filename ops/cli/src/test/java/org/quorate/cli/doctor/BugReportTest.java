@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.diagnosis.archive.JournalExcerpts;
 import org.quorate.diagnosis.archive.ReportArchiveReader;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.diagnosis.gather.FactsJson;
+import org.quorate.diagnosis.probe.FactsJson;
 
 class BugReportTest {
     private static final Path RECORDING =

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.diagnosis.gather.FactsJson;
+import org.quorate.diagnosis.probe.FactsJson;
 
 /**
  * The archive of {@code quorate report}, as {@link ReportArchiveReader} has read it. docs/operating/bug-reports.md describes the format.

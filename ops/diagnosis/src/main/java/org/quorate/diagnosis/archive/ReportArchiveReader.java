@@ -26,7 +26,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
 import org.quorate.diagnosis.fact.ClusterFacts;
-import org.quorate.diagnosis.gather.FactsJson;
+import org.quorate.diagnosis.probe.FactsJson;
 
 /** Reads the archive of {@code quorate report}. The file may come from anybody, so nothing is extracted, and all sizes are limited. */
 public final class ReportArchiveReader {

@@ -80,34 +80,16 @@ public record NodeFacts(
     /** The reason that is given for a corosync whose sockets or buffers a client cannot open. */
     public static final String REFUSES_CLIENTS = "the process is running, but does not accept connections";
 
+    /** Returns a builder for the facts of this host, collected at this time in ms since the epoch. */
+    public static NodeFactsBuilder builder(String host, long takenMs) {
+        return new NodeFactsBuilder(host, takenMs);
+    }
+
     /** Returns the facts of a node about which nothing could be determined. */
     public static NodeFacts unknown(String host, long nowMs, String reason) {
-        return new NodeFacts(
-                0,
-                host,
-                "",
-                nowMs,
-                null,
-                null,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                null,
-                null,
-                null,
-                List.of(),
-                List.of(),
-                "",
-                null,
-                null,
-                null,
-                null,
-                null,
-                List.of(),
-                Map.of(RING, reason, CONF, reason, PROGRAMS, reason));
+        return builder(host, nowMs)
+                .unknown(Map.of(RING, reason, CONF, reason, PROGRAMS, reason))
+                .build();
     }
 
     /** Returns the running configuration or, if corosync is not running, the one that it would start with. */

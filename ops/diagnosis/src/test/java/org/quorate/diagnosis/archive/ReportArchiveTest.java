@@ -16,7 +16,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.diagnosis.gather.FactsJson;
+import org.quorate.diagnosis.probe.FactsJson;
 
 class ReportArchiveTest {
     private static final String MANIFEST = "{\"schema\":\"quorate.report\",\"version\":1}";

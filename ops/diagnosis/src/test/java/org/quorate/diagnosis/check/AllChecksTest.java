@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.finding.HealthCheck;
-import org.quorate.diagnosis.gather.FactsJson;
+import org.quorate.diagnosis.probe.FactsJson;
 
 /** Tests the rules that apply to every check. */
 class AllChecksTest {

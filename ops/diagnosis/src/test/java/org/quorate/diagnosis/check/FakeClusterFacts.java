@@ -43,8 +43,8 @@ import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
-import org.quorate.diagnosis.gather.FactsJson;
 import org.quorate.diagnosis.history.LogEventExtractor;
+import org.quorate.diagnosis.probe.FactsJson;
 
 /** Builds the facts of a healthy cluster with two links, into which a test injects faults. Node 1 is the local node. */
 public final class FakeClusterFacts {
@@ -149,14 +149,12 @@ public final class FakeClusterFacts {
                 List.of("quorate"),
                 0,
                 ids.stream().collect(Collectors.toMap(each -> each, _ -> 1L)));
-        return new NodeFacts(
-                id,
-                "pvhp" + id,
-                "0.1.0",
-                NOW,
-                new ConfigFileFacts(
-                        "/etc/corosync/corosync.conf", NOW - LONG_AGO, settings(), "", Map.of(), "aa", List.of()),
-                new RingFacts(
+        return NodeFacts.builder("pvhp" + id, NOW)
+                .nodeId(id)
+                .version("0.1.0")
+                .conf(new ConfigFileFacts(
+                        "/etc/corosync/corosync.conf", NOW - LONG_AGO, settings(), "", Map.of(), "aa", List.of()))
+                .ring(new RingFacts(
                         settings(),
                         "1.5",
                         true,
@@ -166,20 +164,19 @@ public final class FakeClusterFacts {
                         Map.of(),
                         List.of(),
                         List.of(),
-                        Map.of(RingFacts.TREE_GROUP, ids)),
-                List.of(
+                        Map.of(RingFacts.TREE_GROUP, ids)))
+                .programs(List.of(
                         new ProcessFacts(ProcessFacts.ENGINE, 100 * id, true, false, LONG_AGO, 100_000, 0, 1),
-                        new ProcessFacts(ProcessFacts.FILES, 100 * id + 1, true, false, LONG_AGO, 90_000, 0, 1)),
-                Stream.of(SystemdUnitFacts.FILES, SystemdUnitFacts.ENGINE, SystemdUnitFacts.API)
+                        new ProcessFacts(ProcessFacts.FILES, 100 * id + 1, true, false, LONG_AGO, 90_000, 0, 1)))
+                .units(Stream.of(SystemdUnitFacts.FILES, SystemdUnitFacts.ENGINE, SystemdUnitFacts.API)
                         .map(name ->
                                 new SystemdUnitFacts(name, "active", LONG_AGO, "success", 0, true, false, false, ""))
-                        .toList(),
-                adapters,
-                echoes,
-                List.of(),
-                List.of(new DiskFacts("/var/lib/corosync", "/var", 50L << 30, 100L << 30, false, 3)),
-                new CpuAndMemoryFacts(4, 0.2, "performance", "acpi-cpufreq", 8_000_000),
-                new PmxcfsFacts(
+                        .toList())
+                .adapters(adapters)
+                .echoes(echoes)
+                .disks(List.of(new DiskFacts("/var/lib/corosync", "/var", 50L << 30, 100L << 30, false, 3)))
+                .machine(new CpuAndMemoryFacts(4, 0.2, "performance", "acpi-cpufreq", 8_000_000))
+                .tree(new PmxcfsFacts(
                         "/etc/pve",
                         PmxcfsFacts.State.WRITABLE,
                         settings(),
@@ -190,18 +187,8 @@ public final class FakeClusterFacts {
                         false,
                         40_000,
                         100,
-                        0),
-                null,
-                List.of(),
-                List.of(),
-                "",
-                null,
-                null,
-                null,
-                null,
-                null,
-                List.of(),
-                Map.of());
+                        0))
+                .build();
     }
 
     private JsonNode json(long id) {

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.LoggedEvent.Kind;
-import org.quorate.diagnosis.gather.FactsJson;
+import org.quorate.diagnosis.probe.FactsJson;
 
 class HistoryFormatTest {
     /**

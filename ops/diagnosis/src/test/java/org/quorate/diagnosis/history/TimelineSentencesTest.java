@@ -16,7 +16,7 @@ import org.quorate.diagnosis.fact.LoggedEvent.Kind;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.gather.FactsJson;
+import org.quorate.diagnosis.probe.FactsJson;
 
 /** Follows stored lines to the sentences of the timeline. The nodes are a, b and c. */
 class TimelineSentencesTest {

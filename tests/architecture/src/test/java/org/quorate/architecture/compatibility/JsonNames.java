@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.NodeFacts;
-import org.quorate.diagnosis.gather.FactsJson;
+import org.quorate.diagnosis.probe.FactsJson;
 
 /**
  * Lists routes, and the members and enumerated values of JSON documents. The routes come from the OpenAPI description that the agent serves,

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
-import org.quorate.diagnosis.gather.NodeFactsCollector;
-import org.quorate.diagnosis.gather.NodePaths;
+import org.quorate.diagnosis.probe.NodeFactsCollector;
+import org.quorate.diagnosis.probe.NodePaths;
 import org.quorate.host.ProductVersion;
 
 class VersionMismatchCheckTest {

@@ -1,0 +1,252 @@
+package org.quorate.diagnosis.probe;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaGuardFacts;
+import org.quorate.diagnosis.fact.HaLeaseFacts;
+import org.quorate.ha.HaException;
+import org.quorate.ha.ServiceIds;
+import org.quorate.ha.config.ClusterOptions;
+import org.quorate.ha.config.Groups;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.config.Resources;
+import org.quorate.ha.config.Rule;
+import org.quorate.ha.config.SectionFile;
+import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.placement.RuleChecks;
+import org.quorate.ha.status.FenceWait;
+import org.quorate.ha.status.FencingReport;
+import org.quorate.ha.status.GuardReport;
+import org.quorate.ha.status.GuardState;
+import org.quorate.ha.status.LeaseReport;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.LrmState;
+import org.quorate.ha.status.LrmStatus;
+import org.quorate.ha.status.LrmStatusJson;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.QuorumRelaxation;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+import org.quorate.ha.store.ConfigurationReader;
+import org.quorate.ha.store.PveStore;
+
+/** Turns the contents of the HA files into facts, with the manager's own parsers. A file that cannot be parsed counts as missing. */
+final class HaFileSummary {
+    private static final int MAX_PROBLEMS = 20;
+    private static final int MAX_PROBLEM_LENGTH = 300;
+
+    private final Map<String, String> files;
+    private final ConfigurationReader configuration;
+    private final List<String> problems = new ArrayList<>();
+    private final SortedMap<String, Resource> resources;
+    private final ClusterOptions options;
+    private final ManagerStatus manager;
+    private final SortedMap<String, LrmStatus> lrms = new TreeMap<>();
+
+    /**
+     * Parses the files.
+     *
+     * @param files the contents by their paths below the mount
+     * @param listedNodes the names in the node list
+     */
+    HaFileSummary(Map<String, String> files, Collection<String> listedNodes) {
+        this.files = files;
+        configuration = new ConfigurationReader(path -> files.getOrDefault(path, ""), _ -> {});
+        problems.addAll(configuration.problems());
+        SectionFile optionsFile = configuration.read(SectionFormat.OPTIONS);
+        options = ClusterOptions.of(optionsFile);
+        resources = Resources.of(
+                        configuration.read(SectionFormat.RESOURCES),
+                        configuration.read(SectionFormat.UNITS),
+                        optionsFile,
+                        Map.of())
+                .bySid();
+        manager = parse(PveStore.MANAGER_STATUS, ManagerStatusJson::parse, new ManagerStatus());
+        SortedSet<String> nodes = new TreeSet<>(listedNodes);
+        manager.nodes.forEach((name, state) -> {
+            if (state != NodeState.GONE) {
+                nodes.add(name);
+            }
+        });
+        nodes.forEach(
+                name -> lrms.put(name, parse(PveStore.lrmStatusPath(name), LrmStatusJson::parse, LrmStatus.MISSING)));
+        checkRules(manager.nodes.isEmpty() ? nodes : manager.nodes.keySet());
+    }
+
+    private <T> T parse(String path, Function<String, T> parser, T missing) {
+        String text = files.get(path);
+        try {
+            return text == null ? missing : parser.apply(text);
+        } catch (HaException malformed) {
+            problems.add(path + " cannot be read: " + malformed.getMessage());
+            return missing;
+        }
+    }
+
+    private void checkRules(Set<String> nodes) {
+        SectionFile rules = new Groups(configuration.read(SectionFormat.GROUPS))
+                .impliedRules(configuration.read(SectionFormat.RULES), resources.values());
+        RuleChecks.findings(Rule.enabledIn(rules), nodes)
+                .forEach((rule, reasons) ->
+                        problems.add("the rule '" + rule + "' is dropped: " + String.join("; ", reasons)));
+    }
+
+    /** Returns why Quorate's LRM on that node has reported no watchdog, or an empty string. */
+    String watchdogProblem(String node) {
+        GuardReport guard = lrms.getOrDefault(node, LrmStatus.MISSING).guard();
+        if (guard == null || guard.hasWatchdog()) {
+            return "";
+        }
+        return guard.lease() == null
+                ? "its LRM cannot connect to the watchdog multiplexer"
+                : "its guard runs without a watchdog device";
+    }
+
+    /** Returns the state, or nothing if there is neither a service nor a damaged section that may be one. */
+    Optional<HaClusterState> state(long configuredMs) {
+        if (resources.isEmpty()
+                && configuration.read(SectionFormat.RESOURCES).isIntact()
+                && configuration.read(SectionFormat.UNITS).isIntact()) {
+            return Optional.empty();
+        }
+        List<HaClusterState.Service> services =
+                resources.values().stream().map(this::service).toList();
+        Map<String, Integer> states = new TreeMap<>();
+        services.forEach(service -> states.merge(service.state(), 1, Integer::sum));
+        FencingReport fencing = manager.fencing;
+        return Optional.of(new HaClusterState(
+                configuredMs,
+                Objects.requireNonNullElse(manager.masterNode, ""),
+                1000 * Objects.requireNonNullElse(manager.timestamp, 0L),
+                fencing != null,
+                manager.disarm == null ? "" : manager.disarm.state(),
+                fencing == null ? "" : fencing.relaxation().reason(),
+                lrms.entrySet().stream()
+                        .map(each -> node(each.getKey(), each.getValue()))
+                        .toList(),
+                states,
+                (int) resources.values().stream()
+                        .filter(each -> each.isManaged() && ServiceIds.isHostService(each.sid()))
+                        .count(),
+                services.stream()
+                        .sorted(Comparator.comparingInt(
+                                service -> service.isInTrouble() ? 0 : service.isAsRequested() ? 2 : 1))
+                        .limit(HaClusterState.MAX_SERVICES)
+                        .toList(),
+                problems.stream()
+                        .limit(MAX_PROBLEMS)
+                        .map(text -> text.substring(0, Math.min(text.length(), MAX_PROBLEM_LENGTH))
+                                .strip())
+                        .toList(),
+                leases(fencing)));
+    }
+
+    ManagerStatus managerStatus() {
+        return manager;
+    }
+
+    private @Nullable HaLeaseFacts leases(@Nullable FencingReport fencing) {
+        if (lrms.values().stream().allMatch(lrm -> guard(lrm.guard()) == null)) {
+            return null;
+        }
+        return new HaLeaseFacts(
+                options.failoverSeconds(),
+                options.port(),
+                options.leasesInVirtualMachines(),
+                fencing != null && fencing.isReplaceable(),
+                fencing != null && fencing.relaxation() == QuorumRelaxation.TWO_NODE);
+    }
+
+    private static @Nullable HaGuardFacts guard(@Nullable GuardReport report) {
+        LeaseReport lease = report == null ? null : report.lease();
+        if (report == null || lease == null) {
+            return null;
+        }
+        Map<String, String> storage = new TreeMap<>();
+        lease.frozenOnSharedStorage().entrySet().stream()
+                .limit(MAX_PROBLEMS)
+                .forEach(each -> storage.put(each.getKey(), each.getValue()));
+        return new HaGuardFacts(
+                report.state().isLeased(),
+                lease.obstacle().word(),
+                report.canRunServices(),
+                lease.isVirtual(),
+                lease.hasFenceDevice(),
+                lease.isDetached(),
+                List.copyOf(lease.unreachable()),
+                storage);
+    }
+
+    private HaClusterState.Service service(Resource resource) {
+        ServiceEntry entry = manager.services.get(resource.sid());
+        String requested = resource.state().word();
+        return entry == null
+                ? new HaClusterState.Service(
+                        resource.sid(), "", resource.isManaged() ? "queued" : "ignored", requested, false, "")
+                : new HaClusterState.Service(
+                        resource.sid(),
+                        entry.node,
+                        entry.shownState().word(),
+                        requested,
+                        entry.running,
+                        Objects.requireNonNullElse(entry.target, ""));
+    }
+
+    private HaClusterState.Node node(String name, LrmStatus lrm) {
+        Collection<ServiceEntry> assigned = manager.servicesOn(name).values();
+        FenceWait wait =
+                manager.fencing == null ? null : manager.fencing.waiting().get(name);
+        return new HaClusterState.Node(
+                name,
+                manager.nodes.containsKey(name) ? manager.stateOf(name).word() : "",
+                lrm.effectiveMode() == LrmMode.UNKNOWN
+                        ? ""
+                        : lrm.effectiveMode().word(),
+                1000 * lrm.timestamp(),
+                lrm.guard() != null,
+                isArmed(lrm.guard(), lrm.state()),
+                manager.isMaintenanceRequested(name),
+                assigned.size(),
+                (int) assigned.stream()
+                        .filter(entry -> entry.state != ServiceState.STOPPED && entry.state != ServiceState.ERROR)
+                        .count(),
+                wait != null && wait.needsProof() ? wait.reason() : "",
+                wait == FenceWait.POWER_FAILED,
+                guard(lrm.guard()),
+                manager.isRebuilding
+                        && manager.fencing != null
+                        && manager.fencing.unprobed().contains(name),
+                secondCopies(name, lrm.guard()));
+    }
+
+    private List<String> secondCopies(String node, @Nullable GuardReport guard) {
+        return guard == null
+                ? List.of()
+                : guard.strays().owners(node, manager).keySet().stream()
+                        .limit(MAX_PROBLEMS)
+                        .toList();
+    }
+
+    /** Proxmox's LRM does not report its watchdog, which may be open in every state but the first. */
+    private static boolean isArmed(@Nullable GuardReport guard, @Nullable LrmState state) {
+        return guard != null
+                ? guard.state() != GuardState.RELEASED
+                        && (guard.hasWatchdog() || !guard.state().isLeased())
+                : state != null && state != LrmState.WAIT_FOR_AGENT_LOCK;
+    }
+}

@@ -1,0 +1,101 @@
+package org.quorate.diagnosis.probe;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaDeviceFacts;
+import org.quorate.ha.config.FenceDevice;
+import org.quorate.ha.status.FenceDeviceState;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.host.WatchdogAvailability;
+import org.quorate.host.WatchdogChoice;
+
+/** Reads the HA files of the mount. A child process does that, because the mount may hang. */
+final class HaFilesProbe {
+    /**
+     * Prints the time of the last change of the services, and then each line of each file after the file's name and a zero byte. One
+     * process reads all files, whatever the number of nodes. Of the fence devices, which have passwords, only the faults become facts.
+     */
+    private static final String SCRIPT = """
+            cd "$0" || exit
+            changed=$(stat -c %Y ha/resources.cfg ha/quorate-resources.cfg ha/quorate.cfg 2>/dev/null | sort -n | tail -n 1)
+            echo "${changed:-0}"
+            for file in ha/resources.cfg ha/quorate-resources.cfg ha/quorate.cfg ha/rules.cfg ha/groups.cfg ha/manager_status \\
+                    datacenter.cfg ha/last-good/term ha/last-good/*.copy priv/ha-fence-devices.cfg \\
+                    priv/ha-fence-devices.cfg.last-good nodes/*/lrm_status; do
+                [ -f "$file" ] && [ -r "$file" ] && set -- "$@" "$file"
+            done
+            grep --text --null --with-filename '' "$@" /dev/null || [ $? = 1 ]
+            """;
+
+    /**
+     * The HA state as one node sees it.
+     *
+     * @param watchdogProblem why the node cannot use a watchdog; empty if it can
+     */
+    record Reading(HaClusterState state, String watchdogProblem, HaDeviceFacts devices) {}
+
+    private HaFilesProbe() {}
+
+    /**
+     * Returns the state, or nothing if no service is configured.
+     *
+     * @param tree the state of the mount, which has just answered
+     */
+    static Optional<Reading> read(NodePaths nodePaths, PmxcfsProbe.Reading tree, ProbeDeadline probeDeadline)
+            throws IOException {
+        String output = ProbeSubprocess.output(
+                probeDeadline.less(100), "sh", "-c", SCRIPT, nodePaths.mount().toString());
+        int start = output.indexOf('\n') + 1;
+        HaFileSummary summary =
+                new HaFileSummary(files(output, start), tree.facts().online().keySet());
+        long changedMs = 1000 * Long.parseLong(output.substring(0, start).strip());
+        WatchdogChoice watchdog =
+                nodePaths.practice() == null ? WatchdogAvailability.choice() : new WatchdogChoice("", List.of());
+        HaDeviceFacts devices =
+                new HaDeviceFacts(watchdog.device(), watchdog.refusals(), fenceFaults(summary.managerStatus()));
+        return summary.state(changedMs).map(state -> new Reading(state, watchdogProblem(nodePaths, summary), devices));
+    }
+
+    /** The new device of an online node is left out, because its test is under way. */
+    private static List<HaDeviceFacts.FenceFault> fenceFaults(ManagerStatus status) {
+        List<HaDeviceFacts.FenceFault> faults = new ArrayList<>();
+        for (String node : status.nodes.keySet()) {
+            status.fenceDevices.ofNode(node).forEach((id, state) -> {
+                if (!state.isWorking() && !(state == FenceDeviceState.UNTESTED && status.isOnline(node))) {
+                    faults.add(new HaDeviceFacts.FenceFault(
+                            node, FenceDevice.nameOf(id), state.description(), state.isTrusted()));
+                }
+            });
+        }
+        return faults;
+    }
+
+    private static Map<String, String> files(String output, int start) throws IOException {
+        Map<String, StringBuilder> contents = new TreeMap<>();
+        for (int at = start; at < output.length(); ) {
+            int endOfName = output.indexOf('\0', at);
+            int endOfLine = output.indexOf('\n', endOfName);
+            if (endOfName < 0 || endOfLine < 0) {
+                throw new IOException("grep has printed an incomplete line");
+            }
+            contents.computeIfAbsent(output.substring(at, endOfName), _ -> new StringBuilder())
+                    .append(output, endOfName + 1, endOfLine + 1);
+            at = endOfLine + 1;
+        }
+        Map<String, String> files = new TreeMap<>();
+        contents.forEach((name, content) -> files.put(name, content.toString()));
+        return files;
+    }
+
+    private static String watchdogProblem(NodePaths nodePaths, HaFileSummary summary) {
+        if (nodePaths.practice() != null) {
+            return "";
+        }
+        return WatchdogAvailability.problem().orElse(summary.watchdogProblem(nodePaths.nodeName()));
+    }
+}

@@ -1,0 +1,94 @@
+package org.quorate.diagnosis.probe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.ReplicationFacts;
+import org.quorate.host.FsControlFrame;
+
+/** Asks Quorate's pmxcfs over its control socket whether its replication works. */
+final class PmxcfsHealthQuery {
+    private static final int MAX_ANSWER_BYTES = 16_384;
+    private static final Pattern REFUSAL = Pattern.compile("(\\d{1,18}) \\w+ (?:refused|withdrawn) ?(.*)");
+
+    /** @param hidden see {@link MountFacts#hidden} */
+    record Answer(ReplicationFacts replication, String hidden) {}
+
+    private PmxcfsHealthQuery() {}
+
+    /** Returns nothing if this user may not ask, or if the pmxcfs is Proxmox's or that of an older release. */
+    static Optional<Answer> ask(Path socket, ProbeDeadline deadline) throws IOException {
+        if (!Files.isWritable(socket)) {
+            return Optional.empty();
+        }
+        // Closing the channel also ends an exchange that has timed out.
+        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+            return deadline.await(ProbeDeadline.begin("pmxcfs", () -> exchange(channel, socket)))
+                    .map(PmxcfsHealthQuery::parse);
+        }
+    }
+
+    private static Optional<String> exchange(SocketChannel channel, Path socket) throws IOException {
+        try {
+            channel.connect(UnixDomainSocketAddress.of(socket));
+        } catch (IOException leftByAnEarlierProcess) {
+            return Optional.empty();
+        }
+        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)));
+        FsControlFrame.request("health").write(out);
+        FsControlFrame answer =
+                FsControlFrame.read(new DataInputStream(Channels.newInputStream(channel)), MAX_ANSWER_BYTES);
+        return answer.number() == 0 ? Optional.of(new String(answer.data(), UTF_8)) : Optional.empty();
+    }
+
+    static Answer parse(String text) {
+        Map<String, String> values = new HashMap<>();
+        text.lines()
+                .map(line -> line.split(" ", 2))
+                .filter(words -> words.length == 2)
+                .forEach(words -> values.put(words[0], words[1]));
+        Matcher refusal = REFUSAL.matcher(values.getOrDefault("verdict", ""));
+        boolean isRefused = refusal.matches();
+        return new Answer(
+                new ReplicationFacts(
+                        values.getOrDefault("mode", ""),
+                        number(values.getOrDefault("version", "")),
+                        values.getOrDefault("checksum", ""),
+                        1000 * number(values.getOrDefault("unchanged", "")),
+                        1000 * number(values.getOrDefault("stalled", "")),
+                        values.getOrDefault("reason", ""),
+                        nodes(values.getOrDefault("awaited", "")),
+                        isRefused ? number(refusal.group(1)) : 0,
+                        isRefused ? refusal.group(2) : "",
+                        nodes(values.getOrDefault("newer-files-on", ""))),
+                values.getOrDefault("hidden", ""));
+    }
+
+    private static long number(String text) {
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+    }
+
+    private static List<Long> nodes(String ids) {
+        return Stream.of(ids.split(" "))
+                .map(PmxcfsHealthQuery::number)
+                .filter(id -> id != 0)
+                .distinct()
+                .toList();
+    }
+}

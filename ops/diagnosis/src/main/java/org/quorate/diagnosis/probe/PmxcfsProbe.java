@@ -1,0 +1,245 @@
+package org.quorate.diagnosis.probe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.MountFacts;
+import org.quorate.diagnosis.fact.PmxcfsFacts;
+import org.quorate.diagnosis.fact.ProcessFacts;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.fact.TrustFacts;
+import org.quorate.host.StandardPaths;
+import org.quorate.posix.process.UnixAccounts;
+
+/**
+ * Inspects the cluster file system through its mount, so it works with both Quorate's pmxcfs and that of Proxmox VE.
+ */
+public final class PmxcfsProbe {
+    private static final String SEPARATOR = "\0";
+    private static final int PARTS = 10;
+    private static final int MAX_HIDDEN = 5;
+    /**
+     * The script that reads the mount. It applies the timeout itself, because starting a process can take long on a
+     * busy machine. The mode of the link {@code local} shows whether the node has quorum. Files that are missing or
+     * unreadable for this user are skipped.
+     */
+    private static final String SCRIPT = """
+            timeout 1.2 cat "$0/.members" >/dev/null || { [ $? = 124 ] && echo silent; exit; }
+            cd "$0" && stat -c %A local && printf '\\0' && cat .members || exit
+            printf '\\0'; tr '\\0' ' ' <corosync.conf
+            printf '\\0'; find nodes -mindepth 1 -maxdepth 1 ! -name '.*' -printf '%f/'
+            printf '\\0'; cat .vmlist
+            printf '\\0'; [ -f priv/joining ] && tr '\\0' ' ' <priv/joining
+            printf '\\0'; for file in ha/resources.cfg ha/quorate-resources.cfg; do [ -s $file ] && echo $file; done
+            """ + MountReading.SCRIPT + "true";
+
+    /**
+     * The state of the file system.
+     *
+     * @param hasHaServices whether a list of HA services exists and is not empty
+     */
+    record Reading(PmxcfsFacts facts, boolean hasHaServices) {}
+
+    private PmxcfsProbe() {}
+
+    static Optional<Reading> read(NodePaths nodePaths, ProbeDeadline probeDeadline) throws IOException {
+        ProcAndSysFiles.Mounted mount = ProcAndSysFiles.mountOf(nodePaths.mount());
+        boolean isMounted = mount.point().equals(nodePaths.mount().toString())
+                && mount.type().startsWith("fuse");
+        if (!isMounted) {
+            // A local cluster runs without a mount where FUSE is unavailable.
+            return nodePaths.practice() == null && Files.exists(nodePaths.database())
+                    ? Optional.of(notMounted(nodePaths))
+                    : Optional.empty();
+        }
+        if (ProbeSubprocess.isStuckOn(nodePaths.mount().toString())) {
+            return Optional.of(closed(nodePaths, PmxcfsFacts.State.SILENT));
+        }
+        try {
+            return Optional.of(inspect(nodePaths, probeDeadline));
+        } catch (IOException failed) {
+            if (String.valueOf(failed.getMessage()).contains("not connected")) {
+                return Optional.of(closed(nodePaths, PmxcfsFacts.State.STALE));
+            }
+            throw failed;
+        }
+    }
+
+    static Reading inspect(NodePaths nodePaths, ProbeDeadline probeDeadline) throws IOException {
+        String told = ProbeSubprocess.output(
+                probeDeadline.less(100), "sh", "-c", SCRIPT, nodePaths.mount().toString());
+        return told.equals("silent\n")
+                ? closed(nodePaths, PmxcfsFacts.State.SILENT)
+                : open(nodePaths, told.split(SEPARATOR, PARTS), probeDeadline);
+    }
+
+    /**
+     * Returns the first of these files of the mount that exists. A child process reads it, because the mount may hang.
+     *
+     * @param names paths relative to the mount
+     */
+    public static String firstOf(NodePaths nodePaths, ProbeDeadline probeDeadline, String... names) throws IOException {
+        String mount = nodePaths.mount().toString();
+        if (ProbeSubprocess.isStuckOn(mount)) {
+            throw new IOException(mount + " does not answer");
+        }
+        // A process that hangs is remembered by its last argument, which is therefore the mount.
+        List<String> arguments = new ArrayList<>(List.of(
+                "-c",
+                "for mount; do :; done; cd \"$mount\" && for file; do [ -f \"$file\" ] && exec cat -- \"$file\"; done",
+                "-"));
+        arguments.addAll(List.of(names));
+        arguments.add(mount);
+        return ProbeSubprocess.output(probeDeadline, "sh", arguments.toArray(String[]::new));
+    }
+
+    private static Reading open(NodePaths nodePaths, String[] parts, ProbeDeadline probeDeadline) throws IOException {
+        if (parts.length != PARTS) {
+            throw new IOException("a file in " + nodePaths.mount() + " could not be read");
+        }
+        Map<String, Boolean> online = new TreeMap<>();
+        JsonNode members = FactsJson.MAPPER.readTree(parts[1]);
+        members.path("nodelist")
+                .forEachEntry(
+                        (name, node) -> online.put(name, node.path("online").asInt() != 0));
+        Map<String, Integer> guests = new TreeMap<>();
+        // The names are separated by slashes, because they may contain newlines.
+        Stream.of(parts[3].split("/")).filter(name -> !name.isEmpty()).forEach(name -> guests.put(name, 0));
+        FactsJson.MAPPER
+                .readTree(parts[4])
+                .path("ids")
+                .forEach(guest -> guests.merge(guest.path("node").asText(), 1, Integer::sum));
+        ConfigFileProbe.Parsed conf = ConfigFileProbe.parse(parts[2]);
+        PmxcfsFacts facts = tree(
+                nodePaths,
+                parts[0].startsWith("lrw") ? PmxcfsFacts.State.WRITABLE : PmxcfsFacts.State.READ_ONLY,
+                conf.settings(),
+                online,
+                guests,
+                parts[5].split(" ")[0]);
+        MountReading details = MountReading.parse(parts[7], parts[8], parts[9]);
+        boolean isMachine = nodePaths.practice() == null;
+        Optional<PmxcfsHealthQuery.Answer> health = isMachine
+                        && nodePaths.mount().equals(StandardPaths.ETC_PVE)
+                ? PmxcfsHealthQuery.ask(StandardPaths.PMXCFS_RUN.resolve("control.sock"), probeDeadline.less(50))
+                : Optional.empty();
+        boolean isLocal = facts.state() == PmxcfsFacts.State.WRITABLE && !members.has("cluster");
+        MountFacts view = new MountFacts(
+                members.path("nodename").asText(),
+                isLocal,
+                isLocal && isMachine ? localModePid() : 0,
+                details.confChangedMs(),
+                conf.error().strip().replace(ConfigFileProbe.NOWHERE, nodePaths.mount() + "/corosync.conf"),
+                details.draft(),
+                details.usage(),
+                details.largeFiles(),
+                details.locks(),
+                health.map(PmxcfsHealthQuery.Answer::hidden).orElse(""));
+        TrustFacts trust = isMachine && UnixAccounts.effectiveUser() == 0
+                ? TrustProbe.withSshClient(
+                        TrustProbe.read(details.files(), nodePaths.mount(), Path.of("/")), Path.of("/"), probeDeadline)
+                : null;
+        return new Reading(
+                facts.with(
+                        view, health.map(PmxcfsHealthQuery.Answer::replication).orElse(null), trust),
+                !parts[6].isEmpty());
+    }
+
+    /** Looks at every pmxcfs, because the service may be starting another one beside it again and again. */
+    private static long localModePid() {
+        Path proc = Path.of("/proc");
+        String network = ProcAndSysFiles.target(proc.resolve("self/ns/net"));
+        return ProcAndSysFiles.names(proc).stream()
+                .filter(pid -> Character.isDigit(pid.charAt(0))
+                        && ProcAndSysFiles.text(proc.resolve(pid, "comm")).equals(ProcessFacts.FILES))
+                .filter(pid -> isLocalMode(ProcAndSysFiles.text(proc.resolve(pid, "cmdline")))
+                        && ProcessProbe.isTrusted(proc.resolve(pid), 0)
+                        && List.of("", network).contains(ProcAndSysFiles.target(proc.resolve(pid, "ns/net"))))
+                .mapToLong(Long::parseLong)
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** A process with a mount point of its own does not serve /etc/pve. */
+    static boolean isLocalMode(String commandLine) {
+        List<String> words = List.of(commandLine.split(SEPARATOR));
+        return words.stream().anyMatch(word -> word.matches("--local|-[df]*l[dfl]*"))
+                && words.stream().noneMatch(word -> word.matches("--mount(=.*)?|--no-mount"));
+    }
+
+    private static Reading notMounted(NodePaths nodePaths) {
+        String hidden = TextFormatting.all(ProcAndSysFiles.names(nodePaths.mount()).stream()
+                .limit(MAX_HIDDEN)
+                .toList());
+        // The names are those of the mounted files if pmxcfs has started in the meantime.
+        boolean isStillOff = !ProcAndSysFiles.mountOf(nodePaths.mount()).type().startsWith("fuse");
+        MountFacts view = new MountFacts("", false, 0, 0, "", null, null, Map.of(), Map.of(), isStillOff ? hidden : "");
+        return new Reading(
+                closed(nodePaths, PmxcfsFacts.State.NOT_MOUNTED).facts().with(view, null, null), false);
+    }
+
+    private static Reading closed(NodePaths nodePaths, PmxcfsFacts.State state) {
+        return new Reading(tree(nodePaths, state, CorosyncSettings.NONE, Map.of(), Map.of(), ""), false);
+    }
+
+    private static PmxcfsFacts tree(
+            NodePaths nodePaths,
+            PmxcfsFacts.State state,
+            CorosyncSettings settings,
+            Map<String, Boolean> online,
+            Map<String, Integer> guests,
+            String joining) {
+        Path directory = nodePaths.filesDirectory();
+        boolean isReadable = Files.exists(nodePaths.database());
+        return new PmxcfsFacts(
+                nodePaths.mount().toString(),
+                state,
+                settings,
+                online,
+                guests,
+                joining,
+                Files.exists(directory.resolve("join.json")),
+                nodePaths.practice() == null && isChanging(),
+                isReadable ? nodePaths.database().toFile().length() : -1,
+                isReadable ? journalBytes(directory) : -1,
+                keptTrees(nodePaths));
+    }
+
+    /** Counts the files that pmxcfs wrote before it lost a merge. A user who may not list the directory sees none. */
+    static int keptTrees(NodePaths nodePaths) {
+        Pattern kept = Pattern.compile(
+                Pattern.quote(nodePaths.database().getFileName() + ".conflict-") + "\\d+-\\w+-common-\\d+");
+        return (int) ProcAndSysFiles.names(nodePaths.filesDirectory()).stream()
+                .filter(kept.asMatchPredicate())
+                .count();
+    }
+
+    /**
+     * Returns whether a command or the service holds the machine's pvecm lock. The lock file is not opened, because
+     * closing it would release a lock that this process holds.
+     */
+    private static boolean isChanging() {
+        try {
+            String inode = ":" + Files.getAttribute(StandardPaths.PVECM_LOCK, "unix:ino") + ' ';
+            return ProcAndSysFiles.text(Path.of("/proc/locks")).contains(inode) || ProcessProbe.runs("pvecm");
+        } catch (IOException noLock) {
+            return ProcessProbe.runs("pvecm");
+        }
+    }
+
+    private static long journalBytes(Path directory) {
+        Path journal = directory.resolve("changes");
+        return ProcAndSysFiles.names(journal).stream()
+                .mapToLong(name -> journal.resolve(name).toFile().length())
+                .sum();
+    }
+}

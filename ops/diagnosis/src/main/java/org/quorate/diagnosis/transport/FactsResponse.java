@@ -1,0 +1,100 @@
+package org.quorate.diagnosis.transport;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.probe.FactsJson;
+import org.quorate.diagnosis.probe.NodeFactsCollector;
+
+/**
+ * The response to another node's query: this node's facts, with a timestamp from before and one from after their
+ * collection.
+ */
+public final class FactsResponse {
+    /** The route, relative to {@code /api2/json}. */
+    public static final String PATH = "/quorate/facts";
+
+    /** The request header with the time in ms for which the asking node lets this one probe. Older releases send none, and ignore it. */
+    public static final String BUDGET_HEADER = "Quorate-Budget";
+
+    /** The part of a query's time that is reserved for the handshake and the transfer on a busy machine. */
+    private static final Duration TRANSPORT = Duration.ofSeconds(1);
+
+    private final Function<Duration, NodeFacts> facts;
+    private volatile @Nullable NodeFacts last;
+    private byte[] lastJson = new byte[0];
+
+    /** @param facts collects the facts within a budget */
+    public FactsResponse(Function<Duration, NodeFacts> facts) {
+        this.facts = facts;
+    }
+
+    /** Returns the response to a query over ssh. */
+    public static JsonNode of(NodeFactsCollector collector) {
+        ObjectNode answer = FactsJson.MAPPER.createObjectNode().put("asked_ms", System.currentTimeMillis());
+        answer.set("facts", FactsJson.write(collector.gather(NodeFactsCollector.USUAL_BUDGET)));
+        return answer.put("answered_ms", System.currentTimeMillis());
+    }
+
+    /**
+     * Returns the same in the envelope of the API, as the parts of a JSON text. Concurrent responses share the large part, so that clients
+     * that do not read theirs cannot fill the heap.
+     *
+     * @param budgetHeader the value of {@link #BUDGET_HEADER}, or an empty string
+     */
+    public byte[][] enveloped(String budgetHeader) throws IOException {
+        long askedMs = System.currentTimeMillis();
+        byte[] json = json(facts.apply(budget(budgetHeader)));
+        return new byte[][] {
+            ("{\"data\":{\"asked_ms\":" + askedMs + ",\"facts\":").getBytes(UTF_8),
+            json,
+            (",\"answered_ms\":" + System.currentTimeMillis() + "}}").getBytes(UTF_8)
+        };
+    }
+
+    /** Returns the value of {@link #BUDGET_HEADER} for a query that has this much time left. */
+    static String budgetHeader(Duration left) {
+        return Long.toString(Math.max(0, left.minus(TRANSPORT).toMillis()));
+    }
+
+    /** The header can only extend the usual budget, so that no caller can spoil the facts that others share. */
+    private static Duration budget(String header) {
+        return Duration.ofMillis(Math.clamp(
+                header.matches("[0-9]{1,9}") ? Long.parseLong(header) : 0,
+                NodeFactsCollector.USUAL_BUDGET.toMillis(),
+                NodeFactsCollector.LONGEST_BUDGET.toMillis()));
+    }
+
+    /** Returns the proof of a response, if this node has an authkey. */
+    public Optional<String> proof(String challenge, InetAddress local, byte[][] body) {
+        NodeFacts known = last;
+        return FactsProof.of(known == null ? CorosyncSettings.NONE : known.written(), challenge, local, body);
+    }
+
+    private synchronized byte[] json(NodeFacts current) throws IOException {
+        if (!current.equals(last)) {
+            lastJson = FactsJson.MAPPER.writeValueAsBytes(current);
+            last = current;
+        }
+        return lastJson;
+    }
+
+    /**
+     * Returns the smallest clock difference that is consistent with the response, given that it was created after the
+     * query was sent and before it was received.
+     */
+    static long skewMs(JsonNode answer, long sentMs, long receivedMs) {
+        long atMost = answer.path("asked_ms").asLong(sentMs) - sentMs;
+        long atLeast = answer.path("answered_ms").asLong(receivedMs) - receivedMs;
+        return atLeast > 0 ? atLeast : Math.min(0, atMost);
+    }
+}

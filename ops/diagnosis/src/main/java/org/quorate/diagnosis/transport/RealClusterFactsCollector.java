@@ -1,0 +1,225 @@
+package org.quorate.diagnosis.transport;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.NodeQueryResult;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.probe.ConfigFileProbe;
+import org.quorate.diagnosis.probe.FactsJson;
+import org.quorate.diagnosis.probe.NodeFactsCollector;
+import org.quorate.diagnosis.probe.NodePaths;
+import org.quorate.diagnosis.probe.ProbeDeadline;
+import org.quorate.host.HostName;
+
+/** Collects the facts of the cluster that this machine belongs to. It is thread-safe. */
+public final class RealClusterFactsCollector implements ClusterFactsCollector {
+    private final NodeFactsCollector nodeFactsCollector;
+    private final Reach reach;
+
+    /** How the other nodes are queried. */
+    public enum Reach {
+        THIS_NODE,
+        HTTPS,
+        HTTPS_AND_SSH;
+
+        /** Only root's own request may cause ssh logins. */
+        public static Reach of(boolean asksOthers, boolean isForRoot) {
+            return !asksOthers ? THIS_NODE : isForRoot ? HTTPS_AND_SSH : HTTPS;
+        }
+    }
+
+    public RealClusterFactsCollector(NodeFactsCollector collector, Reach reach) {
+        this.nodeFactsCollector = collector;
+        this.reach = reach;
+    }
+
+    @Override
+    public ClusterFacts take(Duration length) {
+        ProbeDeadline probeDeadline = ProbeDeadline.of(length);
+        Map<Long, Future<NodeQueryResult>> asked = new HashMap<>();
+        ConfigFileProbe conf = new ConfigFileProbe(nodeFactsCollector.site());
+        Future<NodeFacts> gathering = ProbeDeadline.begin("gathering", () -> ownFacts(conf, probeDeadline.less(100)));
+        // Query the nodes in corosync.conf while the local facts are being collected. Nodes that only the running
+        // corosync or /etc/pve knows are queried afterwards.
+        CorosyncSettings written = written(conf, probeDeadline);
+        ask(written.nodes(), written, asked, probeDeadline);
+        NodeFacts facts;
+        try {
+            facts = probeDeadline.less(-500).await(gathering);
+        } catch (IOException e) {
+            facts = NodeFacts.unknown(
+                    nodeFactsCollector.site().nodeName(), System.currentTimeMillis(), String.valueOf(e.getMessage()));
+        }
+        List<CorosyncSettings.ConfiguredNode> listed = listed(facts, written);
+        // An edit that gives a node the address of another has sent its query to the wrong machine.
+        written.nodes().stream()
+                .filter(node -> hasAddressOfAnother(node, listed))
+                .forEach(node -> asked.remove(node.id()));
+        ask(listed, written, asked, probeDeadline);
+        RespondingNode own = own(facts, listed);
+        List<NodeQueryResult> answers =
+                new ArrayList<>(List.of(new NodeQueryResult(own.id(), own.name(), facts, "", "", 0)));
+        for (CorosyncSettings.ConfiguredNode node : listed) {
+            if (node.id() != own.id()) {
+                answers.add(unlessForeign(await(node, asked.get(node.id()), probeDeadline), own));
+            }
+        }
+        return new ClusterFacts(own, answers, null);
+    }
+
+    /**
+     * Runs the code that queries another node, without using the network, so that its classes are loaded or recorded in
+     * the AOT cache.
+     */
+    public static void warmUp(NodeFacts facts) {
+        try {
+            NodeFacts _ = FactsJson.read(
+                    FactsJson.MAPPER.readTree(FactsJson.write(facts).toString()));
+            ClusterFacts cluster = new ClusterFacts(
+                    new RespondingNode(1, "", facts), List.of(new NodeQueryResult(1, "", facts, "", "", 0)), null);
+            ClusterFacts _ = FactsJson.MAPPER
+                    .readerFor(ClusterFacts.class)
+                    .readValue(FactsJson.MAPPER.writeValueAsBytes(cluster));
+            HttpsFactsQuery.warmUp();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Asks this node's own service as another node would, which runs both ends of a query. The result is of no interest. */
+    public static void askItself(NodePaths site, RespondingNode own, Duration length) {
+        CorosyncSettings written = own.facts().written();
+        written.node(own.id()).filter(node -> !node.addresses().isEmpty()).ifPresent(node -> {
+            NodeQueryResult _ = FactsClient.ask(site, written, node, false, ProbeDeadline.of(length));
+        });
+    }
+
+    private static CorosyncSettings written(ConfigFileProbe conf, ProbeDeadline probeDeadline) {
+        try {
+            return probeDeadline.await(ProbeDeadline.begin(NodeFacts.CONF, conf::settings));
+        } catch (IOException reportedInOwnFacts) {
+            return CorosyncSettings.NONE;
+        }
+    }
+
+    private NodeFacts ownFacts(ConfigFileProbe conf, ProbeDeadline probeDeadline) {
+        return nodeFactsCollector.gather(
+                Collections.min(List.of(probeDeadline.left(), NodeFactsCollector.LONGEST_BUDGET)), conf);
+    }
+
+    private void ask(
+            List<CorosyncSettings.ConfiguredNode> nodes,
+            CorosyncSettings written,
+            Map<Long, Future<NodeQueryResult>> asked,
+            ProbeDeadline probeDeadline) {
+        for (CorosyncSettings.ConfiguredNode node :
+                reach != Reach.THIS_NODE ? nodes : List.<CorosyncSettings.ConfiguredNode>of()) {
+            if (!asked.containsKey(node.id())
+                    && !isThisMachine(node)
+                    && !node.addresses().isEmpty()) {
+                asked.put(
+                        node.id(),
+                        ProbeDeadline.begin(
+                                "asking",
+                                () -> FactsClient.ask(
+                                        nodeFactsCollector.site(),
+                                        written,
+                                        node,
+                                        reach == Reach.HTTPS_AND_SSH,
+                                        probeDeadline.less(50))));
+            }
+        }
+    }
+
+    private static boolean hasAddressOfAnother(
+            CorosyncSettings.ConfiguredNode node, List<CorosyncSettings.ConfiguredNode> listed) {
+        return listed.stream()
+                .anyMatch(other -> other.id() != node.id()
+                        && !Collections.disjoint(
+                                other.addresses().values(), node.addresses().values()));
+    }
+
+    private boolean isThisMachine(CorosyncSettings.ConfiguredNode node) {
+        return HostName.withoutDomain(node.name())
+                .equals(nodeFactsCollector.site().nodeName());
+    }
+
+    /** Returns the nodes of the running configuration, corosync.conf and /etc/pve, each id once. */
+    private static List<CorosyncSettings.ConfiguredNode> listed(NodeFacts facts, CorosyncSettings written) {
+        Map<Long, CorosyncSettings.ConfiguredNode> nodes = new TreeMap<>();
+        Stream.of(
+                        facts.settings(),
+                        written,
+                        facts.tree() == null
+                                ? CorosyncSettings.NONE
+                                : facts.tree().settings())
+                .flatMap(settings -> settings.nodes().stream())
+                .filter(node -> node.id() != 0
+                        && nodes.values().stream()
+                                .noneMatch(known -> known.name().equals(node.name())))
+                .forEach(node -> nodes.putIfAbsent(node.id(), node));
+        return List.copyOf(nodes.values());
+    }
+
+    private RespondingNode own(NodeFacts facts, List<CorosyncSettings.ConfiguredNode> listed) {
+        return listed.stream()
+                .filter(node -> facts.nodeId() == 0 ? isThisMachine(node) : node.id() == facts.nodeId())
+                .findFirst()
+                .map(node -> new RespondingNode(node.id(), node.name(), facts))
+                .orElse(new RespondingNode(facts.nodeId(), facts.host(), facts));
+    }
+
+    /**
+     * Discards the facts of a machine that now belongs to another cluster, so that it cannot become the reference for
+     * this one.
+     */
+    private static NodeQueryResult unlessForeign(NodeQueryResult nodeQueryResult, RespondingNode own) {
+        CorosyncSettings theirs = nodeQueryResult.facts() == null
+                ? CorosyncSettings.NONE
+                : nodeQueryResult.facts().written();
+        String name = theirs.text("totem.cluster_name");
+        boolean isForeign = !theirs.nodes().isEmpty()
+                && !name.equals(own.facts().settings().text("totem.cluster_name"))
+                && theirs.nodes().stream().noneMatch(node -> node.name().equals(own.name()));
+        return isForeign
+                ? new NodeQueryResult(
+                        nodeQueryResult.id(),
+                        nodeQueryResult.name(),
+                        null,
+                        nodeQueryResult.address(),
+                        nodeQueryResult.unproven()
+                                ? NodeQueryResult.CLAIMS_OTHER_CLUSTER
+                                : NodeQueryResult.OF_CLUSTER + '\'' + name + '\'',
+                        0)
+                : nodeQueryResult;
+    }
+
+    private static NodeQueryResult await(
+            CorosyncSettings.ConfiguredNode node,
+            @Nullable Future<NodeQueryResult> asked,
+            ProbeDeadline probeDeadline) {
+        String address = node.addresses().isEmpty()
+                ? node.name()
+                : node.addresses().firstEntry().getValue();
+        try {
+            return asked != null
+                    ? probeDeadline.await(asked)
+                    : new NodeQueryResult(node.id(), node.name(), null, address, NodeQueryResult.NOT_QUERIED, 0);
+        } catch (IOException e) {
+            return new NodeQueryResult(node.id(), node.name(), null, address, String.valueOf(e.getMessage()), 0);
+        }
+    }
+}
