@@ -57,7 +57,8 @@ public final class FakeHaFacts {
                         1,
                         List.of(service),
                         List.of(),
-                        usesLeases ? new HaLeaseFacts(20, 5413, false, true, false) : null),
+                        usesLeases ? new HaLeaseFacts(20, 5413, false, true, false) : null,
+                        List.of()),
                 "",
                 List.of(new HaFacts.Event(nowMs - 200_000_000, HaFacts.Event.RESET, "error", "reset")));
     }

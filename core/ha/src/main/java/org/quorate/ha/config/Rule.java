@@ -12,6 +12,8 @@ public sealed interface Rule {
 
     SortedSet<String> resources();
 
+    boolean positive();
+
     /**
      * Prefers or requires certain nodes, or avoids them.
      *

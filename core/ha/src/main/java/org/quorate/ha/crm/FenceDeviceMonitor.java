@@ -12,6 +12,7 @@ import org.quorate.ha.config.FenceTopology;
 import org.quorate.ha.config.FenceTopology.Level;
 import org.quorate.ha.fencing.LeaseMode;
 import org.quorate.ha.spi.HaEnvironment;
+import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.Machine.PowerOutcome;
 import org.quorate.ha.status.FenceDeviceState;
 import org.quorate.ha.status.FenceDeviceStates;
@@ -236,6 +237,7 @@ final class FenceDeviceMonitor {
             env.log().info(text);
         } else {
             env.log().warn(text);
+            env.event(HaEvent.Kind.FENCE_DEVICE_FAILED, "", device.node(), text);
         }
     }
 }

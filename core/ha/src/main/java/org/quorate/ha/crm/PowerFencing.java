@@ -251,7 +251,9 @@ final class PowerFencing {
         for (FenceDevice device : call.level().devices()) {
             String failure = call.outcomeOf(device).failure();
             if (!failure.isEmpty()) {
-                env.log().error("unable to switch node '" + node + "' off" + nameOf(device) + " - " + failure);
+                String text = "unable to switch node '" + node + "' off" + nameOf(device) + " - " + failure;
+                env.log().error(text);
+                env.event(HaEvent.Kind.FENCE_DEVICE_FAILED, "", node, text);
             }
         }
         attempt.call = null;

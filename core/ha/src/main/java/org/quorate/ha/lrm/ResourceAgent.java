@@ -12,6 +12,7 @@ import org.quorate.ha.ResourceType;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.spi.HaClock;
+import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.ResourceDriver;
 import org.quorate.ha.status.JobResult;
@@ -26,7 +27,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         try {
             return dispatch(job, resource, context);
         } catch (HaException failure) {
-            log.error(String.valueOf(failure.getMessage()));
+            reportFailure(job.sid(), failure);
             log.error("resource agent " + job.sid() + " finished - failed to execute");
             return JobResult.NOT_EXECUTED;
         }
@@ -75,13 +76,19 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
     }
 
     /** Logs a failure of the driver. What counts is the state of the service afterwards. */
-    private boolean attempt(BooleanSupplier operation) {
+    private boolean attempt(String sid, BooleanSupplier operation) {
         try {
             return operation.getAsBoolean();
         } catch (HaException failure) {
-            log.error(String.valueOf(failure.getMessage()));
+            reportFailure(sid, failure);
             return false;
         }
+    }
+
+    private void reportFailure(String sid, HaException failure) {
+        String message = String.valueOf(failure.getMessage());
+        log.error(message);
+        log.event(new HaEvent(HaEvent.Kind.ACTION_FAILED, sid, node, message));
     }
 
     /**
@@ -186,7 +193,12 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         try {
             driver.start(sid, context.token());
         } catch (HaException refused) {
-            log.error(String.valueOf(refused.getMessage()));
+            if (ServiceIds.isHostService(sid)) {
+                // ServiceHealth records the event, but not for each retry.
+                log.error(String.valueOf(refused.getMessage()));
+            } else {
+                reportFailure(sid, refused);
+            }
             failure = "its start has failed: " + refused.getMessage();
         }
         Optional<String> problem = resource.options().check() == null ? Optional.empty() : awaitReadiness(resource);
@@ -243,7 +255,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         OptionalInt seconds = timeout != null && timeout.matches("[0-9]{1,9}")
                 ? OptionalInt.of(Integer.parseInt(timeout))
                 : OptionalInt.empty();
-        attempt(() -> {
+        attempt(sid, () -> {
             driver.stop(sid, seconds);
             return true;
         });
@@ -270,7 +282,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         }
         boolean moved = ServiceIds.isHostService(sid)
                 ? stopInOrder(sid, null, context) == JobResult.SUCCESS
-                : attempt(() -> driver.move(sid, target, job.state() == ServiceState.MIGRATE));
+                : attempt(sid, () -> driver.move(sid, target, job.state() == ServiceState.MIGRATE));
         if (!moved) {
             log.error("service " + sid + " not moved (migration error)");
         }

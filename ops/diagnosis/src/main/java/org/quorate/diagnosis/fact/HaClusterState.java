@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param services at most {@link #MAX_SERVICES} services: those in trouble first, and otherwise sorted by id
  * @param problems the files that cannot be read, and the sections and rules that the manager ignores
  * @param leases {@code null} if no node has announced a guard, and from a release without leases
+ * @param rules at most {@link #MAX_SERVICES} rules; {@code null} from an earlier release
  */
 public record HaClusterState(
         long configuredMs,
@@ -34,14 +35,15 @@ public record HaClusterState(
         int systemdServices,
         List<Service> services,
         List<String> problems,
-        @Nullable HaLeaseFacts leases) {
+        @Nullable HaLeaseFacts leases,
+        @Nullable List<HaRuleFacts> rules) {
     /** The limit keeps the answer of a node small, because every node sends the list. */
     public static final int MAX_SERVICES = 500;
 
     /** The age at which a status counts as abandoned. A manager writes every 10 s, and a restart takes a few rounds. */
     public static final long ABANDONED_MS = 60_000;
 
-    /** Creates the state of a cluster without guards. */
+    /** Creates the state of a cluster without guards and rules. */
     public HaClusterState(
             long configuredMs,
             String master,
@@ -66,7 +68,8 @@ public record HaClusterState(
                 systemdServices,
                 services,
                 problems,
-                null);
+                null,
+                List.of());
     }
 
     /**
@@ -144,8 +147,16 @@ public record HaClusterState(
      * @param requested {@code started}, {@code stopped}, {@code disabled} or {@code ignored}
      * @param running whether the LRM has reported that it runs
      * @param target the node to which it is moving; empty if it is not
+     * @param details {@code null} from an earlier release
      */
-    public record Service(String id, String node, String state, String requested, boolean running, String target) {
+    public record Service(
+            String id,
+            String node,
+            String state,
+            String requested,
+            boolean running,
+            String target,
+            @Nullable HaServiceDetails details) {
         /** The states that the master can give a service, and the two for a service without an entry. */
         public static final List<String> STATES = List.of(
                 "queued",
@@ -161,6 +172,21 @@ public record HaClusterState(
                 "fence",
                 "recovery",
                 "error");
+
+        /** Creates a service as an earlier release reports it. */
+        public Service(String id, String node, String state, String requested, boolean running, String target) {
+            this(id, node, state, requested, running, target, null);
+        }
+
+        /** Returns the failures that are known. */
+        public List<HaServiceDetails.Failure> failures() {
+            return details == null ? List.of() : details.failures();
+        }
+
+        /** Returns the prerequisites that are known. */
+        public List<String> after() {
+            return details == null ? List.of() : details.after();
+        }
 
         /** Returns whether the service has reached the requested state. It has not while it starts, stops or moves. */
         public boolean isAsRequested() {
@@ -179,6 +205,10 @@ public record HaClusterState(
 
     public Optional<Node> node(String name) {
         return nodes.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    public Optional<Service> service(String id) {
+        return services.stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
     /** Returns the listed services in a state. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.history.HaHistoryEntry;
+import org.quorate.ha.spi.HaEvent;
 
 /**
  * What a node knows about high availability.
@@ -29,8 +30,10 @@ public record HaFacts(
      * @param atMs the time by that node's clock, in ms since the epoch
      * @param kind the stable name of the event's type; a later release may use further names
      * @param level {@code info}, {@code warning} or {@code error}
+     * @param service the id of the service concerned; empty if there is none, and from an earlier release
+     * @param node the node concerned, and for a move the target; empty for an event of the guard, and from an earlier release
      */
-    public record Event(long atMs, String kind, String level, String text) {
+    public record Event(long atMs, String kind, String level, String text, String service, String node) {
         /** The watchdog has reset the node, or probably has. The event has the time of the next start. */
         public static final String RESET = HaHistoryEntry.RESET;
         /** The node went down with an armed watchdog, and nothing shows why. The event has the time of the next start. */
@@ -39,6 +42,35 @@ public record HaFacts(
         public static final String LEASE_LOST = HaHistoryEntry.LEASE_LOST;
         /** The guard lets the services run again. */
         public static final String RESUMED = HaHistoryEntry.RESUMED;
+
+        /** The master has learned that a service runs. */
+        public static final String SERVICE_STARTED = HaHistoryEntry.kindOf(HaEvent.Kind.SERVICE_STARTED);
+
+        /** The master has begun to move a service. */
+        public static final String SERVICE_MOVING = HaHistoryEntry.kindOf(HaEvent.Kind.SERVICE_MOVING);
+
+        /** The master has given a service of a fenced node to another node. */
+        public static final String SERVICE_RECOVERED = HaHistoryEntry.kindOf(HaEvent.Kind.SERVICE_RECOVERED);
+
+        /** The master has put a service into the error state. */
+        public static final String SERVICE_FAILED = HaHistoryEntry.kindOf(HaEvent.Kind.SERVICE_FAILED);
+
+        /** A unit, address or OCF resource has failed to start, has exited, or has failed its check. */
+        public static final String SERVICE_UNHEALTHY = HaHistoryEntry.kindOf(HaEvent.Kind.SERVICE_UNHEALTHY);
+
+        /** A stop, a move or the start of a guest has failed. The text is the driver's error. */
+        public static final String ACTION_FAILED = HaHistoryEntry.kindOf(HaEvent.Kind.ACTION_FAILED);
+
+        /** A fence device has failed. The text has the agent's error. */
+        public static final String FENCE_DEVICE_FAILED = HaHistoryEntry.kindOf(HaEvent.Kind.FENCE_DEVICE_FAILED);
+
+        /** A node has entered or left maintenance. */
+        public static final String MAINTENANCE = HaHistoryEntry.kindOf(HaEvent.Kind.MAINTENANCE);
+
+        /** Creates an event that names neither a service nor a node. */
+        public Event(long atMs, String kind, String level, String text) {
+            this(atMs, kind, level, text, "", "");
+        }
     }
 
     /** Returns the most recent event of one of these kinds. */

@@ -13,20 +13,29 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaGuardFacts;
 import org.quorate.diagnosis.fact.HaLeaseFacts;
+import org.quorate.diagnosis.fact.HaRuleFacts;
+import org.quorate.diagnosis.fact.HaServiceDetails;
 import org.quorate.ha.HaException;
 import org.quorate.ha.ServiceIds;
 import org.quorate.ha.config.ClusterOptions;
 import org.quorate.ha.config.Groups;
+import org.quorate.ha.config.HealthCheck;
 import org.quorate.ha.config.Resource;
 import org.quorate.ha.config.Resources;
 import org.quorate.ha.config.Rule;
+import org.quorate.ha.config.Section;
 import org.quorate.ha.config.SectionFile;
 import org.quorate.ha.config.SectionFormat;
+import org.quorate.ha.config.ServiceOptions;
+import org.quorate.ha.config.StartOrder;
 import org.quorate.ha.placement.RuleChecks;
+import org.quorate.ha.status.Custody;
+import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.GuardReport;
@@ -50,12 +59,17 @@ final class HaFileSummary {
     private static final int MAX_PROBLEMS = 20;
     private static final int MAX_PROBLEM_LENGTH = 300;
 
+    /** The limit for the conflicts of a rule and for the failures of a service, which keeps the facts small. */
+    private static final int MAX_REASONS = 5;
+
     private final Map<String, String> files;
     private final ConfigurationReader configuration;
     private final List<String> problems = new ArrayList<>();
     private final SortedMap<String, Resource> resources;
     private final ClusterOptions options;
     private final ManagerStatus manager;
+    private final SectionFile rules;
+    private final SortedMap<String, List<String>> conflicts;
     private final SortedMap<String, LrmStatus> lrms = new TreeMap<>();
 
     /**
@@ -85,7 +99,13 @@ final class HaFileSummary {
         });
         nodes.forEach(
                 name -> lrms.put(name, parse(PveStore.lrmStatusPath(name), LrmStatusJson::parse, LrmStatus.MISSING)));
-        checkRules(manager.nodes.isEmpty() ? nodes : manager.nodes.keySet());
+        rules = new Groups(configuration.read(SectionFormat.GROUPS))
+                .impliedRules(configuration.read(SectionFormat.RULES), resources.values());
+        conflicts = RuleChecks.findings(
+                new StartOrder(resources).withImpliedRules(Rule.enabledIn(rules)),
+                manager.nodes.isEmpty() ? nodes : manager.nodes.keySet());
+        conflicts.forEach(
+                (rule, reasons) -> problems.add("the rule '" + rule + "' is dropped: " + String.join("; ", reasons)));
     }
 
     private <T> T parse(String path, Function<String, T> parser, T missing) {
@@ -98,12 +118,33 @@ final class HaFileSummary {
         }
     }
 
-    private void checkRules(Set<String> nodes) {
-        SectionFile rules = new Groups(configuration.read(SectionFormat.GROUPS))
-                .impliedRules(configuration.read(SectionFormat.RULES), resources.values());
-        RuleChecks.findings(Rule.enabledIn(rules), nodes)
-                .forEach((rule, reasons) ->
-                        problems.add("the rule '" + rule + "' is dropped: " + String.join("; ", reasons)));
+    private List<HaRuleFacts> rules(List<HaClusterState.Service> listed) {
+        Set<String> ids = listed.stream().map(HaClusterState.Service::id).collect(Collectors.toSet());
+        return rules.sections().stream()
+                .limit(HaClusterState.MAX_SERVICES)
+                .map(section -> rule(section, ids))
+                .toList();
+    }
+
+    private HaRuleFacts rule(Section section, Set<String> listed) {
+        Rule rule = Rule.of(section);
+        return new HaRuleFacts(
+                rule.id(),
+                section.type(),
+                rule.resources().stream().filter(listed::contains).toList(),
+                rule instanceof Rule.NodeAffinity affinity ? affinity.priorities() : Map.of(),
+                rule.positive(),
+                section.flag("strict", false),
+                section.get("disable").isPresent(),
+                shortened(section.get("comment").orElse("")),
+                conflicts.getOrDefault(rule.id(), List.of()).stream()
+                        .distinct()
+                        .limit(MAX_REASONS)
+                        .toList());
+    }
+
+    private static String shortened(String text) {
+        return text.substring(0, Math.min(text.length(), MAX_PROBLEM_LENGTH)).strip();
     }
 
     /** Returns why Quorate's LRM on that node has reported no watchdog, or an empty string. */
@@ -128,6 +169,10 @@ final class HaFileSummary {
                 resources.values().stream().map(this::service).toList();
         Map<String, Integer> states = new TreeMap<>();
         services.forEach(service -> states.merge(service.state(), 1, Integer::sum));
+        List<HaClusterState.Service> listed = services.stream()
+                .sorted(Comparator.comparingInt(service -> service.isInTrouble() ? 0 : service.isAsRequested() ? 2 : 1))
+                .limit(HaClusterState.MAX_SERVICES)
+                .toList();
         FencingReport fencing = manager.fencing;
         return Optional.of(new HaClusterState(
                 configuredMs,
@@ -143,17 +188,13 @@ final class HaFileSummary {
                 (int) resources.values().stream()
                         .filter(each -> each.isManaged() && ServiceIds.isHostService(each.sid()))
                         .count(),
-                services.stream()
-                        .sorted(Comparator.comparingInt(
-                                service -> service.isInTrouble() ? 0 : service.isAsRequested() ? 2 : 1))
-                        .limit(HaClusterState.MAX_SERVICES)
-                        .toList(),
+                listed,
                 problems.stream()
                         .limit(MAX_PROBLEMS)
-                        .map(text -> text.substring(0, Math.min(text.length(), MAX_PROBLEM_LENGTH))
-                                .strip())
+                        .map(HaFileSummary::shortened)
                         .toList(),
-                leases(fencing)));
+                leases(fencing),
+                rules(listed)));
     }
 
     ManagerStatus managerStatus() {
@@ -197,14 +238,66 @@ final class HaFileSummary {
         String requested = resource.state().word();
         return entry == null
                 ? new HaClusterState.Service(
-                        resource.sid(), "", resource.isManaged() ? "queued" : "ignored", requested, false, "")
+                        resource.sid(),
+                        "",
+                        resource.isManaged() ? "queued" : "ignored",
+                        requested,
+                        false,
+                        "",
+                        details(resource, null))
                 : new HaClusterState.Service(
                         resource.sid(),
                         entry.node,
                         entry.shownState().word(),
                         requested,
                         entry.running,
-                        Objects.requireNonNullElse(entry.target, ""));
+                        Objects.requireNonNullElse(entry.target, ""),
+                        details(resource, entry));
+    }
+
+    private HaServiceDetails details(Resource resource, @Nullable ServiceEntry entry) {
+        ServiceOptions own = resource.options();
+        return new HaServiceDetails(
+                own.after(),
+                own.agent(),
+                describe(own.check()),
+                own.readySeconds(),
+                resource.maxRelocate(),
+                failures(resource.sid(), entry == null ? "" : entry.node),
+                entry == null ? List.of() : entry.failedNodes,
+                entry != null && entry.isFailing,
+                entry != null && entry.custody == Custody.PROBING && manager.fencing != null
+                        ? List.copyOf(manager.fencing.unprobed())
+                        : List.of());
+    }
+
+    /** A command or a query can contain a password, and every local user can read the facts. */
+    private static String describe(@Nullable HealthCheck check) {
+        return switch (check) {
+            case null -> "";
+            case HealthCheck.Command _ -> "exec";
+            case HealthCheck.Tcp tcp -> "tcp:" + tcp.host() + ':' + tcp.port();
+            case HealthCheck.Http http -> UnitLog.quote(http.url().replaceFirst("[?].*", ""));
+        };
+    }
+
+    /** Returns the failures of a service, beginning with that on its own node. */
+    private List<HaServiceDetails.Failure> failures(String sid, String home) {
+        List<HaServiceDetails.Failure> failures = new ArrayList<>();
+        lrms.forEach((node, lrm) -> {
+            FailureReport report = lrm.failures().get(sid);
+            if (report != null) {
+                failures.add(
+                        node.equals(home) ? 0 : failures.size(),
+                        new HaServiceDetails.Failure(
+                                node,
+                                report.count(),
+                                UnitLog.quote(report.reason()),
+                                report.hasGivenUp(),
+                                report.isBlocked()));
+            }
+        });
+        return failures.stream().limit(MAX_REASONS).toList();
     }
 
     private HaClusterState.Node node(String name, LrmStatus lrm) {

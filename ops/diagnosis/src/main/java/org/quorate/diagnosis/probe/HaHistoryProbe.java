@@ -6,13 +6,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.SecretRedactor;
 import org.quorate.ha.history.HaHistoryEntry;
 
 /** Reads the events that the HA daemons of a node have recorded. */
 final class HaHistoryProbe {
     static final int MAX_EVENTS = 500;
+
+    /** These events quote agents and checks, which may print a password. */
+    private static final Set<String> QUOTING = Set.of(
+            HaFacts.Event.SERVICE_UNHEALTHY,
+            HaFacts.Event.SERVICE_MOVING,
+            HaFacts.Event.ACTION_FAILED,
+            HaFacts.Event.FENCE_DEVICE_FAILED);
 
     private HaHistoryProbe() {}
 
@@ -24,7 +33,8 @@ final class HaHistoryProbe {
         List<HaFacts.Event> events = new ArrayList<>();
         for (String name : HaHistoryEntry.FILES) {
             for (HaHistoryEntry entry : HaHistoryEntry.parse(CorosyncLogProbe.tail(directory.resolve(name)))) {
-                events.add(new HaFacts.Event(entry.atMs(), entry.kind(), entry.level(), entry.text()));
+                events.add(new HaFacts.Event(
+                        entry.atMs(), entry.kind(), entry.level(), entry.text(), entry.service(), entry.node()));
             }
         }
         events.sort(Comparator.comparingLong(HaFacts.Event::atMs));
@@ -34,6 +44,19 @@ final class HaHistoryProbe {
                                 .filter(event -> event.kind().equals(HaFacts.Event.RESET))
                                 .limit(1),
                         events.stream().skip(first))
+                .map(HaHistoryProbe::redacted)
                 .toList();
+    }
+
+    private static HaFacts.Event redacted(HaFacts.Event event) {
+        return QUOTING.contains(event.kind())
+                ? new HaFacts.Event(
+                        event.atMs(),
+                        event.kind(),
+                        event.level(),
+                        SecretRedactor.redactForAnyUser(event.text()),
+                        event.service(),
+                        event.node())
+                : event;
     }
 }

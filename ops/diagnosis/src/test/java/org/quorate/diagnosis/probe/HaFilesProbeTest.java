@@ -19,7 +19,11 @@ import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.HaGuardFacts;
 import org.quorate.diagnosis.fact.HaLeaseFacts;
+import org.quorate.diagnosis.fact.HaRuleFacts;
+import org.quorate.diagnosis.fact.HaServiceDetails;
+import org.quorate.ha.config.ServiceOptions;
 import org.quorate.ha.history.HaHistoryEntry;
+import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.FenceWait;
 import org.quorate.ha.status.FencingReport;
 import org.quorate.ha.status.GuardReport;
@@ -88,6 +92,16 @@ class HaFilesProbeTest {
         write("ha/manager_status", ManagerStatusJson.format(manager));
         write("nodes/a/lrm_status", "{\"state\":\"active\",\"mode\":\"active\",\"timestamp\":999,\"results\":{}}");
 
+        HaServiceDetails defaults = new HaServiceDetails(
+                List.of(),
+                "",
+                "",
+                ServiceOptions.defaults("systemd:x.service").readySeconds(),
+                1,
+                List.of(),
+                List.of(),
+                false,
+                List.of());
         assertThat(read())
                 .contains(new HaClusterState(
                         77_000,
@@ -112,8 +126,10 @@ class HaFilesProbeTest {
                         Map.of("fence", 1, "ignored", 1),
                         1,
                         List.of(
-                                new HaClusterState.Service("systemd:web.service", "b", "fence", "started", false, ""),
-                                new HaClusterState.Service("systemd:x.service", "", "ignored", "ignored", false, "")),
+                                new HaClusterState.Service(
+                                        "systemd:web.service", "b", "fence", "started", false, "", defaults),
+                                new HaClusterState.Service(
+                                        "systemd:x.service", "", "ignored", "ignored", false, "", defaults)),
                         List.of()));
     }
 
@@ -225,5 +241,44 @@ class HaFilesProbeTest {
                 .hasSize(HaHistoryProbe.MAX_EVENTS + 1)
                 .startsWith(new HaFacts.Event(5, HaFacts.Event.RESET, "error", "why"));
         assertThat(HaHistoryProbe.read(mount.resolve("none"))).isEmpty();
+    }
+
+    @Test
+    void rulesAndFailuresAreListedWithoutSecrets() throws IOException {
+        write("ha/quorate-resources.cfg", "systemd: db.service\n\tcheck exec:login hunter2\n");
+        write("ha/rules.cfg", "node-affinity: home\n\tnodes a:2\n\tresources systemd:db.service\n\tstrict 1\n");
+        var failures =
+                new TreeMap<>(Map.of("systemd:db.service", new FailureReport(2, "bad password=hunter2", true, false)));
+        var guard = new GuardReport(GuardState.ARMED, true, new TreeSet<>(), new TreeMap<>());
+        write(
+                "nodes/b/lrm_status",
+                LrmStatusJson.format(
+                        new LrmStatus(LrmState.ACTIVE, LrmMode.ACTIVE, 9, new TreeMap<>(), guard, failures, 1)));
+        HaClusterState state = read().orElseThrow();
+        assertThat(state.rules())
+                .containsExactly(new HaRuleFacts(
+                        "home",
+                        "node-affinity",
+                        List.of("systemd:db.service"),
+                        Map.of("a", 2),
+                        true,
+                        true,
+                        false,
+                        "",
+                        List.of()));
+        assertThat(state.services().getFirst().failures())
+                .containsExactly(new HaServiceDetails.Failure("b", 2, "bad password=(hidden)", true, false));
+        assertThat(FactsJson.MAPPER.writeValueAsString(state)).doesNotContain("hunter2");
+    }
+
+    @Test
+    void eventsNameTheirServiceOnALineThatEarlierReleasesSkip() throws IOException {
+        String stored = new HaHistoryEntry(7, "b", "crm", "service-started", "info", "new", "vm:1", "a").line();
+        assertThat(stored).isEqualTo("about 7 service=vm:1 node=a\n1 7 b crm service-started info new\n");
+        write("manager-events", stored + "about 8 service=vm:2 node=cut\n1 9 b crm service-started info old\n");
+        assertThat(HaHistoryProbe.read(mount))
+                .containsExactly(
+                        new HaFacts.Event(7, "service-started", "info", "new", "vm:1", "a"),
+                        new HaFacts.Event(9, "service-started", "info", "old"));
     }
 }

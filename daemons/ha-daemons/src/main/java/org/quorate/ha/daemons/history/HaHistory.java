@@ -56,7 +56,8 @@ public final class HaHistory implements AutoCloseable {
     }
 
     /** An event that has not been written yet. The subject is the service that it is about, or empty. */
-    private record Waiting(long atMs, String source, String subject, String kind, String level, String text) {}
+    private record Waiting(
+            long atMs, String source, String subject, String node, String kind, String level, String text) {}
 
     private final Path directory;
     private final String boot;
@@ -126,19 +127,13 @@ public final class HaHistory implements AutoCloseable {
 
     /** Notes that the multiplexer has opened the watchdog device. */
     public void armed() {
-        add(
-                HaHistoryEntry.MULTIPLEXER,
-                "",
-                HaHistoryEntry.WATCHDOG_ARMED,
-                HaHistoryEntry.INFO,
-                "The multiplexer has started the watchdog device.");
+        addOfMultiplexer(
+                HaHistoryEntry.WATCHDOG_ARMED, HaHistoryEntry.INFO, "The multiplexer has started the watchdog device.");
     }
 
     /** Notes that the multiplexer has stopped the watchdog device. */
     public void released() {
-        add(
-                HaHistoryEntry.MULTIPLEXER,
-                "",
+        addOfMultiplexer(
                 HaHistoryEntry.WATCHDOG_RELEASED,
                 HaHistoryEntry.INFO,
                 "The multiplexer has stopped the watchdog device.");
@@ -146,22 +141,24 @@ public final class HaHistory implements AutoCloseable {
 
     /** Notes that the multiplexer will let the device expire, with the line that it logs about that. */
     public void feedingStopped(String why) {
-        add(HaHistoryEntry.MULTIPLEXER, "", HaHistoryEntry.FEEDING_STOPPED, HaHistoryEntry.ERROR, why);
+        addOfMultiplexer(HaHistoryEntry.FEEDING_STOPPED, HaHistoryEntry.ERROR, why);
     }
 
     /** Notes what the guard has done about its lease. */
     public void guardEvent(Guard.Event event, String text) {
         switch (event) {
-            case LEASE_LOST ->
-                add(HaHistoryEntry.MULTIPLEXER, "", HaHistoryEntry.LEASE_LOST, HaHistoryEntry.ERROR, text);
-            case CONTAINED ->
-                add(HaHistoryEntry.MULTIPLEXER, "", HaHistoryEntry.CONTAINED, HaHistoryEntry.WARNING, text);
-            case RESUMED -> add(HaHistoryEntry.MULTIPLEXER, "", HaHistoryEntry.RESUMED, HaHistoryEntry.INFO, text);
+            case LEASE_LOST -> addOfMultiplexer(HaHistoryEntry.LEASE_LOST, HaHistoryEntry.ERROR, text);
+            case CONTAINED -> addOfMultiplexer(HaHistoryEntry.CONTAINED, HaHistoryEntry.WARNING, text);
+            case RESUMED -> addOfMultiplexer(HaHistoryEntry.RESUMED, HaHistoryEntry.INFO, text);
             case FEEDING_STOPPED -> feedingStopped(text);
         }
     }
 
-    private void add(String source, String sid, String kind, String level, String text) {
+    private void addOfMultiplexer(String kind, String level, String text) {
+        add(HaHistoryEntry.MULTIPLEXER, "", "", kind, level, text);
+    }
+
+    private void add(String source, String sid, String node, String kind, String level, String text) {
         if (kind.equals(HaHistoryEntry.WATCHDOG_ARMED)) {
             armedSources.add(source);
         } else if (kind.equals(HaHistoryEntry.WATCHDOG_RELEASED)) {
@@ -171,7 +168,7 @@ public final class HaHistory implements AutoCloseable {
             waitingCount.decrementAndGet();
             dropped.incrementAndGet();
         } else {
-            waiting.add(new Waiting(System.currentTimeMillis(), source, sid, kind, level, text));
+            waiting.add(new Waiting(System.currentTimeMillis(), source, sid, node, kind, level, text));
         }
         LockSupport.unpark(thread);
     }
@@ -215,8 +212,15 @@ public final class HaHistory implements AutoCloseable {
                 break;
             }
             waitingCount.decrementAndGet();
-            HaHistoryEntry entry =
-                    new HaHistoryEntry(event.atMs(), boot, event.source(), event.kind(), event.level(), event.text());
+            HaHistoryEntry entry = new HaHistoryEntry(
+                    event.atMs(),
+                    boot,
+                    event.source(),
+                    event.kind(),
+                    event.level(),
+                    event.text(),
+                    event.subject(),
+                    event.node());
             if (repeats.admits(event.subject(), entry)) {
                 batch.add(entry);
             }
@@ -279,6 +283,7 @@ public final class HaHistory implements AutoCloseable {
             add(
                     source,
                     event.sid(),
+                    event.node(),
                     HaHistoryEntry.kindOf(event.kind()),
                     HaHistoryEntry.levelOf(event.kind()),
                     event.text());
