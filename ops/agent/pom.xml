@@ -20,6 +20,8 @@
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-host</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-base</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-posix</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-ha</artifactId></dependency>
+    <dependency><groupId>org.quorate</groupId><artifactId>quorate-ha-daemons</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-diagnosis</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>quorate-management</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

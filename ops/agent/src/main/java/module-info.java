@@ -3,6 +3,8 @@ module org.quorate.agent {
     requires org.quorate.host;
     requires org.quorate.base;
     requires org.quorate.posix;
+    requires org.quorate.ha;
+    requires org.quorate.ha.daemons;
     requires org.quorate.diagnosis;
     requires org.quorate.management;
     requires com.fasterxml.jackson.databind;

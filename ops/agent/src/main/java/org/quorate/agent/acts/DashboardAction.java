@@ -12,6 +12,11 @@ interface DashboardAction {
     /** Describes what the action would do without changing anything, and throws if the action is not possible. */
     ActionPlan plan(ValidatedParameters parameters) throws IOException;
 
-    /** Performs the action. It is called with the machine's lock held, after the plan was confirmed. */
+    /** Returns whether the action must not run during another change of this machine. */
+    default boolean needsMachineLock() {
+        return true;
+    }
+
+    /** Performs the action, after the plan was confirmed. */
     void run(ActionPlan plan, ValidatedParameters parameters, OperatorConsole operator) throws IOException;
 }

@@ -11,6 +11,10 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
@@ -19,10 +23,12 @@ import org.quorate.management.OperatorConsole;
 import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
 import org.quorate.management.ValidatedParameters;
+import org.quorate.management.ha.HaHost;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.management.peer.ApiJson;
+import org.quorate.management.spi.ClusterLogWriter;
 import org.quorate.management.spi.FileAccess;
 
 /**
@@ -36,6 +42,8 @@ public final class DashboardActionHandler {
     /** The name of the only action that works without /etc/pve. */
     public static final String MAINTENANCE = "maintenance";
 
+    private static final int CLUSTER_LOG_SECONDS = 3;
+
     /** The lock that serializes changes on this machine. */
     @FunctionalInterface
     interface Lock {
@@ -45,24 +53,27 @@ public final class DashboardActionHandler {
     private final Map<String, DashboardAction> acts;
     private final Lock lock;
     private final OperatorConsole log;
+    private final ClusterLogWriter clusterLog;
 
     public DashboardActionHandler(Supplier<NodeFacts> own, OperatorConsole log) {
-        this(
-                Map.of(
-                        "expected",
-                        new ExpectedVotesAction(),
-                        "link",
-                        new LinkChangeAction(),
-                        MAINTENANCE,
-                        new MaintenanceAction(own)),
-                DashboardActionHandler::machineLock,
-                log);
+        this(actions(own), DashboardActionHandler::machineLock, log, LinuxManagedHost.INSTANCE.clusterLog());
     }
 
-    DashboardActionHandler(Map<String, DashboardAction> acts, Lock lock, OperatorConsole log) {
+    DashboardActionHandler(
+            Map<String, DashboardAction> acts, Lock lock, OperatorConsole log, ClusterLogWriter clusterLog) {
         this.acts = acts;
         this.lock = lock;
         this.log = log;
+        this.clusterLog = clusterLog;
+    }
+
+    private static Map<String, DashboardAction> actions(Supplier<NodeFacts> own) {
+        HaHost host = HaHost.of(LinuxManagedHost.INSTANCE);
+        Map<String, DashboardAction> actions = new TreeMap<>(HaAction.all(host));
+        actions.put("expected", new ExpectedVotesAction());
+        actions.put("link", new LinkChangeAction());
+        actions.put(MAINTENANCE, new MaintenanceAction(own, HaAction.maintenance(host)));
+        return actions;
     }
 
     private static Closeable machineLock() throws IOException {
@@ -112,7 +123,7 @@ public final class DashboardActionHandler {
             ActionPlan plan = act.plan(validatedParameters);
             return json(plan).put("seal", seal(plan));
         }
-        try (Closeable _ = lock.take()) {
+        try (Closeable _ = act.needsMachineLock() ? lock.take() : () -> {}) {
             ActionPlan plan = act.plan(validatedParameters);
             if (!seal(plan).equals(validatedParameters.text("seal"))) {
                 throw new OperationException(
@@ -138,6 +149,8 @@ public final class DashboardActionHandler {
                                 + TextFormatting.printable(plan.question().replace('\n', ' '))));
         ObjectNode answer = ApiJson.object();
         ArrayNode lines = answer.putArray("lines");
+        // This comes first, because a node that has stopped corosync can no longer send it.
+        logToCluster(title, lines);
         try {
             act.run(plan, validatedParameters, new OperatorConsole() {
                 @Override
@@ -156,10 +169,32 @@ public final class DashboardActionHandler {
         } catch (IOException | RuntimeException e) {
             OperationException exception = OperationException.of(e);
             log.warn(title + " has failed: " + exception.text());
+            logToCluster(title + " has failed", lines);
             throw exception;
         }
         log.print(title + " is done");
         return answer;
+    }
+
+    /** A pmxcfs that is stopped or hangs must not keep the operator from acting. The journal has the entry anyway. */
+    private void logToCluster(String entry, ArrayNode lines) {
+        FutureTask<Void> writing = new FutureTask<>(() -> {
+            clusterLog.notice("dashboard " + entry);
+            return null;
+        });
+        Thread.ofPlatform().daemon().name("cluster-log").start(writing);
+        try {
+            writing.get(CLUSTER_LOG_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            String warning = "The cluster log may lack this action: "
+                    + (e.getCause() == null
+                            ? "pmxcfs does not answer"
+                            : e.getCause().getMessage());
+            lines.add(warning);
+            log.warn(warning);
+        } catch (InterruptedException serviceStops) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static ObjectNode json(ActionPlan plan) {

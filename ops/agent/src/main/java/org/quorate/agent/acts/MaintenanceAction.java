@@ -3,6 +3,7 @@ package org.quorate.agent.acts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
@@ -13,8 +14,6 @@ import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ParameterSchema;
 import org.quorate.management.ValidatedParameters;
-import org.quorate.management.ha.HaHost;
-import org.quorate.management.ha.HaOperations;
 import org.quorate.management.linux.LinuxManagedHost;
 
 /**
@@ -26,9 +25,12 @@ final class MaintenanceAction implements DashboardAction {
     private static final String START = "systemctl start " + SystemdUnitFacts.ENGINE;
 
     private final Supplier<NodeFacts> own;
+    private final DashboardAction haMaintenance;
 
-    MaintenanceAction(Supplier<NodeFacts> own) {
+    /** @param haMaintenance the action that moves the services of any node */
+    MaintenanceAction(Supplier<NodeFacts> own, DashboardAction haMaintenance) {
         this.own = own;
+        this.haMaintenance = haMaintenance;
     }
 
     @Override
@@ -38,16 +40,19 @@ final class MaintenanceAction implements DashboardAction {
     }
 
     @Override
-    public ActionPlan plan(ValidatedParameters parameters) throws OperationException {
+    public ActionPlan plan(ValidatedParameters parameters) throws IOException {
         NodeFacts facts = own.get();
         boolean runs =
                 facts.ring() != null || facts.program(ProcessFacts.ENGINE).isPresent();
-        HaMaintenancePlans ha = new HaMaintenancePlans(facts);
+        if (!runs && facts.unknown().containsKey(NodeFacts.PROGRAMS)) {
+            throw new OperationException(
+                    "it is unknown whether corosync runs on " + facts.host() + "; try again, or see 'quorate doctor'");
+        }
+        LocalHaState ha = new LocalHaState(facts);
         if (parameters.text("verb").equals("end")) {
             if (runs) {
-                return ha.moveBack()
-                        .orElseThrow(() -> new OperationException("corosync on " + facts.host() + " is already running"
-                                + (facts.haState().isPresent() ? ", and the node is not in HA maintenance" : "")));
+                ha.requireCanMoveBack();
+                return haMaintenance.plan(ofNode(facts, parameters));
             }
             return new ActionPlan(
                     START,
@@ -61,20 +66,36 @@ final class MaintenanceAction implements DashboardAction {
         if (!runs) {
             throw new OperationException("corosync on " + facts.host() + " is already stopped");
         }
-        return ha.moveAway().orElseGet(() -> stopping(facts, ha.resetRisk()));
+        ha.requireKnown();
+        if (!ha.mustMoveAway()) {
+            return stopping(facts, ha);
+        }
+        ActionPlan move = haMaintenance.plan(ofNode(facts, parameters));
+        List<String> effects = new ArrayList<>(move.effects());
+        effects.add(
+                "corosync keeps running. To stop it too, begin the maintenance again when the services have moved.");
+        return new ActionPlan(move.command(), effects, move.undo(), move.question());
     }
 
-    private static ActionPlan stopping(NodeFacts facts, String resetRisk) {
+    private ValidatedParameters ofNode(NodeFacts facts, ValidatedParameters given) throws OperationException {
+        return haMaintenance.parameters().check(Map.of("node", facts.host(), "verb", given.text("verb")));
+    }
+
+    private static ActionPlan stopping(NodeFacts facts, LocalHaState ha) {
         List<String> effects = new ArrayList<>(List.of("corosync on " + facts.host()
                 + " leaves the cluster and stays stopped until you start it or the machine reboots."));
         if (facts.tree() != null) {
             effects.add("/etc/pve is read-only on this node during that time. Guests keep running.");
         }
+        if (ha.activeServices() > 0) {
+            effects.add("This node still has " + TextFormatting.count(ha.activeServices(), "HA service")
+                    + ", which cannot move while HA is disarmed or /etc/pve is read-only.");
+        }
         effects.add("Services that need corosync, such as Pacemaker, stop with it.");
         RingFacts ring = facts.ring();
         RingFacts.Votes votes = ring == null ? null : ring.votes();
         String question = "";
-        if (ring == null || votes == null) {
+        if (ring == null || votes == null || !votes.ofMembers().containsKey(facts.nodeId())) {
             question = "The votes are unknown, so the other nodes may lose quorum. Stop anyway?";
         } else if (!ring.quorate()) {
             effects.add("This node's partition has no quorum now, and will have none afterwards.");
@@ -90,6 +111,7 @@ final class MaintenanceAction implements DashboardAction {
                                 + (left == votes.quorum() ? " Losing one more vote would lose quorum." : ""));
             }
         }
+        String resetRisk = ha.resetRisk();
         if (!resetRisk.isEmpty()) {
             question = resetRisk + ' ' + (question.isEmpty() ? "Stop anyway?" : question);
         }
@@ -104,9 +126,7 @@ final class MaintenanceAction implements DashboardAction {
             LinuxManagedHost.INSTANCE.programs().must(plan.command().split(" "));
             operator.print(begins ? "corosync is stopped." : "corosync is started.");
         } else {
-            new HaOperations(HaHost.of(LinuxManagedHost.INSTANCE), operator)
-                    .setMaintenance(own.get().host(), begins);
-            operator.print("The request is queued. The HA master acts on it in its next round, within 10 s.");
+            haMaintenance.run(plan, ofNode(own.get(), parameters), operator);
         }
     }
 }

@@ -23,6 +23,7 @@ class DashboardActionHandlerTest {
 
     private final List<String> log = new ArrayList<>();
     private final List<Boolean> confirmations = new ArrayList<>();
+    private final List<String> clusterLog = new ArrayList<>();
     private String question = "";
 
     private final DashboardAction act = new DashboardAction() {
@@ -47,8 +48,8 @@ class DashboardActionHandlerTest {
         }
     };
 
-    private final DashboardActionHandler acts =
-            new DashboardActionHandler(Map.of("count", act), () -> () -> log.add("unlocked"), log::add);
+    private final DashboardActionHandler acts = new DashboardActionHandler(
+            Map.of("count", act), () -> () -> log.add("unlocked"), log::add, clusterLog::add);
 
     private String seal(String count) throws IOException {
         return acts.answer(WHO, "count", Map.of("count", count)).path("seal").asText();
@@ -100,6 +101,17 @@ class DashboardActionHandlerTest {
         assertThatThrownBy(() -> acts.answer(WHO, "count", Map.of("count", "9", "seal", seal)))
                 .hasMessage("too far");
         assertThat(log).contains("action by " + WHO + ": count 9 has failed: too far");
+        assertThat(clusterLog).last().isEqualTo("dashboard action by " + WHO + ": count 9 has failed");
+    }
+
+    @Test
+    void anActionRunsWithoutTheClusterLogAndSaysSo() throws IOException {
+        DashboardActionHandler alone = new DashboardActionHandler(Map.of("count", act), () -> () -> {}, log::add, _ -> {
+            throw new IOException("Connection refused");
+        });
+        assertThat(alone.answer(WHO, "count", Map.of("count", "2", "seal", seal("2")))
+                        .toString())
+                .contains("The cluster log may lack this action: Connection refused", "counted");
     }
 
     @Test
@@ -126,7 +138,8 @@ class DashboardActionHandlerTest {
                 List.of(),
                 Map.of());
         NodeFacts facts = NodeFacts.builder("n1", 0).nodeId(1).ring(ring).build();
-        MaintenanceAction maintenance = new MaintenanceAction(() -> facts);
+        MaintenanceAction maintenance =
+                new MaintenanceAction(() -> facts, HaAction.maintenance(new FakeHaFiles().host()));
         return maintenance.plan(maintenance.parameters().check(Map.of("verb", verb)));
     }
 }

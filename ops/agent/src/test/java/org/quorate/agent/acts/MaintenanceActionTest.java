@@ -6,18 +6,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.FakeHaFacts;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.NodeFactsBuilder;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
 
 /** Tests the plans for the node n1 of a cluster with HA services. */
 class MaintenanceActionTest {
     private static final long NOW = 1_800_000_000_000L;
 
     private final FakeHaFacts ha = new FakeHaFacts(NOW, "n");
+    private final FakeHaFiles files = new FakeHaFiles();
+    private UnaryOperator<NodeFactsBuilder> gaps = UnaryOperator.identity();
     private PmxcfsFacts.State mount = PmxcfsFacts.State.WRITABLE;
 
     @Test
@@ -32,6 +37,7 @@ class MaintenanceActionTest {
         ha.serviceNode = 2;
         assertThat(plan("begin").command()).isEqualTo("systemctl stop corosync");
         assertThat(plan("begin").question()).isEmpty();
+        files.setStatus(status -> status.maintenanceRequests.put("n1", true));
         assertThat(plan("end").command()).isEqualTo("quorate ha-manager crm-command node-maintenance disable n1");
     }
 
@@ -67,6 +73,31 @@ class MaintenanceActionTest {
         assertThatThrownBy(() -> plan("begin")).hasMessageStartingWith("there is no HA master");
     }
 
+    @Test
+    void aMissingFactNeverSelectsTheStopOfCorosync() {
+        for (UnaryOperator<NodeFactsBuilder> gap : List.<UnaryOperator<NodeFactsBuilder>>of(
+                facts -> facts.ha(null).unknown(Map.of(NodeFacts.HA_FILES, NodeFacts.LATE)),
+                facts -> facts.ha(null)
+                        .tree(null)
+                        .unknown(Map.of(NodeFacts.TREE, NodeFacts.LATE, NodeFacts.UNITS, NodeFacts.LATE)),
+                facts -> facts.ring(null).unknown(Map.of(NodeFacts.PROGRAMS, NodeFacts.LATE)))) {
+            gaps = gap;
+            assertThatThrownBy(() -> plan("begin")).hasMessageStartingWith("it is unknown whether");
+            assertThatThrownBy(() -> plan("end")).hasMessageStartingWith("it is unknown whether");
+        }
+    }
+
+    @Test
+    void aSilentMountAllowsTheStopOnlyIfNoHaDaemonRuns() throws IOException {
+        mount = PmxcfsFacts.State.SILENT;
+        gaps = facts -> facts.ha(null);
+        assertThat(plan("begin").command()).isEqualTo("systemctl stop corosync");
+        gaps = facts -> facts.ha(null)
+                .units(List.of(new SystemdUnitFacts(
+                        SystemdUnitFacts.WATCHDOG_MUX, "active", 0, "success", 0, true, false, false, "")));
+        assertThatThrownBy(() -> plan("begin")).hasMessageStartingWith("it is unknown whether HA services run on n1");
+    }
+
     private ActionPlan plan(String verb) throws IOException {
         RingFacts.Votes votes = new RingFacts.Votes(3, 3, 2, List.of(), 0, Map.of(1L, 1L));
         RingFacts ring = new RingFacts(
@@ -82,13 +113,10 @@ class MaintenanceActionTest {
                 Map.of());
         PmxcfsFacts tree = new PmxcfsFacts(
                 "/etc/pve", mount, CorosyncSettings.NONE, Map.of(), Map.of(), "", false, false, 0, 0, 0);
-        NodeFacts facts = NodeFacts.builder("n1", NOW)
-                .nodeId(1)
-                .ring(ring)
-                .tree(tree)
-                .ha(ha.facts())
-                .build();
-        MaintenanceAction maintenance = new MaintenanceAction(() -> facts);
+        NodeFactsBuilder facts =
+                NodeFacts.builder("n1", NOW).nodeId(1).ring(ring).tree(tree).ha(ha.facts());
+        MaintenanceAction maintenance =
+                new MaintenanceAction(() -> gaps.apply(facts).build(), HaAction.maintenance(files.host()));
         return maintenance.plan(maintenance.parameters().check(Map.of("verb", verb)));
     }
 }

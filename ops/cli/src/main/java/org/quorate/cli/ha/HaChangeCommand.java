@@ -11,6 +11,7 @@ import org.quorate.ha.plan.Forecast;
 import org.quorate.ha.store.PveStore;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
+import org.quorate.management.ha.DryRunForecast;
 import org.quorate.management.ha.HaOperations;
 import org.quorate.management.ha.HaRequest;
 import org.quorate.management.ha.HaSnapshot;
@@ -36,7 +37,7 @@ record HaChangeCommand(
         boolean isBlocked = result.has("blocking-resources");
         String task = verb.request() == HaRequest.MIGRATE ? "migrate" : "relocate";
         if (isBlocked) {
-            console.warn(refusal(task, result));
+            console.warn(DryRunForecast.refusalOfMove(verb.request(), result));
         } else if (wait != null) {
             wait.await();
         }
@@ -112,23 +113,12 @@ record HaChangeCommand(
                     DryRunForecast.statusAfterFencing(
                             snapshot, call.parameters().getOrDefault("node", "")));
         }
-        return DryRunForecast.of(target, snapshot, files);
+        return DryRunForecast.of(target.host(), target.loadFigures(), snapshot, files);
     }
 
     /** The operation itself reports the faults of the files that concern it. */
     private HaSnapshot snapshot() throws OperationException {
         return new HaOperations(target.host(), _ -> {}).snapshot();
-    }
-
-    private static String refusal(String task, JsonNode move) {
-        String sid = move.path("sid").asText();
-        String node = move.path("requested-node").asText();
-        return "cannot %s resource '%s' to node '%s':\n".formatted(task, sid, node)
-                + move.path("blocking-resources")
-                        .valueStream()
-                        .map(partner -> "\n- resource '%s' on target node '%s' in negative affinity with resource '%s'"
-                                .formatted(partner.path("sid").asText(), node, sid))
-                        .collect(Collectors.joining());
     }
 
     private void warnOfConfirmation(HaSubcommand.Call call) throws IOException {

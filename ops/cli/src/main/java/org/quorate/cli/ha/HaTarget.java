@@ -3,9 +3,7 @@ package org.quorate.cli.ha;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
@@ -18,9 +16,7 @@ import org.quorate.client.Cluster;
 import org.quorate.client.ClusterException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.ReconnectPolicy;
-import org.quorate.ha.daemons.linux.Pve2StatusService;
-import org.quorate.ha.daemons.linux.PveClusterView;
-import org.quorate.ha.spi.ClusterView;
+import org.quorate.ha.daemons.linux.ForecastLoads;
 import org.quorate.ha.spi.LoadFigures;
 import org.quorate.ha.spi.Machine;
 import org.quorate.management.OperationException;
@@ -89,16 +85,7 @@ public final class HaTarget {
         }
         LinuxManagedHost.INSTANCE.etcPve().requireMount();
         HaHost host = HaHost.of(LinuxManagedHost.INSTANCE);
-        ClusterView view = new PveClusterView(
-                LinuxManagedHost.INSTANCE.name(), host.files(), () -> true, null, new Pve2StatusService());
-        // A forecast asks in each of its rounds.
-        Map<String, LoadFigures> figures = new HashMap<>();
-        return new HaCommandLine.Node(
-                host,
-                scheduler -> figures.computeIfAbsent(scheduler, _ -> {
-                    view.refresh();
-                    return view.loadFigures(scheduler);
-                }));
+        return new HaCommandLine.Node(host, new ForecastLoads(LinuxManagedHost.INSTANCE.name(), host.files()));
     }
 
     /** A local cluster emulates its watchdogs, so it needs no device. */

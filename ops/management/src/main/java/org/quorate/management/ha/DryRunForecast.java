@@ -1,10 +1,12 @@
-package org.quorate.cli.ha;
+package org.quorate.management.ha;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.ha.HaException;
 import org.quorate.ha.config.RequestedState;
@@ -19,26 +21,24 @@ import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.status.NodeState;
 import org.quorate.ha.status.ServiceState;
 import org.quorate.management.OperationException;
-import org.quorate.management.ha.ClusterMembers;
-import org.quorate.management.ha.HaSnapshot;
 
 /** Predicts what the master would do with the files of a dry run, and puts that into words. */
-final class DryRunForecast {
+public final class DryRunForecast {
     private DryRunForecast() {}
 
     /** Returns the services that the command would start, stop or move. */
-    static List<Forecast.Change> of(HaCommandLine.Node node, HaSnapshot snapshot, Map<String, String> changedFiles)
+    public static List<Forecast.Change> of(
+            HaHost host, Function<String, LoadFigures> loads, HaSnapshot snapshot, Map<String, String> changedFiles)
             throws OperationException {
         try {
-            return Forecast.of(
-                    node.host().files()::read, changedFiles, new View(snapshot.members(), node.loadFigures()));
+            return Forecast.of(host.files()::read, changedFiles, new View(snapshot.members(), loads));
         } catch (HaException e) {
             throw new OperationException("cannot forecast the effect of this change: " + e.getMessage());
         }
     }
 
     /** Returns the services that a shutdown of the cluster stops. The LRMs do that without the master. */
-    static List<Forecast.Change> ofShutdown(HaSnapshot snapshot) {
+    public static List<Forecast.Change> ofShutdown(HaSnapshot snapshot) {
         return snapshot.status().services.entrySet().stream()
                 .filter(each -> each.getValue().state == ServiceState.STARTED
                         && snapshot.members().presence().getOrDefault(each.getValue().node, false))
@@ -48,7 +48,7 @@ final class DryRunForecast {
     }
 
     /** Returns the stops and starts of a restart, which leaves no difference that a forecast could show. */
-    static List<Forecast.Change> ofRestart(HaSnapshot snapshot, String sid) {
+    public static List<Forecast.Change> ofRestart(HaSnapshot snapshot, String sid) {
         List<Forecast.Change> stops = Stream.concat(
                         snapshot.resources().order().dependents(sid).stream(), Stream.of(sid))
                 .flatMap(each -> snapshot
@@ -63,7 +63,7 @@ final class DryRunForecast {
     }
 
     /** Returns manager_status as it is once a node is fenced. No time passes in a forecast, so its master never gets that far. */
-    static String statusAfterFencing(HaSnapshot snapshot, String node) {
+    public static String statusAfterFencing(HaSnapshot snapshot, String node) {
         ManagerStatus status = snapshot.status().copy();
         if (awaitsOtherConfirmations(snapshot, node)) {
             return ManagerStatusJson.format(status);
@@ -96,7 +96,7 @@ final class DryRunForecast {
     }
 
     /** Returns what happens to the service, such as {@code move from a to b}. */
-    static String words(Forecast.Change change) {
+    public static String words(Forecast.Change change) {
         if (change.toState().isEmpty()) {
             return "stop managing it, and leave it as it is";
         }
@@ -113,6 +113,19 @@ final class DryRunForecast {
             case "recovery" -> "find no node on which to recover it";
             default -> "wait in the state " + change.toState() + " on " + change.toNode();
         };
+    }
+
+    /** Returns the error for the result of a move that has {@code blocking-resources}. */
+    public static String refusalOfMove(HaRequest request, JsonNode move) {
+        String task = request == HaRequest.MIGRATE ? "migrate" : "relocate";
+        String sid = move.path("sid").asText();
+        String node = move.path("requested-node").asText();
+        return "cannot %s resource '%s' to node '%s':\n".formatted(task, sid, node)
+                + move.path("blocking-resources")
+                        .valueStream()
+                        .map(partner -> "\n- resource '%s' on target node '%s' in negative affinity with resource '%s'"
+                                .formatted(partner.path("sid").asText(), node, sid))
+                        .collect(Collectors.joining());
     }
 
     /** The cluster as the command has read it. A forecast asks for neither the votes nor the versions. */
