@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -49,31 +48,5 @@ class ResourceDeclarationTest {
                                 option.meaning()))
                 .collect(Collectors.joining(
                         "", "| Property | For | Values | Default | Meaning |\n|---|---|---|---|---|\n", "\n"));
-    }
-
-    @Test
-    void theOpenApiDocumentHasTheDeclaredParameters() throws IOException {
-        String document =
-                Files.readString(Path.of("../../ops/agent/src/main/resources/org/quorate/agent/openapi.json"));
-        for (String operation : List.of("postClusterHaResources", "putClusterHaResourcesBySid")) {
-            String body =
-                    document.split(Pattern.quote('"' + operation + '"'), 2)[1].split("\"responses\"", 2)[0];
-            assertThat(body)
-                    .contains("\"type\": " + schema(new ValueSyntax.OneOf(ResourceType.words(_ -> true))))
-                    .contains(Stream.of(ResourceOption.values())
-                            .map(option -> '"' + option.key() + "\": " + schema(option.syntax()))
-                            .toList());
-        }
-    }
-
-    private static String schema(ValueSyntax syntax) {
-        return switch (syntax) {
-            case ValueSyntax.Flag _ -> "{\"type\": \"boolean\"}";
-            case ValueSyntax.Count _ -> "{\"type\": \"integer\", \"minimum\": 0}";
-            case ValueSyntax.Range(int least, int most) ->
-                "{\"type\": \"integer\", \"minimum\": " + least + ", \"maximum\": " + most + "}";
-            case ValueSyntax.OneOf(List<String> words) -> "{\"enum\": [\"" + String.join("\", \"", words) + "\"]}";
-            case ValueSyntax.Text _ -> "{\"type\": \"string\"";
-        };
     }
 }

@@ -19,16 +19,40 @@ import org.quorate.diagnosis.transport.FactsResponse;
 import org.quorate.host.ApiClient;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
+import org.quorate.management.ParameterFormat;
+import org.quorate.management.ParameterSchema;
+import org.quorate.management.RequestSummary;
+import org.quorate.management.api.AccessLevel;
 import org.quorate.management.api.ClusterApi;
 import org.quorate.management.api.PathTemplate;
+import org.quorate.management.api.RequestDeclaration;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.LoginTickets;
+import org.quorate.management.linux.LinuxManagedHost;
 import org.quorate.management.peer.ApiJson;
 
 /** The routes below {@code /api2/json}, with the checks that precede each and the JSON envelope of their responses (spec 70 §5). */
 final class ApiRoutes {
     private static final String JSON = "application/json;charset=UTF-8";
+
+    static final RequestDeclaration FACTS = new RequestDeclaration(
+            "GET " + FactsResponse.PATH,
+            RequestSummary.value(
+                    "FactsAnswer",
+                    "This node's diagnostic facts; a ticket is required only if the dashboard requires a login"),
+            AccessLevel.ANYBODY,
+            ParameterSchema.NONE);
+
+    /** Clients of Proxmox VE send further parameters, so this schema is not enforced. */
+    private static final RequestDeclaration LOGIN = new RequestDeclaration(
+            "POST /access/ticket",
+            RequestSummary.value("Login", "Log in for two hours, as root@pam with the password or a valid ticket"),
+            AccessLevel.ANYBODY,
+            ParameterSchema.NONE
+                    .required("username", ParameterFormat.TEXT)
+                    .required("password", ParameterFormat.TEXT)
+                    .optional("realm", ParameterFormat.TEXT));
 
     /** Returns the parts of a response body, or throws what the envelope reports as an error. */
     @FunctionalInterface
@@ -68,12 +92,24 @@ final class ApiRoutes {
         this.api = new ClusterApi(managedHost, log);
     }
 
+    /** Lists the requests of {@link #routes} without touching the machine. */
+    static List<RequestDeclaration> declarations() {
+        List<RequestDeclaration> all = new ArrayList<>(List.of(FACTS, LOGIN));
+        RequestSummary action = RequestSummary.value("Act", "Plan this action of the dashboard, or perform it");
+        new DashboardActionHandler(() -> NodeFacts.unknown("", 0, "not collected"), _ -> {})
+                .requests()
+                .forEach((request, schema) ->
+                        all.add(new RequestDeclaration(request, action, AccessLevel.ROOT, schema)));
+        all.addAll(new ClusterApi(LinuxManagedHost.INSTANCE, _ -> {}).requests());
+        return all;
+    }
+
     /** The last route matches every request below the prefix. */
     List<Route> routes() {
         List<Route> routes = new ArrayList<>();
-        routes.add(route("GET " + FactsResponse.PATH, PathTemplate::exactly, (exchange, _) -> facts(exchange)));
+        routes.add(route(FACTS.request(), PathTemplate::exactly, (exchange, _) -> facts(exchange)));
         routes.add(route(
-                "POST /access/ticket",
+                LOGIN.request(),
                 PathTemplate::exactly,
                 (exchange, _) -> envelope(logins.login(
                         exchange,
@@ -87,7 +123,8 @@ final class ApiRoutes {
                             name,
                             parameters))));
         }
-        for (String request : api.requests().keySet()) {
+        for (RequestDeclaration declaration : api.requests()) {
+            String request = declaration.request();
             routes.add(route(
                     request,
                     PathTemplate::withOptionalSlash,
@@ -126,7 +163,7 @@ final class ApiRoutes {
             String user = authenticator.user(exchange);
             Map<String, String> parameters = HttpRequestParameters.of(
                     exchange,
-                    user.equals(LoginTickets.ROOT) || JoinToken.isUser(user)
+                    user.equals(LoginTickets.ROOT) || JoinToken.isUser(user) || authenticator.mayChangeHa(user)
                             ? HttpRequestParameters.MAX_BODY_BYTES
                             : HttpRequestParameters.MAX_ANONYMOUS_BODY_BYTES);
             parameters.putAll(segments);

@@ -1,11 +1,10 @@
 package org.quorate.agent;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.util.List;
-import java.util.Objects;
 import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
@@ -17,9 +16,8 @@ final class OpenApiHandler {
     private OpenApiHandler() {}
 
     static List<Route> routes() {
-        byte[] description = description();
         return List.of(
-                Route.page(PATH, exchange -> send(exchange, HttpURLConnection.HTTP_OK, description)),
+                Route.page(PATH, exchange -> send(exchange, HttpURLConnection.HTTP_OK, Lazy.DOCUMENT)),
                 Route.fallback(Route.ANY_METHOD, PATH, exchange -> {
                     HttpResponses.allowOnlyReading(exchange);
                     send(exchange, HttpURLConnection.HTTP_BAD_METHOD, new byte[0]);
@@ -31,11 +29,8 @@ final class OpenApiHandler {
         HttpResponses.send(exchange, status, "application/json", body);
     }
 
-    private static byte[] description() {
-        try (InputStream file = Objects.requireNonNull(OpenApiHandler.class.getResourceAsStream("openapi.json"))) {
-            return file.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** The document is generated at its first request, which most services never get. */
+    private static final class Lazy {
+        static final byte[] DOCUMENT = OpenApiDocument.generate().toString().getBytes(UTF_8);
     }
 }

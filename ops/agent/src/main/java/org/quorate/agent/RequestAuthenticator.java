@@ -106,6 +106,15 @@ final class RequestAuthenticator {
         return tokens().mayAudit(user, managedHost.time().instant());
     }
 
+    boolean mayChangeHa(String user) throws OperationException {
+        return !user.equals(ClusterApi.NOBODY)
+                && credentials
+                        .current()
+                        .tokens()
+                        .filter(tokens -> tokens.mayChangeHa(user))
+                        .isPresent();
+    }
+
     private ApiTokens.Verifier tokens() throws OperationException {
         return credentials
                 .current()

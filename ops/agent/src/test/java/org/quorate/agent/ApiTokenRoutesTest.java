@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.host.ApiSettings;
 
 class ApiTokenRoutesTest {
@@ -127,6 +128,74 @@ class ApiTokenRoutesTest {
         service.put("/etc/pve/user.cfg", "user:ann@pve:1:0::::::\n" + lines.replace(' ', '\n'));
         service.put("/etc/pve/priv/token.cfg", "ann@pve!t 1234\n");
         assertThat(status("GET /version", "ann@pve!t=1234")).isEqualTo(status);
+    }
+
+    @Test
+    void aTokenWithTheRoleChangesHa() throws IOException {
+        String token = create("role=QuorateHA");
+        assertThat(service.text("/etc/pve/user.cfg"))
+                .endsWith("role:QuorateHA:Sys.Console:\nacl:1:/:root@pam!watch:PVEAuditor,QuorateHA:\n");
+        assertThat(service.asRoot("GET " + WATCH, "").data().path("role").asText())
+                .isEqualTo("QuorateHA");
+        service.put("/etc/pve/.members", "{\"nodename\": \"n1\", \"version\": 0}");
+        service.put("/etc/pve/.vmlist", "{\"version\": 1}");
+        service.put("/etc/pve/ha/quorate-resources.cfg", "ip: 192.0.2.10\n");
+        // The body is larger than a read-only token may send.
+        FakeExchange change = service.send(FakeService.request(
+                        "PUT /cluster/ha/resources/ip:192.0.2.10",
+                        "state=stopped&check=tcp:80&comment=" + "%41".repeat(4000))
+                .with("Authorization", "PVEAPIToken=" + token));
+        assertThat(change.status()).as(change.responseText()).isEqualTo(200);
+        assertThat(service.text("/etc/pve/ha/quorate-resources.cfg")).contains("state stopped", "check tcp:80");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "POST /cluster/ha/resources?sid=ocf:x&agent=heartbeat:anything",
+                "PUT /cluster/ha/resources/ocf:x?params=binfile%3Did",
+                "PUT /cluster/ha/resources/ocf:x?delete=comment,params",
+                "PUT /cluster/ha/resources/systemd:x.service?check=+exec:id",
+                "PUT /cluster/ha/resources/systemd:x.service?disabled-on=n2",
+                "PUT /cluster/ha/resources/systemd:x.service?storage-is-fenced=1",
+                "PUT /quorate/ha/options?lease-in-vms=1"
+            })
+    void theRoleNeitherChoosesCommandsNorVouchesForFencing(String request) throws IOException {
+        assertThat(status(request, create("role=QuorateHA"))).isEqualTo(403);
+    }
+
+    @Test
+    void aRoleThatWouldHaveNoEffectIsRefused() throws IOException {
+        assertThat(service.asRoot("POST " + WATCH, "role=QuorateHA&privsep=0").responseText())
+                .contains("no role of its own");
+        assertThat(service.asRoot("POST /access/users/ann@pve/token/ha", "role=QuorateHA")
+                        .responseText())
+                .contains("could not change HA");
+        assertThat(service.text("/etc/pve/user.cfg")).isEqualTo(OTHERS);
+    }
+
+    /** The request lacks its parameter, so 400 means that the token was admitted. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "token:ann@pve!t:0:0:: acl:1:/:ann@pve:QuorateHA:|400",
+                "token:ann@pve!t:0:1:: group:g:ann@pve:: acl:1:/:@g,ann@pve!t:QuorateHA:|400",
+                "token:ann@pve!t:0:0:: group:g:ann@pve:: acl:1:/:@g:QuorateHA: acl:1:/:ann@pve:PVEAuditor:|403",
+                "token:ann@pve!t:0:0:: acl:1:/:ann@pve:Administrator:|403",
+                "token:ann@pve!t:0:1:: acl:1:/:ann@pve:QuorateHA:|403",
+                "token:ann@pve!t:0:1:: acl:1:/:ann@pve!t:QuorateHA:|403",
+                "token:ann@pve!t:0:0:: acl:1:/vms:ann@pve:QuorateHA:|403",
+                "token:ann@pve!t:0:0:: acl:1:/:ann@pve:QuorateHA,NoAccess:|403",
+                "token:ann@pve!t:1:0:: acl:1:/:ann@pve:QuorateHA:|401"
+            })
+    void aTokenOfProxmoxChangesHaOnlyIfItAndItsUserHaveTheRole(String lines, int status) throws IOException {
+        service.put(
+                "/etc/pve/user.cfg",
+                "user:ann@pve:1:0::::::\nrole:QuorateHA:Sys.Console:\n" + lines.replace(' ', '\n'));
+        service.put("/etc/pve/priv/token.cfg", "ann@pve!t 1234\n");
+        assertThat(status("POST /cluster/ha/status/disarm-ha", "ann@pve!t=1234"))
+                .isEqualTo(status);
     }
 
     @Test

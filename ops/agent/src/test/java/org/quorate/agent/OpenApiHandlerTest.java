@@ -6,33 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.quorate.agent.acts.DashboardActionHandler;
 import org.quorate.agent.http.Router;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.probe.FactsJson;
-import org.quorate.diagnosis.transport.FactsResponse;
-import org.quorate.host.ApiClient;
-import org.quorate.management.ParameterSchema;
-import org.quorate.management.api.ClusterApi;
-import org.quorate.management.linux.LinuxManagedHost;
 
 class OpenApiHandlerTest {
     private final JsonNode description = served();
-    private final Map<String, ParameterSchema> requests = new HashMap<>();
     private final NodeFacts facts = NodeFacts.unknown("pve1", 0, "not asked");
-
-    OpenApiHandlerTest() {
-        requests.putAll(new ClusterApi(LinuxManagedHost.INSTANCE, System.out::println).requests());
-        requests.putAll(new DashboardActionHandler(() -> facts, System.out::println).requests());
-        requests.put("GET " + FactsResponse.PATH, ParameterSchema.NONE);
-    }
 
     private static JsonNode served() {
         try {
@@ -44,43 +25,43 @@ class OpenApiHandlerTest {
         }
     }
 
-    /** Returns the operations below the API's prefix, named as {@link ClusterApi} names them. */
-    private Map<String, JsonNode> operations() {
-        Map<String, JsonNode> operations = new TreeMap<>();
-        description
-                .path("paths")
-                .forEachEntry((path, methods) -> methods.forEachEntry((method, operation) -> {
-                    if (path.startsWith(ApiClient.PREFIX)) {
-                        operations.put(
-                                method.toUpperCase(Locale.ROOT) + ' ' + path.substring(ApiClient.PREFIX.length()),
-                                operation);
-                    }
-                }));
-        return operations;
+    @Test
+    void anOperationFollowsFromItsDeclaration() throws IOException {
+        assertThat(description.path("paths").path("/api2/json/quorate/ha/resources/{sid}/stop"))
+                .isEqualTo(new ObjectMapper().readTree("""
+                        {"post": {
+                          "operationId": "postQuorateHaResourcesBySidStop",
+                          "summary": "Ask the master to stop a service, with a timeout in seconds",
+                          "tags": ["ha"],
+                          "security": [{"ticket": [], "csrf": []}, {"token": []}],
+                          "parameters": [
+                            {"name": "sid", "in": "path", "required": true, "schema": {"type": "string", "maxLength": 263}}],
+                          "requestBody": {"required": true, "content": {"application/x-www-form-urlencoded": {"schema": {
+                            "type": "object",
+                            "required": ["timeout"],
+                            "properties": {"timeout": {"type": "integer", "minimum": 0, "maximum": 2147483647}}}}}},
+                          "responses": {
+                            "200": {"description": "Success.", "content": {"application/json": {"schema": {
+                              "type": "object", "required": ["data"], "properties": {"data": {"type": "null"}}}}}},
+                            "default": {"$ref": "#/components/responses/Refusal"}}}}
+                        """));
     }
 
     @Test
-    void eachHasTheParametersThatItTakes() {
-        Map<String, JsonNode> operations = operations();
-        requests.forEach((request, parameterSchema) -> {
-            JsonNode operation = operations.getOrDefault(request, description.path(request));
-            JsonNode form = operation.at("/requestBody/content/application~1x-www-form-urlencoded/schema");
-            List<String> names = new ArrayList<>();
-            List<String> required = new ArrayList<>();
-            form.path("properties").fieldNames().forEachRemaining(names::add);
-            form.path("required").forEach(name -> required.add(name.asText()));
-            for (JsonNode parameter : operation.path("parameters")) {
-                names.add(parameter.path("name").asText());
-                if (parameter.path("required").asBoolean()) {
-                    required.add(names.getLast());
-                }
-            }
-            assertThat(names)
-                    .as(request)
-                    .containsExactlyInAnyOrderElementsOf(
-                            parameterSchema.formats().keySet());
-            assertThat(required).as(request).containsExactlyInAnyOrderElementsOf(parameterSchema.required());
-        });
+    void thePropertiesOfResourcesHaveTheirRanges() {
+        JsonNode timeout = description
+                .path("paths")
+                .path("/api2/json/cluster/ha/resources")
+                .findPath("check-timeout");
+        assertThat(timeout.path("type").asText()).isEqualTo("integer");
+        assertThat(timeout.path("maximum").asInt()).isEqualTo(600);
+    }
+
+    @Test
+    void operationsHaveDistinctIds() {
+        assertThat(description.findValuesAsText("operationId"))
+                .contains("getClusterHaStatusManagerStatus")
+                .doesNotHaveDuplicates();
     }
 
     @Test

@@ -35,7 +35,8 @@ class RouteTablesTest {
         INVITED,
         ROOT,
         TOKEN,
-        USER_WITHOUT_ROLE
+        USER_WITHOUT_ROLE,
+        HA_TOKEN
     }
 
     private final List<String> lines = new ArrayList<>();
@@ -47,8 +48,14 @@ class RouteTablesTest {
     RouteTablesTest(@TempDir Path root) throws Exception {
         service = new FakeService(root);
         service.put(JoinToken.DIRECTORY + "/" + INVITED.split("@")[0], "99999999999");
-        service.put("/etc/pve/user.cfg", "user:ann@pve:1:0::::::\ntoken:root@pam!watch:0:0::\n");
-        service.put("/etc/pve/priv/token.cfg", "root@pam!watch 1234\n");
+        service.put("/etc/pve/user.cfg", """
+                user:ann@pve:1:0::::::
+                token:root@pam!watch:0:0::
+                token:root@pam!ha:0:1::
+                role:QuorateHA:Sys.Console:
+                acl:1:/:root@pam!ha:PVEAuditor,QuorateHA:
+                """);
+        service.put("/etc/pve/priv/token.cfg", "root@pam!watch 1234\nroot@pam!ha 5678\n");
         service.put(ApiSettings.FILE.toString(), "");
         mountSign = root.resolve("etc/pve/local");
         loginDemand = root.resolve("etc/quorate/dashboard-needs-login");
@@ -58,7 +65,7 @@ class RouteTablesTest {
     private FakeExchange send(Caller caller, FakeExchange exchange) throws IOException {
         LoginTickets tickets = service.tickets();
         String ticket = switch (caller) {
-            case ANONYMOUS, TOKEN -> "";
+            case ANONYMOUS, TOKEN, HA_TOKEN -> "";
             case FORGED -> tickets.issue(INVITED).replace(INVITED, LoginTickets.ROOT);
             case EXPIRED_INVITATION -> tickets.issue(JoinToken.userOf("gone"));
             case INVITED -> tickets.issue(INVITED);
@@ -67,6 +74,8 @@ class RouteTablesTest {
         };
         if (caller == Caller.TOKEN) {
             exchange.with("Authorization", "PVEAPIToken=root@pam!watch=1234");
+        } else if (caller == Caller.HA_TOKEN) {
+            exchange.with("Authorization", "PVEAPIToken=root@pam!ha=5678");
         }
         if (!ticket.isEmpty()) {
             exchange.with("Cookie", ApiClient.COOKIE + '=' + ticket);

@@ -49,7 +49,7 @@ final class CommandGroups {
                     new Entry("fs", "Read, change, back up and restore /etc/pve"),
                     new Entry("pvecm", "Create a cluster; add and remove nodes and links"),
                     new Entry("ha-manager", "Manage highly available services"),
-                    new Entry("pvesh", "Read the REST API; create and remove API tokens")));
+                    new Entry("pvesh", "Read the REST API; change HA and API tokens")));
 
     private static final Group LOCAL_CLUSTER = new Group(
             "Commands for the local test cluster (they never affect a real node)",

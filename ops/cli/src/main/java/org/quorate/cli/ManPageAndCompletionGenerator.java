@@ -30,7 +30,7 @@ public final class ManPageAndCompletionGenerator {
                 "inspect and diagnose a cluster, or run a local test cluster", CommandSummary.of(Main.commandLine()));
         files.write("create and manage a cluster", CommandSummary.ofPvecm());
         files.write("manage highly available services", CommandSummary.ofHaCommands());
-        files.write("read the REST API of a cluster", CommandSummary.ofTool("pvesh", "pvesh"));
+        files.write("use the REST API of a cluster", CommandSummary.ofTool("pvesh", "pvesh"));
         files.write("the cluster membership daemon", CommandSummary.ofTool("corosync", "daemon"));
         files.write("the cluster file system", CommandSummary.ofTool("pmxcfs", "pmxcfs"));
         Map<String, String> tools = new HashMap<>(QdeviceCommands.PURPOSES);

@@ -15,7 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.base.IpAddress;
 
 /**
@@ -30,6 +33,9 @@ public record ApiSettings(
         boolean enabled, List<IpAddress> listen, boolean listensEverywhere, int port, Set<Page> needsLogin) {
     public static final Path FILE = Path.of("/etc/quorate/api.conf");
 
+    /** The settings of Proxmox's pveproxy, as assignments of a shell. */
+    public static final Path PVEPROXY_DEFAULTS = Path.of("/etc/default/pveproxy");
+
     /** The port of Proxmox's API. */
     public static final int STANDARD_PORT = 8006;
 
@@ -40,6 +46,7 @@ public record ApiSettings(
     private static final String LOGIN_MARKER = "dashboard-needs-login";
 
     private static final int MAX_FILE_BYTES = 64 << 10;
+    private static final Pattern LISTEN_IP = Pattern.compile("(?m)^(?:[^#\\n]*[\\h;])?LISTEN_IP=([^\\s;]*)");
     private static final List<String> KEYS = List.of("enabled", "listen", "port", "login");
 
     /** The pages that need no login by default. The dashboard includes the facts of the doctor. */
@@ -59,26 +66,16 @@ public record ApiSettings(
     }
 
     /**
-     * Reads the settings. A missing file means the defaults.
+     * Reads the settings, and pveproxy's from the same {@code etc} directory. A missing file means the defaults.
      *
      * @throws IOException if the file cannot be read or is invalid; the message names the line
      */
     public static ApiSettings read(Path file) throws IOException {
-        byte[] bytes;
-        try (InputStream in = Files.newInputStream(file)) {
-            bytes = in.readNBytes(MAX_FILE_BYTES + 1);
-        } catch (NoSuchFileException none) {
-            bytes = new byte[0];
-        } catch (IOException e) {
-            throw new IOException(
-                    "cannot read " + file + ": "
-                            + (e instanceof AccessDeniedException ? "Permission denied" : e.getMessage()),
-                    e);
+        ApiSettings settings = parse(file, text(file), defaultPort());
+        if (settings.followsPveproxy()) {
+            settings = settings.withListenIp(
+                    text(file.resolve(FILE.relativize(PVEPROXY_DEFAULTS)).normalize()));
         }
-        if (bytes.length > MAX_FILE_BYTES) {
-            throw new IOException(file + " is larger than " + MAX_FILE_BYTES + " bytes");
-        }
-        ApiSettings settings = parse(file, new String(bytes, UTF_8), defaultPort());
         // This is not exists(): if it cannot be determined whether the marker exists, a login is required.
         if (Files.notExists(file.resolveSibling(LOGIN_MARKER), LinkOption.NOFOLLOW_LINKS)) {
             return settings;
@@ -88,10 +85,64 @@ public record ApiSettings(
         return new ApiSettings(settings.enabled, settings.listen, settings.listensEverywhere, settings.port, pages);
     }
 
+    private static String text(Path file) throws IOException {
+        byte[] bytes;
+        try (InputStream in = Files.newInputStream(file)) {
+            bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+        } catch (NoSuchFileException none) {
+            return "";
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot read " + file + ": "
+                            + (e instanceof AccessDeniedException ? "Permission denied" : e.getMessage()),
+                    e);
+        }
+        if (bytes.length > MAX_FILE_BYTES) {
+            throw new IOException(file + " is larger than " + MAX_FILE_BYTES + " bytes");
+        }
+        return new String(bytes, UTF_8);
+    }
+
+    private boolean followsPveproxy() {
+        return enabled && listen.isEmpty() && !listensEverywhere;
+    }
+
+    /**
+     * Returns these settings with pveproxy's address, unless they have a {@code listen} setting.
+     *
+     * @param pveproxyDefaults the text of {@link #PVEPROXY_DEFAULTS}
+     * @throws IOException if pveproxy is restricted to something other than a plain address
+     */
+    public ApiSettings withListenIp(String pveproxyDefaults) throws IOException {
+        String value = listenIp(pveproxyDefaults).orElse(null);
+        if (value == null || !followsPveproxy()) {
+            return this;
+        }
+        IpAddress address = IpAddress.parse(value);
+        if (address == null) {
+            throw new IOException(PVEPROXY_DEFAULTS + ": LISTEN_IP is not a plain IP address; set 'listen' in " + FILE);
+        }
+        return new ApiSettings(
+                true, Stream.of(address, IpAddress.of("127.0.0.1")).distinct().toList(), false, port, needsLogin);
+    }
+
+    /**
+     * Returns the last value of {@code LISTEN_IP} in the text of {@link #PVEPROXY_DEFAULTS}. A wildcard counts as none,
+     * because following it would open the pages that need no login to more networks.
+     */
+    public static Optional<String> listenIp(String pveproxyDefaults) {
+        return LISTEN_IP
+                .matcher(pveproxyDefaults)
+                .results()
+                .map(assignment -> assignment.group(1).replaceAll("[\"']", ""))
+                .reduce((_, later) -> later)
+                .filter(value -> !value.matches("[0.:]*"));
+    }
+
     /** Returns the port of this machine's service. An invalid file counts as missing, because the service itself reports it. */
     public static int localPort() {
         try {
-            return read(FILE).port;
+            return parse(FILE, text(FILE), defaultPort()).port;
         } catch (IOException reportedByTheService) {
             return defaultPort();
         }

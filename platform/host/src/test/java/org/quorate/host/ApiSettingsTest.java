@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.base.IpAddress;
 
 class ApiSettingsTest {
@@ -59,6 +60,32 @@ class ApiSettingsTest {
         assertThatThrownBy(() -> parse("enabled: yes\n" + line))
                 .hasMessageStartingWith("api.conf, line 2: ")
                 .hasMessageContaining(advice);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "LISTEN_IP=\"192.0.2.1\"\r\n",
+                "export LISTEN_IP='192.0.2.1' # the management network",
+                "POLICY=allow; LISTEN_IP=192.0.2.1;",
+                "LISTEN_IP=10.0.0.1\n  LISTEN_IP=192.0.2.1\n# LISTEN_IP=10.0.0.2\nOLD_LISTEN_IP=10.0.0.3"
+            })
+    void withoutAListenSettingItFollowsPveproxy(String defaults, @TempDir Path etc) throws IOException {
+        Files.writeString(Files.createDirectory(etc.resolve("default")).resolve("pveproxy"), defaults);
+        assertThat(ApiSettings.read(etc.resolve("quorate/api.conf")).listen())
+                .containsExactly(IpAddress.of("192.0.2.1"), IpAddress.of("127.0.0.1"));
+        for (String own : List.of("listen: all", "listen: 10.0.0.9", "enabled: no")) {
+            assertThat(parse(own).withListenIp(defaults)).isEqualTo(parse(own));
+        }
+    }
+
+    @Test
+    void pveproxyNeverOpensTheServiceFurther() throws IOException {
+        for (String wildcard : List.of("0.0.0.0", "\"::\"", "")) {
+            assertThat(parse("").withListenIp("LISTEN_IP=" + wildcard)).isEqualTo(parse(""));
+        }
+        assertThatThrownBy(() -> parse("").withListenIp("LISTEN_IP=$(hostname -i)"))
+                .hasMessageContaining("set 'listen' in");
     }
 
     @Test

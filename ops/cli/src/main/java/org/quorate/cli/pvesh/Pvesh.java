@@ -24,8 +24,8 @@ import org.quorate.posix.process.UnixAccounts;
 public final class Pvesh {
     public static final String HELP = """
             Usage: pvesh get PATH [--NAME VALUE]... [--output-format FORMAT]
-                   pvesh create|delete /access/users/USER/token/TOKEN [--NAME VALUE]...
-            Print the answer of the REST API to a GET, or create or remove an API token.
+                   pvesh create|set|delete PATH [--NAME VALUE]...
+            Print the answer of the REST API to a GET, or change HA or the API tokens.
 
               --output-format FORMAT   text (default), json or json-pretty
               --noborder, --noheader   Accepted for scripts; a table has no border, and its header is optional
@@ -33,11 +33,14 @@ public final class Pvesh {
             Examples:
               pvesh get /cluster/status --output-format json
               pvesh create /access/users/root@pam/token/monitoring
+              pvesh create /access/users/root@pam/token/ansible --role QuorateHA
+              pvesh set /cluster/ha/resources/vm:100 --state stopped
             """;
 
     private static final int FAILED = 255;
     private static final String FORMAT = "output-format";
-    private static final Map<String, String> METHODS = Map.of("get", "GET", "create", "POST", "delete", "DELETE");
+    private static final Map<String, String> METHODS =
+            Map.of("get", "GET", "create", "POST", "set", "PUT", "delete", "DELETE");
 
     /** Returns the data of an answer. */
     @FunctionalInterface
@@ -91,13 +94,13 @@ public final class Pvesh {
         List<String> plain = new ArrayList<>();
         Map<String, String> parameters = parse(line, plain);
         if (plain.size() != 2 || !METHODS.containsKey(plain.getFirst())) {
-            throw new OperationException("expected get, create or delete, and one path\n" + HELP.strip());
+            throw new OperationException("expected get, create, set or delete, and one path\n" + HELP.strip());
         }
         String method = Objects.requireNonNull(METHODS.get(plain.getFirst()));
         String path = '/' + plain.getLast().replaceFirst("^/+", "");
         // The other changes run as tasks, which would end with this process.
-        if (!method.equals("GET") && !path.startsWith("/access/")) {
-            throw new OperationException("this pvesh changes only API tokens; use pvecm to change the cluster");
+        if (!method.equals("GET") && !path.matches("/(access|cluster/ha|quorate/ha)/.*")) {
+            throw new OperationException("this pvesh changes only HA and API tokens; use pvecm to change the cluster");
         }
         String format = Objects.requireNonNullElse(parameters.remove(FORMAT), "text");
         if (!List.of("text", "json", "json-pretty").contains(format)) {

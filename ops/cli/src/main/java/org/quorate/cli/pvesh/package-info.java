@@ -1,4 +1,4 @@
-/** The part of Proxmox's pvesh that scripts use to read a cluster's state. */
+/** The part of Proxmox's pvesh that scripts use to read a cluster's state and to change HA. */
 @NullMarked
 package org.quorate.cli.pvesh;
 

@@ -42,6 +42,17 @@ class PveshTest {
         assertThat(requests).containsExactly("GET /cluster/resources {type=vm}");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "create /cluster/ha/resources --sid vm:100, POST /cluster/ha/resources {sid=vm:100}",
+        "set /cluster/ha/resources/vm:100 --state stopped, PUT /cluster/ha/resources/vm:100 {state=stopped}",
+        "delete quorate/ha/nodes/a/maintenance, DELETE /quorate/ha/nodes/a/maintenance {}"
+    })
+    void itChangesHa(String line, String request) {
+        String _ = run(0, line);
+        assertThat(requests).containsExactly(request);
+    }
+
     @Test
     void peopleGetATable() {
         assertThat(run(0, "get /cluster/status"))

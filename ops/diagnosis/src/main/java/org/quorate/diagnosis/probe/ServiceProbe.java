@@ -12,9 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.base.IpAddress;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.DiskFacts;
 import org.quorate.diagnosis.fact.PortFacts;
@@ -213,9 +212,9 @@ final class ServiceProbe {
     }
 
     private static String proxyAddress() {
-        Matcher setting = Pattern.compile("(?m)^\\s*LISTEN_IP=\"?(?![0.:]+\"?\\s*$)([0-9a-fA-F.:]+)")
-                .matcher(ProcAndSysFiles.text(Path.of("/etc/default/pveproxy")));
-        return setting.find() ? setting.group(1) : LOOPBACK;
+        return ApiSettings.listenIp(ProcAndSysFiles.text(ApiSettings.PVEPROXY_DEFAULTS))
+                .filter(value -> IpAddress.parse(value) != null)
+                .orElse(LOOPBACK);
     }
 
     private static boolean isOpening(SystemdUnitProbe.Shown unit) {

@@ -41,6 +41,7 @@ public final class ApiTokens {
             "tokenid", pattern("[A-Za-z][\\w.-]{1,63}", "a letter, and then 1 to 63 of A-Z a-z 0-9 . _ -"));
 
     public static final ParameterSchema CREATION = OF_TOKEN.flag("privsep")
+            .optional("role", ParameterFormat.oneOf(List.of(UserConfig.AUDITOR, UserConfig.HA_OPERATOR)))
             .optional("expire", ParameterFormat.integer(0, 99_999_999_999L))
             .optional("comment", ParameterFormat.TEXT.upTo(1024));
 
@@ -85,6 +86,10 @@ public final class ApiTokens {
         public boolean mayAudit(String id, Instant now) {
             return users.isActive(id, now) && users.mayAudit(id);
         }
+
+        public boolean mayChangeHa(String id) {
+            return users.mayChangeHa(id);
+        }
     }
 
     public Verifier verifier() throws IOException {
@@ -95,21 +100,26 @@ public final class ApiTokens {
     public JsonNode list(ValidatedParameters parameters) throws IOException {
         String prefix = parameters.text("userid") + '!';
         ArrayNode tokens = ApiJson.MAPPER.createArrayNode();
-        UserConfig.read(files).entries("token").stream()
+        UserConfig users = UserConfig.read(files);
+        users.entries("token").stream()
                 .filter(token -> token.field(1).startsWith(prefix))
-                .forEach(token ->
-                        tokens.add(info(token).put("tokenid", token.field(1).substring(prefix.length()))));
+                .forEach(token -> tokens.add(
+                        info(users, token).put("tokenid", token.field(1).substring(prefix.length()))));
         return tokens;
     }
 
     public JsonNode show(ValidatedParameters parameters) throws IOException {
-        return info(UserConfig.read(files).find("token", id(parameters)).orElseThrow(() -> unknown(parameters)));
+        UserConfig users = UserConfig.read(files);
+        return info(users, users.find("token", id(parameters)).orElseThrow(() -> unknown(parameters)));
     }
 
-    private static ObjectNode info(UserConfig.Entry token) {
+    private static ObjectNode info(UserConfig users, UserConfig.Entry token) {
         ObjectNode info = ApiJson.object()
                 .put("expire", token.number(2))
                 .put("privsep", token.field(3).equals("0") ? 0 : 1);
+        if (users.mayChangeHa(token.field(1))) {
+            info.put("role", UserConfig.HA_OPERATOR);
+        }
         return token.field(4).isEmpty() ? info : info.put("comment", token.text(4));
     }
 
@@ -123,13 +133,17 @@ public final class ApiTokens {
     }
 
     /**
-     * Creates a token with the role {@code PVEAuditor} on everything, and returns its secret. That is never shown
-     * again, so a failed sync only adds the member {@code warning} to the answer.
+     * Creates a token with the role {@code PVEAuditor} on everything and with the requested role, and returns its secret.
+     * That is never shown again, so a failed sync only adds the member {@code warning} to the answer.
      */
     public JsonNode create(ValidatedParameters parameters, OperatorConsole log) throws IOException {
         String id = id(parameters);
         String user = parameters.text("userid");
         boolean isSeparated = !parameters.has("privsep") || parameters.isOn("privsep");
+        boolean changesHa = parameters.text("role").equals(UserConfig.HA_OPERATOR);
+        if (parameters.has("role") && !isSeparated) {
+            throw invalid("role", "a token with privsep 0 has no role of its own; leave out one of the two");
+        }
         String token = "token:%s:%d:%d:%s:"
                 .formatted(
                         id,
@@ -140,14 +154,12 @@ public final class ApiTokens {
         // The masks set the version (4) and the variant of RFC 9562.
         String secret =
                 new UUID((random.getLong() & ~0xf000L) | 0x4000L, (random.getLong() >>> 2) | Long.MIN_VALUE).toString();
+        UserConfig changed;
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, log);
                 ClusterWideLock _ = lock(log)) {
             UserConfig users = UserConfig.read(files);
             if (users.find("token", id).isPresent()) {
-                throw new OperationException(
-                        OperationException.Kind.PARAMETER,
-                        "Parameter verification failed.",
-                        Map.of("tokenid", "Token already exists."));
+                throw invalid("tokenid", "Token already exists.");
             }
             List<String> lines = new ArrayList<>(without(id));
             if (users.find("user", user).isEmpty()) {
@@ -157,8 +169,19 @@ public final class ApiTokens {
                 lines.addFirst("user:" + user + ":1:0::::::");
             }
             lines.add(token);
+            if (changesHa && users.find("role", UserConfig.HA_OPERATOR).isEmpty()) {
+                lines.add("role:" + UserConfig.HA_OPERATOR + ':' + UserConfig.HA_PRIVILEGE + ':');
+            }
             if (isSeparated) {
-                lines.add("acl:1:/:" + id + ':' + UserConfig.AUDITOR + ':');
+                lines.add("acl:1:/:" + id + ':' + UserConfig.AUDITOR + (changesHa ? ',' + UserConfig.HA_OPERATOR : "")
+                        + ':');
+            }
+            changed = new UserConfig(String.join("\n", lines));
+            if (changesHa && !changed.mayChangeHa(id)) {
+                throw invalid(
+                        "role",
+                        "the token could not change HA; its user must be root@pam or have this role on /,"
+                                + " and the role needs the privilege " + UserConfig.HA_PRIVILEGE);
             }
             // A secret without a line in user.cfg is useless, so an interruption between the two leaves no token.
             write(
@@ -173,7 +196,12 @@ public final class ApiTokens {
             log.warn(warning);
             answer.put("warning", warning);
         });
-        return answer.set("info", info(UserConfig.entry(token)));
+        return answer.set("info", info(changed, UserConfig.entry(token)));
+    }
+
+    private static OperationException invalid(String parameter, String reason) {
+        return new OperationException(
+                OperationException.Kind.PARAMETER, "Parameter verification failed.", Map.of(parameter, reason));
     }
 
     public void remove(ValidatedParameters parameters, OperatorConsole log) throws IOException {

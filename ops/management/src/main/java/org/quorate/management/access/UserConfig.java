@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.management.conf.PercentEncoding;
 import org.quorate.management.conf.SectionConfig;
@@ -23,13 +25,19 @@ import org.quorate.management.spi.FileAccess;
 
 /**
  * The content of {@code /etc/pve/user.cfg}. Each line has a kind, such as {@code user} or {@code acl}, and fields that end with a colon.
- * Quorate knows only two levels of access, root's and reading everything, so it grants the latter only where Proxmox VE would too.
+ * Besides root's, Quorate knows only two rights: reading everything, and changing HA. It grants them only where Proxmox VE would too.
  */
 public final class UserConfig {
     public static final Path FILE = EtcPve.ROOT.resolve("user.cfg");
 
     /** The role that may read everything and change nothing. */
-    static final String AUDITOR = "PVEAuditor";
+    public static final String AUDITOR = "PVEAuditor";
+
+    /** The role that may change HA. Proxmox VE reserves the names that begin with PVE. */
+    public static final String HA_OPERATOR = "QuorateHA";
+
+    /** The privilege that pveproxy demands for a change of HA. */
+    static final String HA_PRIVILEGE = "Sys.Console";
 
     private static final Set<String> READING_ROLES = Set.of(AUDITOR, "PVEAdmin", "Administrator");
 
@@ -107,13 +115,49 @@ public final class UserConfig {
     /** Returns whether an active user or token may read everything. A token needs the right of its user, and with privsep its own. */
     public boolean mayAudit(String id) {
         String user = userOf(id);
-        Set<String> userAndGroups = new HashSet<>(Set.of(user));
-        entries("group").stream()
+        Set<String> userAndGroups = new HashSet<>(groupsOf(user));
+        userAndGroups.add(user);
+        return (user.equals(LoginTickets.ROOT) || isGranted(userAndGroups))
+                && (sharesRights(id) || isGranted(Set.of(id)));
+    }
+
+    /**
+     * Returns whether an active user or token has the role that changes HA. No other role counts, and root's own rights
+     * do not pass to a token, because earlier releases promised that such tokens can only read.
+     */
+    public boolean mayChangeHa(String id) {
+        String user = userOf(id);
+        return find("role", HA_OPERATOR)
+                        .filter(role -> role.items(2).contains(HA_PRIVILEGE))
+                        .isPresent()
+                && (user.equals(LoginTickets.ROOT) || hasHaRole(user))
+                && hasHaRole(sharesRights(id) ? user : id);
+    }
+
+    /** As in Proxmox VE, the roles of a user replace those of the user's groups. */
+    private boolean hasHaRole(String id) {
+        List<String> own = rolesOnRoot(Set.of(id));
+        List<String> roles = own.isEmpty() ? rolesOnRoot(groupsOf(id)) : own;
+        return roles.contains(HA_OPERATOR) && !roles.contains("NoAccess");
+    }
+
+    private List<String> rolesOnRoot(Set<String> subjects) {
+        return entries("acl").stream()
+                .filter(acl -> acl.field(2).equals("/") && !Collections.disjoint(acl.items(3), subjects))
+                .flatMap(acl -> acl.items(4).stream())
+                .toList();
+    }
+
+    private Set<String> groupsOf(String user) {
+        return entries("group").stream()
                 .filter(group -> group.items(2).contains(user))
-                .forEach(group -> userAndGroups.add('@' + group.field(1)));
-        boolean sharesRights = user.equals(id)
+                .map(group -> '@' + group.field(1))
+                .collect(Collectors.toSet());
+    }
+
+    private boolean sharesRights(String id) {
+        return userOf(id).equals(id)
                 || find("token", id).filter(token -> token.field(3).equals("0")).isPresent();
-        return (user.equals(LoginTickets.ROOT) || isGranted(userAndGroups)) && (sharesRights || isGranted(Set.of(id)));
     }
 
     /** An entry for a deeper path replaces the inherited one in Proxmox VE, so a single entry that does not allow reading spoils it. */

@@ -3,18 +3,18 @@ package org.quorate.management.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
+import org.quorate.management.RequestSummary;
 import org.quorate.management.access.ApiTokens;
 import org.quorate.management.access.UserConfig;
-import org.quorate.management.api.RequestTable.AccessLevel;
 import org.quorate.management.api.RequestTable.Route;
 import org.quorate.management.change.ClusterCreation;
 import org.quorate.management.change.ConfigRolloutVerifier;
@@ -64,28 +64,55 @@ public final class ClusterApi {
     }
 
     private void addViews() {
-        table.view("/version", (_, _) -> ClusterQueries.version());
-        table.view("/cluster/status", (_, _) -> views.status());
+        table.view(
+                "/version", RequestSummary.value("Version", "Quorate's version"), (_, _) -> ClusterQueries.version());
+        table.view(
+                "/cluster/status",
+                RequestSummary.list("Status", "Quorum, and the nodes as this one sees them"),
+                (_, _) -> views.status());
         table.view(
                 "/cluster/resources",
+                RequestSummary.list("Resource", "Guests, nodes and storages"),
                 ParameterSchema.NONE.optional("type", ParameterFormat.oneOf(ClusterResources.TYPES)),
                 (validatedParameters, _) -> views.resources().list(validatedParameters.text("type")));
         table.view(
                 "/cluster/log",
+                RequestSummary.list("LogEntry", "The cluster log, newest first, at most 50 entries"),
                 ParameterSchema.NONE.optional("max", ParameterFormat.atLeast(1)),
                 (validatedParameters, user) -> views.log(user, validatedParameters.number("max", Integer.MAX_VALUE)));
-        table.view("/nodes", (_, _) -> views.resources().list("node"));
+        table.view(
+                "/nodes",
+                RequestSummary.list("Resource", "The nodes with their status"),
+                (_, _) -> views.resources().list("node"));
         table.view(
                 "/cluster/config",
+                RequestSummary.list("IndexEntry", "The entries below this path"),
                 (_, _) -> Stream.of("nodes", "totem", "join", "qdevice", "apiversion")
                         .map(name -> Map.of("name", name))
                         .toList());
-        table.view("/cluster/config/nodes", (_, _) -> ClusterQueries.nodes(etcPve.conf()));
-        table.view("/cluster/config/totem", (_, user) -> ClusterQueries.totem(etcPve.conf(), user));
-        table.view("/cluster/config/qdevice", (_, _) -> views.quorumDevice());
-        table.add("GET /cluster/config/apiversion", AccessLevel.LOGGED_IN, ParameterSchema.NONE, (_, _) -> 1);
+        table.view(
+                "/cluster/config/nodes",
+                RequestSummary.list("Section", "The node list of corosync.conf"),
+                (_, _) -> ClusterQueries.nodes(etcPve.conf()));
+        table.view(
+                "/cluster/config/totem",
+                RequestSummary.value("Section", "The totem section of corosync.conf"),
+                (_, user) -> ClusterQueries.totem(etcPve.conf(), user));
+        table.view(
+                "/cluster/config/qdevice",
+                RequestSummary.value("QdeviceState", "The state of the QDevice; empty if there is none"),
+                (_, _) -> views.quorumDevice());
+        table.add(
+                "GET /cluster/config/apiversion",
+                RequestSummary.value("integer", "The version of the join API"),
+                AccessLevel.LOGGED_IN,
+                ParameterSchema.NONE,
+                (_, _) -> 1);
         table.view(
                 "/cluster/config/join",
+                RequestSummary.value(
+                        "JoinInformation",
+                        "The information that a node needs to join; 424 if this node is not in a cluster"),
                 ParameterSchema.NONE.optional("node", ParameterFormat.NODE),
                 (validatedParameters, user) -> views.joinInformation(
                         user, validatedParameters.has("node") ? validatedParameters.text("node") : managedHost.name()));
@@ -95,23 +122,41 @@ public final class ClusterApi {
         ApiTokens tokens = new ApiTokens(managedHost);
         String all = "/access/users/{userid}/token";
         String one = all + "/{tokenid}";
-        table.add("GET " + all, AccessLevel.ROOT, ApiTokens.OF_USER, (parameters, _) -> tokens.list(parameters));
-        table.add("GET " + one, AccessLevel.ROOT, ApiTokens.OF_TOKEN, (parameters, _) -> tokens.show(parameters));
+        table.add(
+                "GET " + all,
+                RequestSummary.list("The API tokens of a user, without their secrets"),
+                AccessLevel.ROOT,
+                ApiTokens.OF_USER,
+                (parameters, _) -> tokens.list(parameters));
+        table.add(
+                "GET " + one,
+                RequestSummary.object("The settings of an API token"),
+                AccessLevel.ROOT,
+                ApiTokens.OF_TOKEN,
+                (parameters, _) -> tokens.show(parameters));
         table.add(
                 "POST " + one,
+                RequestSummary.object(
+                        "Create an API token; the member value has its secret, and warning is set if it is not yet durable"),
                 AccessLevel.ROOT,
                 Durability.NONE,
                 ApiTokens.CREATION,
                 (parameters, _) -> tokens.create(parameters, log));
-        table.add("DELETE " + one, AccessLevel.ROOT, ApiTokens.OF_TOKEN, (parameters, _) -> {
-            tokens.remove(parameters, log);
-            return null;
-        });
+        table.add(
+                "DELETE " + one,
+                RequestSummary.change("Remove an API token"),
+                AccessLevel.ROOT,
+                ApiTokens.OF_TOKEN,
+                (parameters, _) -> {
+                    tokens.remove(parameters, log);
+                    return null;
+                });
     }
 
     private void addChanges(ApiTaskRunner tasks) {
         table.add(
                 "POST /cluster/config",
+                RequestSummary.value("TaskId", "Create a cluster"),
                 AccessLevel.ROOT,
                 Durability.NONE,
                 ClusterCreation.PARAMETERS,
@@ -129,6 +174,7 @@ public final class ClusterApi {
                 .required("fingerprint", ParameterFormat.FINGERPRINT);
         table.add(
                 "POST /cluster/config/join",
+                RequestSummary.value("TaskId", "Join this node to a cluster"),
                 AccessLevel.ROOT,
                 Durability.NONE,
                 join,
@@ -138,6 +184,7 @@ public final class ClusterApi {
                         operator -> new JoinClient(managedHost, validatedParameters, false, operator).run()));
         table.add(
                 "POST /cluster/config/nodes/{node}",
+                RequestSummary.value("Welcome", "Add a node to the node list"),
                 AccessLevel.ROOT,
                 Durability.BEST_EFFORT,
                 NodeAdditionPlanner.PARAMETERS,
@@ -145,6 +192,7 @@ public final class ClusterApi {
         ParameterSchema node = ParameterSchema.NONE.required("node", ParameterFormat.NODE);
         table.add(
                 "DELETE /cluster/config/nodes/{node}",
+                RequestSummary.change("Remove a node"),
                 AccessLevel.ROOT,
                 Durability.BEST_EFFORT,
                 node,
@@ -157,11 +205,13 @@ public final class ClusterApi {
                 .optional("limit", ParameterFormat.atLeast(0));
         table.add(
                 "GET /nodes/{node}/tasks/{upid}/status",
+                RequestSummary.value("TaskStatus", "Whether a task has finished, and its result"),
                 AccessLevel.ROOT,
                 task,
                 (validatedParameters, _) -> tasks.status(validatedParameters.text("upid")));
         table.add(
                 "GET /nodes/{node}/tasks/{upid}/log",
+                RequestSummary.list("TaskLine", "The log of a task"),
                 AccessLevel.ROOT,
                 task,
                 (validatedParameters, _) -> tasks.lines(
@@ -173,11 +223,15 @@ public final class ClusterApi {
     private void addOwn(JoinServer joinServer) {
         table.add(
                 "GET " + ConfigRolloutVerifier.PATH,
+                RequestSummary.value(
+                        "Ring",
+                        "The running config_version and, under linkN, the nodes that are connected over each link"),
                 AccessLevel.ROOT,
                 ParameterSchema.NONE,
                 (_, _) -> new ConfigRolloutVerifier(managedHost).answer());
         table.add(
                 "POST " + StagedAuthkey.STAGE_PATH,
+                RequestSummary.change("Store a new authkey in /etc/corosync/authkey.next"),
                 AccessLevel.ROOT,
                 Durability.NONE,
                 StagedAuthkey.STAGE_PARAMETERS,
@@ -187,6 +241,7 @@ public final class ClusterApi {
                 });
         table.add(
                 "POST " + StagedAuthkey.INSTALL_PATH,
+                RequestSummary.change("Copy the staged authkey to /etc/corosync/authkey"),
                 AccessLevel.ROOT,
                 Durability.NONE,
                 StagedAuthkey.INSTALL_PARAMETERS,
@@ -196,18 +251,22 @@ public final class ClusterApi {
                 });
         table.add(
                 "POST " + StartupConfigFetcher.PATH,
+                RequestSummary.value(
+                        "CorosyncConf", "corosync.conf, for a node that proves that it has the cluster's authkey"),
                 AccessLevel.ANYBODY,
                 Durability.NONE,
                 StartupConfigFetcher.PARAMETERS,
                 (validatedParameters, _) -> new StartupConfigFetcher(managedHost).answer(validatedParameters));
         table.add(
                 "POST /quorate/join/check",
+                RequestSummary.object("Check whether a node could join, without changing anything"),
                 AccessLevel.INVITED,
                 Durability.NONE,
                 JoinServer.PARAMETERS,
                 (validatedParameters, _) -> joinServer.check(validatedParameters));
         table.add(
                 "POST /quorate/join/probe",
+                RequestSummary.value("ProbeResult", "Have a member send test packets to the joining node"),
                 AccessLevel.INVITED,
                 Durability.NONE,
                 InboundLinkProbe.PARAMETERS,
@@ -222,18 +281,21 @@ public final class ClusterApi {
                                         validatedParameters.matching(".*")));
         table.add(
                 "POST /quorate/send",
+                RequestSummary.value("ProbeResult", "Send test packets to the joining node from this node"),
                 AccessLevel.ROOT,
                 Durability.NONE,
                 InboundLinkProbe.PARAMETERS,
                 (validatedParameters, _) -> new InboundLinkProbe(managedHost).send(validatedParameters));
         table.add(
                 "POST /quorate/join",
+                RequestSummary.value("Welcome", "Add a node to the node list without a vote, and return the authkey"),
                 AccessLevel.INVITED,
                 Durability.BEST_EFFORT,
                 JoinServer.PARAMETERS,
                 joinServer::admit);
         table.add(
                 "DELETE /quorate/join/{attempt}",
+                RequestSummary.change("Roll back a join attempt"),
                 AccessLevel.INVITED,
                 Durability.BEST_EFFORT,
                 ParameterSchema.NONE.required("attempt", ParameterFormat.NODE),
@@ -243,11 +305,8 @@ public final class ClusterApi {
                 });
     }
 
-    /** Returns all requests, such as {@code GET /nodes/{node}/tasks/{upid}/log}, each with its parameters. */
-    public Map<String, ParameterSchema> requests() {
-        Map<String, ParameterSchema> requests = new TreeMap<>();
-        table.routes().forEach((request, route) -> requests.put(request, route.schema()));
-        return requests;
+    public List<RequestDeclaration> requests() {
+        return table.routes().values().stream().map(Route::declaration).toList();
     }
 
     /**
@@ -258,7 +317,7 @@ public final class ClusterApi {
     public JsonNode answer(String user, String method, String path, Map<String, String> parameters) throws IOException {
         for (Route route : table.routes().values()) {
             Optional<Map<String, String>> segments = route.path().match(path);
-            if (route.method().equals(method) && segments.isPresent()) {
+            if (route.declaration().method().equals(method) && segments.isPresent()) {
                 Map<String, String> all = new HashMap<>(parameters);
                 all.putAll(segments.get());
                 return invoke(user, route, all);
@@ -277,9 +336,9 @@ public final class ClusterApi {
     }
 
     private JsonNode invoke(String user, Route route, Map<String, String> parameters) throws IOException {
-        admit(user, route.level());
+        admit(user, route.declaration().level());
         try {
-            Object answer = route.handler().answer(route.schema().check(parameters), user);
+            Object answer = route.handler().answer(route.declaration().schema().check(parameters), user);
             route.durability().ensure(managedHost.pmxcfs(), log);
             return ApiJson.MAPPER.valueToTree(answer);
         } catch (IOException e) {
@@ -310,15 +369,19 @@ public final class ClusterApi {
         }
         boolean isAllowed = switch (accessLevel) {
             case ROOT -> false;
+            case HA_OPERATOR -> users.mayChangeHa(user);
             case AUDITOR -> users.mayAudit(user);
             case INVITED -> isInvited;
             case LOGGED_IN, ANYBODY -> true;
         };
         if (!isAllowed) {
+            String missing = switch (accessLevel) {
+                case AUDITOR -> "/, " + UserConfig.AUDITOR;
+                case HA_OPERATOR -> "/, " + UserConfig.HA_OPERATOR;
+                default -> "user != root@pam";
+            };
             throw new OperationException(
-                    OperationException.Kind.FORBIDDEN,
-                    "Permission check failed ("
-                            + (accessLevel == AccessLevel.AUDITOR ? "/, PVEAuditor" : "user != root@pam") + ')');
+                    OperationException.Kind.FORBIDDEN, "Permission check failed (" + missing + ')');
         }
     }
 }

@@ -21,6 +21,7 @@ import org.quorate.ha.config.DatacenterConfig;
 import org.quorate.management.OperationException;
 import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
+import org.quorate.management.RequestSummary;
 import org.quorate.management.access.UserConfig;
 import org.quorate.management.conf.SectionConfig;
 import org.quorate.management.host.EtcPve;
@@ -47,16 +48,31 @@ final class DatacenterRequests {
         ParameterSchema byType = ParameterSchema.NONE.optional("type", ParameterFormat.TEXT);
         table.view(
                 "/cluster/backup",
+                RequestSummary.list("The backup jobs in jobs.cfg"),
                 (_, _) -> backupJobs().stream()
                         .map(job -> PropertyJson.of(job, "id"))
                         .toList());
-        table.view("/cluster/backup-info/not-backed-up", (_, _) -> withoutBackup());
-        table.view("/cluster/replication", (_, _) -> replicationJobs(files));
-        table.view("/cluster/tasks", (_, _) -> tasks.list());
-        table.view("/cluster/options", (_, _) -> PropertyJson.of(options()));
-        table.view("/cluster/nextid", (_, _) -> Long.toString(nextGuestId()));
+        table.view(
+                "/cluster/backup-info/not-backed-up",
+                RequestSummary.list("The guests that no backup job covers"),
+                (_, _) -> withoutBackup());
+        table.view(
+                "/cluster/replication", RequestSummary.list("The replication jobs"), (_, _) -> replicationJobs(files));
+        table.view(
+                "/cluster/tasks",
+                RequestSummary.list("The recent tasks of this node's service"),
+                (_, _) -> tasks.list());
+        table.view(
+                "/cluster/options",
+                RequestSummary.object("The settings in datacenter.cfg"),
+                (_, _) -> PropertyJson.of(options()));
+        table.view(
+                "/cluster/nextid",
+                RequestSummary.value("string", "The lowest free guest id"),
+                (_, _) -> Long.toString(nextGuestId()));
         table.view(
                 "/storage",
+                RequestSummary.list("The storages in storage.cfg"),
                 byType,
                 (parameters, _) -> sections(files, "storage.cfg").stream()
                         .filter(storage -> PropertyJson.passes(parameters, "type", storage.type()))
@@ -64,6 +80,7 @@ final class DatacenterRequests {
                         .toList());
         table.view(
                 "/pools",
+                RequestSummary.list("The resource pools"),
                 ParameterSchema.NONE.optional("poolid", ParameterFormat.TEXT),
                 (parameters, _) -> parameters.has("poolid")
                         ? List.of(pool(parameters.text("poolid")))
@@ -72,6 +89,7 @@ final class DatacenterRequests {
                                 .toList());
         table.view(
                 "/pools/{poolid}",
+                RequestSummary.object("A pool with its members"),
                 ParameterSchema.NONE.required("poolid", ParameterFormat.TEXT),
                 (parameters, _) -> pool(parameters.text("poolid")));
     }

@@ -1,20 +1,24 @@
 package org.quorate.management.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.host.ManageableUnit;
+import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.ParameterSchema;
-import org.quorate.management.api.RequestTable.AccessLevel;
+import org.quorate.management.RequestSummary;
+import org.quorate.management.ValidatedParameters;
 import org.quorate.management.ha.HaHost;
 import org.quorate.management.ha.HaOperations;
 import org.quorate.management.ha.HaRequest;
 import org.quorate.management.ha.UnitReports;
 import org.quorate.management.host.Durability;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.keys.LoginTickets;
 
-/** The routes of the HA manager (spec 75 §14.1). What needs the privilege Sys.Console on Proxmox VE is reserved to root here. */
+/** The routes of the HA manager (spec 75 §14.1). */
 final class HaRequests {
     private final ManagedHost managedHost;
     private final OperatorConsole log;
@@ -25,14 +29,19 @@ final class HaRequests {
     }
 
     void addTo(RequestTable table) {
-        table.view("/cluster/ha", (_, _) -> index("id", "status", "resources", "groups", "rules"));
+        table.view(
+                "/cluster/ha",
+                RequestSummary.list("The parts of the HA API"),
+                (_, _) -> index("id", "status", "resources", "groups", "rules"));
         table.add(
                 "GET /cluster/ha/status",
+                RequestSummary.list("The parts of the HA status"),
                 AccessLevel.LOGGED_IN,
                 ParameterSchema.NONE,
                 (_, _) -> index("name", "current", "manager_status", "disarm-ha", "arm-ha"));
         table.add(
                 "GET " + UnitReports.PATH,
+                RequestSummary.object("What this node finds out about a systemd unit for 'ha-manager add'"),
                 AccessLevel.ROOT,
                 ParameterSchema.NONE.required(
                         "name", (_, name) -> ManageableUnit.problem(name).orElse(null)),
@@ -42,11 +51,25 @@ final class HaRequests {
             HaOperations operations = new HaOperations(HaHost.of(managedHost), request.isChange() ? log : _ -> {});
             table.add(
                     request.route(),
-                    request.isOpenToAuditors() ? AccessLevel.AUDITOR : AccessLevel.ROOT,
+                    request.summary(),
+                    HaPermissions.levelOf(request),
                     Durability.NONE,
                     request.schema(),
-                    (parameters, _) -> operations.run(request, parameters.matching(".*")));
+                    (parameters, user) -> run(operations, request, parameters, user));
         }
+    }
+
+    private JsonNode run(HaOperations operations, HaRequest request, ValidatedParameters parameters, String user)
+            throws OperationException {
+        if (!request.isChange() || user.equals(LoginTickets.ROOT)) {
+            return operations.run(request, parameters.matching(".*"));
+        }
+        HaPermissions.requireUnprivileged(parameters);
+        JsonNode answer = operations.run(request, parameters.matching(".*"));
+        // The other values may be long or secret.
+        managedHost.logToCluster(
+                user + " requested " + request.route() + ' ' + parameters.matching("sid|node|rule|group|state"), log);
+        return answer;
     }
 
     private static List<Map<String, String>> index(String member, String... names) {

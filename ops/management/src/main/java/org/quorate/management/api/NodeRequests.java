@@ -10,6 +10,7 @@ import java.util.Map;
 import org.quorate.management.OperationException;
 import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
+import org.quorate.management.RequestSummary;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.conf.NodelistEntry;
 import org.quorate.management.conf.SectionConfig;
@@ -45,15 +46,31 @@ final class NodeRequests {
 
     void addTo(RequestTable table) {
         MachineQueries machine = new MachineQueries(managedHost);
-        add(table, "/version", NODE, _ -> ClusterQueries.version());
-        add(table, "/status", NODE, _ -> machine.status());
-        add(table, "/time", NODE, _ -> machine.time());
-        add(table, "/dns", NODE, _ -> machine.dns());
-        add(table, "/services", NODE, _ -> machine.services());
-        add(table, "/subscription", NODE, _ -> machine.subscription());
+        add(
+                table,
+                "/version",
+                RequestSummary.object("The version of the node's Quorate"),
+                NODE,
+                _ -> ClusterQueries.version());
+        add(
+                table,
+                "/status",
+                RequestSummary.object("Uptime, load, memory and root file system"),
+                NODE,
+                _ -> machine.status());
+        add(table, "/time", RequestSummary.object("The clock and the time zone"), NODE, _ -> machine.time());
+        add(table, "/dns", RequestSummary.object("The name servers and the search domain"), NODE, _ -> machine.dns());
+        add(table, "/services", RequestSummary.list("The units of the cluster stack"), NODE, _ -> machine.services());
+        add(
+                table,
+                "/subscription",
+                RequestSummary.object("Whether the node has a subscription key"),
+                NODE,
+                _ -> machine.subscription());
         add(
                 table,
                 "/network",
+                RequestSummary.list("The interfaces that have an address"),
                 NODE.optional("type", ParameterFormat.TEXT),
                 parameters -> machine.network().stream()
                         .filter(each -> PropertyJson.passes(
@@ -62,19 +79,27 @@ final class NodeRequests {
         add(
                 table,
                 "/config",
+                RequestSummary.object("The settings in the node's config file"),
                 NODE,
                 _ -> PropertyJson.of(GuestConfig.parse(files.text(EtcPve.NODES.resolve(managedHost.name(), "config")))
                         .current()));
-        add(table, "/tasks", taskFilters(), this::tasks);
-        add(table, "/replication", NODE.optional("guest", ParameterFormat.atLeast(1)), this::replicationJobs);
+        add(table, "/tasks", RequestSummary.list("The recent tasks of the node's service"), taskFilters(), this::tasks);
+        add(
+                table,
+                "/replication",
+                RequestSummary.list("The replication jobs of the node's guests"),
+                NODE.optional("guest", ParameterFormat.atLeast(1)),
+                this::replicationJobs);
         add(
                 table,
                 "/replication/{id}/status",
+                RequestSummary.object("A replication job"),
                 NODE.required("id", word()),
                 parameters -> single(replicationJobs(parameters), "id", parameters));
         add(
                 table,
                 "/storage",
+                RequestSummary.list("The storages with their usage"),
                 NODE.optional("storage", word())
                         .optional("content", ParameterFormat.TEXT)
                         .flag("enabled"),
@@ -82,22 +107,36 @@ final class NodeRequests {
         add(
                 table,
                 "/storage/{storage}/status",
+                RequestSummary.object("The usage of a storage"),
                 NODE.required("storage", word()),
                 parameters -> single(storages(parameters), "storage", parameters));
         for (String type : List.of("qemu", "lxc")) {
             String guest = '/' + type + "/{vmid}";
-            add(table, '/' + type, NODE.flag("full"), _ -> guests(type));
+            String kind = type.equals("qemu") ? "virtual machine" : "container";
+            add(
+                    table,
+                    '/' + type,
+                    RequestSummary.list("The node's " + kind + 's'),
+                    NODE.flag("full"),
+                    _ -> guests(type));
             add(
                     table,
                     guest + "/config",
+                    RequestSummary.object("The current configuration of a " + kind + ", without passwords"),
                     GUEST.flag("current"),
                     parameters -> PropertyJson.of(config(type, parameters).current()));
             add(
                     table,
                     guest + "/snapshot",
+                    RequestSummary.list("The snapshots of a " + kind),
                     GUEST,
                     parameters -> config(type, parameters).snapshotList());
-            add(table, guest + "/status/current", GUEST, parameters -> guest(type, parameters));
+            add(
+                    table,
+                    guest + "/status/current",
+                    RequestSummary.object("The status of a " + kind),
+                    GUEST,
+                    parameters -> guest(type, parameters));
         }
     }
 
@@ -117,9 +156,10 @@ final class NodeRequests {
                 .flag("errors");
     }
 
-    private void add(RequestTable table, String path, ParameterSchema schema, Query query) {
+    private void add(RequestTable table, String path, RequestSummary summary, ParameterSchema schema, Query query) {
         table.view(
                 "/nodes/{node}" + path,
+                summary,
                 schema,
                 (parameters, _) -> List.of(LOCAL, managedHost.name()).contains(parameters.text("node"))
                         ? query.answer(parameters)

@@ -90,11 +90,13 @@ final class HaParameters {
     static final ParameterSchema OPTIONS = ParameterSchema.NONE
             .optional(
                     "failover-time",
-                    (key, value) -> OptionOperations.meansDefaultTime(value)
-                            ? null
-                            : propertyOf("cluster").validate(key, value))
+                    ParameterFormat.explained(
+                            "15 to 60 seconds, off, or default (100). A short time also makes short network outages interrupt services.",
+                            (key, value) -> OptionOperations.meansDefaultTime(value)
+                                    ? null
+                                    : propertyOf("cluster", key).validate(key, value)))
             .flag("lease-in-vms")
-            .optional("lease-port", propertyOf("cluster"));
+            .optional("lease-port", propertyOf("cluster", "lease-port"));
 
     static final ParameterSchema OF_FENCE_DEVICE = OF_NODE.optional(
             "name",
@@ -103,11 +105,11 @@ final class HaParameters {
                     : "use up to 32 letters, digits, '_' and '-', and begin with a letter or a digit");
 
     static final ParameterSchema FENCE_DEVICE = OF_FENCE_DEVICE
-            .optional("with", propertyOf("device"))
-            .optional("agent", propertyOf("node"))
-            .optional("delay", propertyOf("node"))
+            .optional("with", propertyOf("device", "with"))
+            .optional("agent", propertyOf("node", "agent"))
+            .optional("delay", propertyOf("node", "delay"))
             .optional("delete", ParameterFormat.TEXT.upTo(PropertyValues.MAX_COMMENT_LENGTH))
-            .optional("params", propertyOf("node"))
+            .optional("params", propertyOf("node", "params"))
             .optional("password", PASSWORD.upTo(PropertyValues.MAX_COMMENT_LENGTH));
 
     static final ParameterSchema SHUTDOWN =
@@ -132,13 +134,20 @@ final class HaParameters {
             case ValueSyntax.OneOf(List<String> words) when option.isProxmox() -> ParameterFormat.oneOf(words);
             case ValueSyntax.Text.GROUP -> ID;
             case ValueSyntax.Text.COMMENT -> ONE_LINE.upTo(PropertyValues.MAX_COMMENT_LENGTH);
-            default -> propertyOf(option.types().getFirst().word());
+            default ->
+                ParameterFormat.explained(
+                        option.meaning(), propertyOf(option.types().getFirst().word(), option.key()));
         };
     }
 
     /** Returns the format that accepts what the reader of a section of this type accepts. */
-    private static ParameterFormat propertyOf(String type) {
-        return (key, value) -> {
+    private static ParameterFormat propertyOf(String type, String key) {
+        ParameterFormat similar = switch (PropertyValues.syntax(type, key)) {
+            case ValueSyntax.Range(int least, int most) -> ParameterFormat.integer(least, most);
+            case ValueSyntax.OneOf(List<String> words) -> ParameterFormat.oneOf(words);
+            default -> ParameterFormat.TEXT;
+        };
+        return ParameterFormat.described(similar.jsonSchema(), (_, value) -> {
             if (value.chars().anyMatch(Character::isISOControl)) {
                 return "value cannot contain control characters";
             }
@@ -148,7 +157,7 @@ final class HaParameters {
             } catch (HaException e) {
                 return String.valueOf(e.getMessage());
             }
-        };
+        });
     }
 
     private static String invalid(String what) {

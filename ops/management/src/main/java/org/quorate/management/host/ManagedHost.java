@@ -190,9 +190,10 @@ public record ManagedHost(
     /** Returns the settings of this machine's quorate-api service. */
     public ApiSettings apiSettings() throws IOException {
         return ApiSettings.parse(
-                ApiSettings.FILE,
-                files.text(ApiSettings.FILE),
-                hasPveproxy() ? ApiSettings.PORT_BESIDE_PVEPROXY : ApiSettings.STANDARD_PORT);
+                        ApiSettings.FILE,
+                        files.text(ApiSettings.FILE),
+                        hasPveproxy() ? ApiSettings.PORT_BESIDE_PVEPROXY : ApiSettings.STANDARD_PORT)
+                .withListenIp(files.text(ApiSettings.PVEPROXY_DEFAULTS));
     }
 
     /** Returns whether pveproxy, Proxmox's own service on port 8006, is installed. */

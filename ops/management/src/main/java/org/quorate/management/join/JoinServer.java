@@ -40,7 +40,7 @@ public final class JoinServer {
      */
     public static final ParameterSchema PARAMETERS = NodeAdditionPlanner.PARAMETERS
             .flag("replace")
-            .optional("guests", ParameterFormat.TEXT)
+            .optional("guests", ParameterFormat.explained("Comma-separated ids.", ParameterFormat.TEXT))
             .required("attempt", ParameterFormat.NODE);
 
     private final ManagedHost managedHost;

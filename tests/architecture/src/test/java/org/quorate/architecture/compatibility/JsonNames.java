@@ -4,15 +4,14 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.quorate.agent.OpenApiDocument;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.probe.FactsJson;
 
@@ -36,9 +35,7 @@ final class JsonNames {
                 found.addSchema("json " + schema.path("title").asText() + ' ', schema, schema);
             }
         }
-        try (InputStream description = JsonNames.class.getResourceAsStream("/org/quorate/agent/openapi.json")) {
-            found.addRoutes(JSON.readTree(Objects.requireNonNull(description, "openapi.json")));
-        }
+        found.addRoutes(OpenApiDocument.generate());
         found.addFacts("json facts ", FactsJson.MAPPER.constructType(NodeFacts.class));
         return found.names;
     }
