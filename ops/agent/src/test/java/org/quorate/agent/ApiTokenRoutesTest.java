@@ -140,9 +140,9 @@ class ApiTokenRoutesTest {
         service.put("/etc/pve/.members", "{\"nodename\": \"n1\", \"version\": 0}");
         service.put("/etc/pve/.vmlist", "{\"version\": 1}");
         service.put("/etc/pve/ha/quorate-resources.cfg", "ip: 192.0.2.10\n");
-        // The body is larger than a read-only token may send.
+        // The id has no type, as with Ansible. The body is larger than a read-only token may send.
         FakeExchange change = service.send(FakeService.request(
-                        "PUT /cluster/ha/resources/ip:192.0.2.10",
+                        "PUT /cluster/ha/resources/192.0.2.10",
                         "state=stopped&check=tcp:80&comment=" + "%41".repeat(4000))
                 .with("Authorization", "PVEAPIToken=" + token));
         assertThat(change.status()).as(change.responseText()).isEqualTo(200);

@@ -52,8 +52,24 @@ class HaOtherCommandsTest extends HaLeaseTestBase {
     }
 
     @Test
-    @MachineTestStep(from = "fiveServices")
+    @MachineTestStep(from = "fiveServices", to = "fiveServices")
     @Order(3)
+    void pveshAndATokenChangeHa() {
+        String unit = UNITS.getFirst();
+        one.output("pvesh set /cluster/ha/resources/systemd:" + unit + " --state stopped");
+        awaitState(unit, "stopped");
+        String secret = one.output(
+                        "pvesh create /access/users/root@pam/token/ansible --role QuorateHA | sed -n 's/^value *//p'")
+                .strip();
+        two.output("curl -fsSk -X PUT -d state=started -H 'Authorization: PVEAPIToken=root@pam!ansible=" + secret
+                + "' https://127.0.0.1:8006/api2/json/cluster/ha/resources/" + unit);
+        awaitAllServices();
+        assertThat(one.output("pvesh get /cluster/log")).contains("root@pam!ansible requested PUT");
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveServices")
+    @Order(4)
     void aNodeIsRenamedOrRemovedOnlyWithoutServices() {
         three.output("echo " + three.address(0) + " third >>/etc/hosts");
         assertThat(unitsOn(three)).isNotEmpty();

@@ -94,6 +94,10 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
         two.await("curl -sNk -m 8 https://10.77.0.1:5999/events | grep -m 1 'All 3 nodes'");
         assertThat(two.output("quorate pvesh get /nodes/pvhp3/network")).contains("10.77.0.3");
         one.output("! test -e /root/.ssh/authorized_keys2");
+
+        three.output("echo LISTEN_IP=10.77.0.3 >/etc/default/pveproxy");
+        three.await("[ $(ss -Hltn sport 5999 | grep -c -v -e 10.77.0.3 -e 127.0.0.1) = 0 ]");
+        one.await("setpriv --reuid nobody quorate doctor --cluster | grep 'on 3 of 3 nodes'");
     }
 
     @Test

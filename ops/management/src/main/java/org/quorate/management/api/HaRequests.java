@@ -4,9 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.quorate.base.IpAddress;
+import org.quorate.ha.ServiceIds;
 import org.quorate.host.ManageableUnit;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
+import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
 import org.quorate.management.RequestSummary;
 import org.quorate.management.ValidatedParameters;
@@ -54,22 +57,42 @@ final class HaRequests {
                     request.summary(),
                     HaPermissions.levelOf(request),
                     Durability.NONE,
-                    request.schema(),
+                    withBareNames(request.schema()),
                     (parameters, user) -> run(operations, request, parameters, user));
         }
     }
 
     private JsonNode run(HaOperations operations, HaRequest request, ValidatedParameters parameters, String user)
             throws OperationException {
+        Map<String, String> values = parameters.matching(".*");
+        values.computeIfPresent("sid", (_, sid) -> withType(sid));
         if (!request.isChange() || user.equals(LoginTickets.ROOT)) {
-            return operations.run(request, parameters.matching(".*"));
+            return operations.run(request, values);
         }
         HaPermissions.requireUnprivileged(parameters);
-        JsonNode answer = operations.run(request, parameters.matching(".*"));
+        JsonNode answer = operations.run(request, values);
         // The other values may be long or secret.
         managedHost.logToCluster(
                 user + " requested " + request.route() + ' ' + parameters.matching("sid|node|rule|group|state"), log);
         return answer;
+    }
+
+    private static ParameterSchema withBareNames(ParameterSchema schema) {
+        ParameterFormat sid = schema.formats().get("sid");
+        return sid == null
+                ? schema
+                : schema.optional(
+                        "sid",
+                        ParameterFormat.described(
+                                sid.jsonSchema(), (name, value) -> sid.validate(name, withType(value))));
+    }
+
+    /** Ansible's module for HA resources removes the type from every id, since a guest's number is enough for Proxmox VE. */
+    private static String withType(String sid) {
+        if (IpAddress.parse(sid) != null) {
+            return ServiceIds.ADDRESS_TYPE + ':' + sid;
+        }
+        return sid.endsWith(".service") && !sid.contains(":") ? ServiceIds.UNIT_TYPE + ':' + sid : sid;
     }
 
     private static List<Map<String, String>> index(String member, String... names) {
