@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.status.ManagerStatus;
 import org.quorate.ha.status.NodeState;
@@ -89,6 +90,8 @@ final class CrmCommands {
             return;
         }
         log.info("got crm command: " + line);
+        round.env.event(
+                HaEvent.Kind.SERVICE_CLEANED_UP, sid, "", "An operator has cleared the failures of " + sid + ".");
         entry.cleanups++;
         entry.disruptiveMoves = 0;
         entry.failedNodes = List.of();

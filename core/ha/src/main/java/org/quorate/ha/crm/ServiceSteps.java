@@ -359,6 +359,8 @@ final class ServiceSteps {
     }
 
     private void startFailed(int exitCode) {
+        round.env.event(
+                HaEvent.Kind.SERVICE_GIVEN_UP, sid, entry.node, sid + " has failed to start on " + entry.node + ".");
         entry.running = false;
         entry.failedNodes =
                 Stream.concat(entry.failedNodes.stream(), Stream.of(entry.node)).toList();

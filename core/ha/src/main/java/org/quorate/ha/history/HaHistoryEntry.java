@@ -77,6 +77,7 @@ public record HaHistoryEntry(
                     POWERED_OFF,
                     SERVICE_RECOVERED,
                     SERVICE_UNHEALTHY,
+                    SERVICE_GIVEN_UP,
                     ACTION_FAILED,
                     FENCE_DEVICE_FAILED -> WARNING;
             default -> INFO;

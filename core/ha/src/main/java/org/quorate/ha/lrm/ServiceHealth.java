@@ -252,7 +252,7 @@ final class ServiceHealth {
         env.log().warn("service " + sid + " has failed - " + findings.problem);
         if (!hasGivenUp()) {
             env.event(
-                    HaEvent.Kind.SERVICE_UNHEALTHY,
+                    restarts ? HaEvent.Kind.SERVICE_UNHEALTHY : HaEvent.Kind.SERVICE_GIVEN_UP,
                     sid,
                     env.node(),
                     sid + " is " + (restarts ? "restarted" : "given up") + " on " + env.node() + ", because "

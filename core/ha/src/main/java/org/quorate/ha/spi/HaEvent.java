@@ -25,6 +25,10 @@ public record HaEvent(Kind kind, String sid, String node, String text) {
         SERVICE_STOPPED,
         SERVICE_FAILED,
         SERVICE_UNHEALTHY,
+        /** The node has used up its restarts of the service. */
+        SERVICE_GIVEN_UP,
+        /** An operator has cleared the failures of the service on all nodes. */
+        SERVICE_CLEANED_UP,
         /** A stop, a move or the start of a guest has failed, or a job could not run. The text is the driver's error. */
         ACTION_FAILED,
         /** A fence device of the node has failed its test, or has not switched it off. The text has the agent's error. */

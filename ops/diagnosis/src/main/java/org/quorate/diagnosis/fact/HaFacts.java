@@ -55,8 +55,14 @@ public record HaFacts(
         /** The master has put a service into the error state. */
         public static final String SERVICE_FAILED = HaHistoryEntry.kindOf(HaEvent.Kind.SERVICE_FAILED);
 
-        /** A unit, address or OCF resource has failed to start, has exited, or has failed its check. */
+        /** A unit, address or OCF resource has failed, and is restarted on its node. */
         public static final String SERVICE_UNHEALTHY = HaHistoryEntry.kindOf(HaEvent.Kind.SERVICE_UNHEALTHY);
+
+        /** The node has used up its restarts. For a guest, the error is in the {@link #ACTION_FAILED} before it. */
+        public static final String SERVICE_GIVEN_UP = HaHistoryEntry.kindOf(HaEvent.Kind.SERVICE_GIVEN_UP);
+
+        /** An operator has cleared the failures of a service on all nodes. */
+        public static final String SERVICE_CLEANED_UP = HaHistoryEntry.kindOf(HaEvent.Kind.SERVICE_CLEANED_UP);
 
         /** A stop, a move or the start of a guest has failed. The text is the driver's error. */
         public static final String ACTION_FAILED = HaHistoryEntry.kindOf(HaEvent.Kind.ACTION_FAILED);

@@ -19,6 +19,7 @@ final class HaHistoryProbe {
     /** These events quote agents and checks, which may print a password. */
     private static final Set<String> QUOTING = Set.of(
             HaFacts.Event.SERVICE_UNHEALTHY,
+            HaFacts.Event.SERVICE_GIVEN_UP,
             HaFacts.Event.SERVICE_MOVING,
             HaFacts.Event.ACTION_FAILED,
             HaFacts.Event.FENCE_DEVICE_FAILED);
