@@ -17,6 +17,7 @@ module org.quorate.diagnosis {
     exports org.quorate.diagnosis.fact;
     exports org.quorate.diagnosis.finding;
     exports org.quorate.diagnosis.history;
+    exports org.quorate.diagnosis.preflight;
     exports org.quorate.diagnosis.probe;
     exports org.quorate.diagnosis.transport;
 }

@@ -100,6 +100,7 @@ class ArchitectureTest {
                 "org.quorate.diagnosis.check..",
                 "org.quorate.diagnosis.fact..",
                 "org.quorate.diagnosis.finding..",
+                "org.quorate.diagnosis.preflight..",
                 "org.quorate.diagnosis.history..");
     }
 

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param network {@code null} for a local cluster, and from an older release; the same holds for {@code services} and
  *     {@code identity}
  * @param qnetd {@code null} on a machine that is no qnetd server
+ * @param preflight {@code null} without HA services, and from an older release
  * @param acknowledged the warnings that were acknowledged on this node
  * @param unknown what could not be determined, with the reason. The keys must not change: nodes of other
  *     releases match them, and they are the values of a metric label.
@@ -55,6 +56,7 @@ public record NodeFacts(
         @Nullable ServiceFacts services,
         @Nullable IdentityFacts identity,
         @Nullable QnetdFacts qnetd,
+        @Nullable PreflightFacts preflight,
         List<Acknowledgement> acknowledged,
         Map<String, String> unknown) {
     public static final String RING = "the engine's state";
@@ -72,6 +74,7 @@ public record NodeFacts(
     public static final String HA_FILES = "the HA files";
     public static final String FILES_HISTORY = "the events of the cluster file system";
     public static final String DEVICE_HISTORY = "the events of the QDevice";
+    public static final String PREFLIGHT = "the HA preflight";
     public static final String HA_HISTORY = "the HA events";
 
     /** The reason that is given for a probe that timed out. */

@@ -29,6 +29,7 @@ public final class NodeFactsBuilder {
     private @Nullable ServiceFacts services;
     private @Nullable IdentityFacts identity;
     private @Nullable QnetdFacts qnetd;
+    private @Nullable PreflightFacts preflight;
     private List<Acknowledgement> acknowledged = List.of();
     private Map<String, String> unknown = Map.of();
 
@@ -137,6 +138,11 @@ public final class NodeFactsBuilder {
         return this;
     }
 
+    public NodeFactsBuilder preflight(@Nullable PreflightFacts preflight) {
+        this.preflight = preflight;
+        return this;
+    }
+
     public NodeFactsBuilder qnetd(@Nullable QnetdFacts qnetd) {
         this.qnetd = qnetd;
         return this;
@@ -177,6 +183,7 @@ public final class NodeFactsBuilder {
                 services,
                 identity,
                 qnetd,
+                preflight,
                 acknowledged,
                 unknown);
     }

@@ -1,0 +1,87 @@
+package org.quorate.diagnosis.fact;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What one node contributes to the forecast of failovers. It covers the services whose requested state is
+ * {@code started}.
+ *
+ * @param placements where the manager would recover each service, according to this node's copy of the HA files
+ * @param services what this node has and lacks for each service that it runs or may have to run
+ * @param listeners the ports that are in use here
+ */
+public record PreflightFacts(List<Placement> placements, List<Service> services, List<Port> listeners) {
+    /**
+     * Where a service goes if its node is lost.
+     *
+     * @param to empty if the manager would not start it again
+     * @param allowed the other nodes that no strict rule forbids
+     */
+    public record Placement(String service, String from, String to, List<String> allowed) {}
+
+    /**
+     * The result of inspecting one service on this node.
+     *
+     * @param problems what would make its start fail, as clauses
+     * @param untested the tests that apply but have no result, as clauses
+     * @param paths the paths that its definition names, which are compared with those on its present node
+     * @param units on its present node the parts of its unit, and elsewhere all units that it would start
+     * @param userIds the ids of the users who own its data on shared storage, by name
+     * @param ports the ports on which it listens, or is configured to
+     * @param memoryKib the memory that it uses, or is configured to; 0 if that is not known
+     * @param memoryLimitKib its {@code MemoryMax=}; 0 if it has none
+     * @param startMs how long its start took, if it runs here; otherwise 0
+     */
+    public record Service(
+            String id,
+            List<String> problems,
+            List<String> untested,
+            List<PathState> paths,
+            List<String> units,
+            Map<String, String> userIds,
+            List<Port> ports,
+            long memoryKib,
+            long memoryLimitKib,
+            long startMs) {
+        /** Returns the result for a service that needs nothing of its node. */
+        public static Service withoutNeeds(String id) {
+            return new Service(id, List.of(), List.of(), List.of(), List.of(), Map.of(), List.of(), 0, 0, 0);
+        }
+    }
+
+    /**
+     * A path as a user sees it.
+     *
+     * @param error the system's reason why it cannot be reached; empty if it can
+     * @param access those of the letters {@code drwx} for which {@code test} succeeds
+     * @param mount the mount point of its file system
+     * @param full whether that file system has less than 1 MiB or no inode left
+     */
+    public record PathState(
+            String path, String user, String error, String access, String mount, boolean readOnly, boolean full) {}
+
+    /**
+     * A listening socket.
+     *
+     * @param protocol {@code tcp} or {@code udp}
+     * @param address numeric; {@code 0.0.0.0} or {@code ::} for all of one family, and {@code *} for all of both
+     * @param process the name of the process that has it; empty if that is not known
+     */
+    public record Port(String protocol, String address, int number, String process) {
+        /** Returns whether one machine cannot have both sockets. */
+        public boolean conflictsWith(Port other) {
+            return protocol.equals(other.protocol) && number == other.number && (covers(other) || other.covers(this));
+        }
+
+        private boolean covers(Port other) {
+            return List.of("*", other.address, other.address.contains(":") ? "::" : "0.0.0.0")
+                    .contains(address);
+        }
+    }
+
+    public Optional<Service> service(String id) {
+        return services.stream().filter(each -> each.id().equals(id)).findFirst();
+    }
+}

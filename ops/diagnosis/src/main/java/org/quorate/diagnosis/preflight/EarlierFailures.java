@@ -1,0 +1,70 @@
+package org.quorate.diagnosis.preflight;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaServiceDetails;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.ha.ServiceIds;
+
+/**
+ * Finds the nodes that have given a service up. The manager forgets that after some minutes, although nothing has
+ * shown that the cause is gone. Here it stands until the service has started there, or the operator has cleaned up.
+ */
+final class EarlierFailures {
+    private record Dated(long atMs, HaFacts.Event event) {}
+
+    private final ClusterFacts cluster;
+    private final Map<String, List<Dated>> byService = new HashMap<>();
+
+    EarlierFailures(ClusterFacts cluster) {
+        this.cluster = cluster;
+        for (RespondingNode node : cluster.nodes()) {
+            long skewMs = cluster.answer(node.id()).orElseThrow().skewMs();
+            node.facts()
+                    .haEvents()
+                    .forEach(event -> byService
+                            .computeIfAbsent(event.service(), _ -> new ArrayList<>())
+                            .add(new Dated(event.atMs() - skewMs, event)));
+        }
+    }
+
+    Optional<Obstacle> of(HaClusterState.Service service, String node) {
+        return logged(service, node)
+                .or(() -> service.failures().stream()
+                        .filter(failure -> failure.node().equals(node) && failure.givenUp() && failure.blocked())
+                        .map(failure -> "it has just failed: " + failure.reason())
+                        .findFirst())
+                .map(text -> Obstacle.on(node, Obstacle.Kind.EARLIER_FAILURE, text));
+    }
+
+    private Optional<String> logged(HaClusterState.Service service, String node) {
+        HaServiceDetails details = service.details();
+        if (ServiceIds.isAddress(service.id())
+                && details != null
+                && details.check().isEmpty()) {
+            // Only its interface can have made it fail, and that has just been inspected.
+            return Optional.empty();
+        }
+        return byService.getOrDefault(service.id(), List.of()).stream()
+                .filter(each -> decides(each.event(), node))
+                .max(Comparator.comparingLong(Dated::atMs))
+                .filter(last -> last.event().kind().equals(HaFacts.Event.SERVICE_GIVEN_UP))
+                .map(last -> "it failed " + TextFormatting.duration(cluster.nowMs() - last.atMs())
+                        + " ago, and has not run since: " + last.event().text());
+    }
+
+    private static boolean decides(HaFacts.Event event, String node) {
+        return event.kind().equals(HaFacts.Event.SERVICE_CLEANED_UP)
+                || (event.node().equals(node)
+                        && List.of(HaFacts.Event.SERVICE_GIVEN_UP, HaFacts.Event.SERVICE_STARTED)
+                                .contains(event.kind()));
+    }
+}

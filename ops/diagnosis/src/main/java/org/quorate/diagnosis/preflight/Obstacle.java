@@ -1,0 +1,40 @@
+package org.quorate.diagnosis.preflight;
+
+import org.quorate.diagnosis.fact.TextFormatting;
+
+/**
+ * Something that stands against a failover.
+ *
+ * @param node the name of the node concerned; empty if it concerns the cluster
+ * @param text a clause that can stand alone, without control characters
+ */
+public record Obstacle(Kind kind, String node, String text) {
+    /** The names are published in lower case. */
+    public enum Kind {
+        QUORUM,
+        /** HA is disarmed, or one of its daemons does not work. */
+        MANAGER,
+        /** A watchdog or a fence device is missing or faulty. */
+        FENCING,
+        /** The service is in a state from which it is not recovered. */
+        STATE,
+        /** The manager would find no node. */
+        PLACEMENT,
+        /** The node lacks something that the service needs. */
+        START,
+        /** An earlier service of the start order is at risk. */
+        PREREQUISITE,
+        MEMORY,
+        EARLIER_FAILURE,
+        /** A fact is missing. */
+        UNKNOWN
+    }
+
+    public Obstacle {
+        text = TextFormatting.printable(text);
+    }
+
+    static Obstacle on(String node, Kind kind, String clause) {
+        return new Obstacle(kind, node, "on " + node + ", " + clause);
+    }
+}

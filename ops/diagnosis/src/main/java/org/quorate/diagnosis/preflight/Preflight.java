@@ -1,0 +1,115 @@
+package org.quorate.diagnosis.preflight;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+
+/**
+ * The forecast for the loss of each node. It only informs operators: the manager never reads it.
+ *
+ * @param losses one for each member, sorted by name
+ * @param obstacles what the losses do not cover, such as the reason why there are none
+ */
+public record Preflight(List<NodeLoss> losses, List<Obstacle> obstacles) {
+    /** The summary for a cluster that needs no forecast. */
+    public static final String NO_SERVICES = "No HA service is configured.";
+
+    private static final Obstacle NO_FILES =
+            new Obstacle(Obstacle.Kind.UNKNOWN, "", "no node with quorum has reported the HA files");
+
+    /** Returns the forecast, or nothing if the cluster has no HA services. Unauthenticated answers count as missing. */
+    public static Optional<Preflight> of(ClusterFacts facts) {
+        ClusterFacts cluster = facts.proven();
+        HaOverview ha = HaOverview.current(cluster).orElse(null);
+        if (ha != null) {
+            return Optional.of(of(ha));
+        }
+        boolean hasNoServices = Stream.concat(Stream.of(cluster.own()), cluster.nodes().stream())
+                .map(RespondingNode::facts)
+                .anyMatch(node -> node.isTreeWritable() && !node.unknown().containsKey(NodeFacts.HA_FILES));
+        if (hasNoServices || cluster.doesWithoutPmxcfs(cluster.own())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Preflight(List.of(), List.of(NO_FILES)));
+    }
+
+    private static Preflight of(HaOverview ha) {
+        FailoverForecast failovers = new FailoverForecast(ha);
+        List<NodeLoss> losses = ha.state().nodes().stream()
+                .filter(node -> ha.isMember(node.name()))
+                .map(node -> new TakeoverForecast(ha, node).with(failovers.from(node.name())))
+                .toList();
+        List<Obstacle> obstacles = new ArrayList<>();
+        for (HaClusterState.Service service : ha.state().services()) {
+            if (service.requested().equals("started") && !ha.isMember(service.node())) {
+                obstacles.add(new Obstacle(
+                        Obstacle.Kind.UNKNOWN,
+                        service.node(),
+                        service.id() + " is in the state " + service.state()
+                                + ", and on no node that is known to be a member"));
+            }
+        }
+        if (ha.state().serviceCount() > ha.state().services().size()) {
+            obstacles.add(new Obstacle(
+                    Obstacle.Kind.UNKNOWN,
+                    "",
+                    "only " + ha.state().services().size() + " of " + ha.state().serviceCount()
+                            + " services are examined"));
+        }
+        return new Preflight(losses, obstacles);
+    }
+
+    /**
+     * Returns what stands against moving these services to a node together. Rules and maintenance are not considered.
+     *
+     * @return the obstacles by service id; a service that is not meant to run has none
+     */
+    public static Map<String, List<Obstacle>> ofMove(ClusterFacts facts, Collection<String> sids, String node) {
+        return HaOverview.current(facts.proven())
+                .map(ha -> new FailoverForecast(ha).to(node, sids))
+                .orElseGet(
+                        () -> sids.stream().distinct().collect(Collectors.toMap(sid -> sid, _ -> List.of(NO_FILES))));
+    }
+
+    /** Returns the forecast for a node, or nothing if it is not a member. */
+    public Optional<NodeLoss> lossOf(String node) {
+        return losses.stream().filter(each -> each.node().equals(node)).findFirst();
+    }
+
+    /** Returns the worst answer. A node that is not the target today counts too, because any move can change that. */
+    public Readiness readiness() {
+        return Readiness.of(Stream.concat(
+                obstacles.stream(),
+                losses.stream()
+                        .flatMap(loss -> Stream.concat(
+                                loss.obstacles().stream(),
+                                loss.services().stream().flatMap(Failover::allObstacles)))));
+    }
+
+    /** Returns the answer as one sentence. */
+    public String summary() {
+        List<String> vital = losses.stream()
+                .filter(loss -> loss.readiness() == Readiness.AT_RISK)
+                .map(NodeLoss::node)
+                .toList();
+        return switch (readiness()) {
+            case READY ->
+                "The services would survive the loss of "
+                        + (losses.size() == 1 ? losses.getFirst().node() : "any one node") + '.';
+            case UNKNOWN -> "It is not known whether every service can fail over.";
+            case AT_RISK ->
+                vital.isEmpty()
+                        ? "Not every node that may run a service can start it."
+                        : "The loss of " + String.join(" or ", vital) + " would put services at risk.";
+        };
+    }
+}

@@ -1,0 +1,83 @@
+package org.quorate.diagnosis.preflight;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.PreflightFacts;
+
+/**
+ * Finds what a standby lacks. Much of what a service needs is declared nowhere, so the node on which it works is the
+ * reference.
+ */
+record StandbyComparison(String homeName, PreflightFacts.Service home, PreflightFacts.Service standby) {
+    /** Nodes may partition their own disks differently. */
+    private static final Pattern SYSTEM_MOUNT =
+            Pattern.compile("/(dev.*|usr|usr/local|home|opt|tmp|var|var/(tmp|log|lib))?");
+
+    private static final Pattern ONLY_READ = Pattern.compile("/(etc|usr|s?bin|lib)(/.*)?");
+
+    /** Returns clauses about the standby, given the ports that are in use there. */
+    Set<String> problems(List<PreflightFacts.Port> listeners) {
+        Set<String> problems = new LinkedHashSet<>(standby.problems());
+        if (problems.isEmpty() && standby.untested().isEmpty()) {
+            home.units().stream()
+                    .filter(unit -> !standby.units().contains(unit))
+                    .forEach(unit ->
+                            problems.add("it would start without " + unit + ", which is a part of it on " + homeName));
+        }
+        for (PreflightFacts.PathState there : standby.paths()) {
+            home.paths().stream()
+                    .filter(here -> here.path().equals(there.path())
+                            && here.user().equals(there.user())
+                            && here.error().isEmpty())
+                    .forEach(here -> difference(here, there).ifPresent(problems::add));
+        }
+        standby.userIds().forEach((user, id) -> {
+            String expected = home.userIds().getOrDefault(user, id);
+            if (!expected.equals(id)) {
+                problems.add("the user " + user + " has the id " + id + ", but " + homeName
+                        + " writes the shared data with the id " + expected);
+            }
+        });
+        Stream.concat(home.ports().stream(), standby.ports().stream())
+                .flatMap(port -> listeners.stream().filter(port::conflictsWith))
+                .forEach(taken -> problems.add(taken.protocol().toUpperCase(Locale.ROOT) + " port " + taken.number()
+                        + " is already in use" + (taken.process().isEmpty() ? "" : " by " + taken.process())));
+        long limit = standby.memoryLimitKib();
+        if (limit > 0 && limit < home.memoryKib() && limit != home.memoryLimitKib()) {
+            problems.add(
+                    "MemoryMax= allows " + limit + " KiB, but it needs " + home.memoryKib() + " KiB on " + homeName);
+        }
+        return problems;
+    }
+
+    private Optional<String> difference(PreflightFacts.PathState here, PreflightFacts.PathState there) {
+        String unlike = ", unlike on " + homeName;
+        if (there.mount().length() < here.mount().length()
+                && !SYSTEM_MOUNT.matcher(here.mount()).matches()) {
+            return Optional.of(here.mount() + " is not mounted" + unlike);
+        }
+        if (!there.error().isEmpty()) {
+            return Optional.of(there.user() + " cannot reach " + there.path() + unlike + ": " + there.error());
+        }
+        boolean isWritten =
+                here.access().contains("w") && !ONLY_READ.matcher(here.path()).matches();
+        if (isWritten && (there.readOnly() || there.full())) {
+            return Optional.of("the file system " + there.mount() + " is " + (there.readOnly() ? "read-only" : "full"));
+        }
+        if (here.access().contains("r") && !there.access().contains("r")) {
+            return Optional.of(there.user() + " may not read " + there.path() + unlike);
+        }
+        if (here.access().contains("x") && !there.access().contains("x")) {
+            return Optional.of(there.user() + " may not " + (here.access().contains("d") ? "enter " : "execute ")
+                    + there.path() + unlike);
+        }
+        return isWritten && !there.access().contains("w")
+                ? Optional.of(there.user() + " may not write " + there.path() + unlike)
+                : Optional.empty();
+    }
+}
