@@ -196,8 +196,17 @@ final class PublishedJsonTest {
     }
 
     private void addWhatNeedsASickCluster() throws IOException {
-        Function<Severity, List<Finding>> one = severity -> List.of(
-                new Finding("QR-LINK-001", severity, DoctorCheckStage.NETWORK, 0, "a", List.of("b"), "c", "", ""));
+        Function<Severity, List<Finding>> one = severity -> List.of(new Finding(
+                "QR-LINK-001",
+                severity,
+                DoctorCheckStage.NETWORK,
+                0,
+                "a",
+                List.of("b"),
+                "c",
+                "",
+                "",
+                List.of(new Finding.Symptom("QR-HEALTH-001", severity, 1, "f", List.of("g"), true))));
         add(DiagnosisJson.report(new DoctorReport(
                         DoctorReport.Status.FAILURE,
                         one.apply(Severity.FAILURE),

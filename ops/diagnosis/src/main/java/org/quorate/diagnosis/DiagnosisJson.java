@@ -31,6 +31,15 @@ public final class DiagnosisJson {
             json.put("advice", finding.advice())
                     .put("command", finding.command().isEmpty() ? null : finding.command())
                     .put("can_lose", finding.command().isEmpty() ? null : finding.risk());
+            ArrayNode symptoms = json.putArray("symptoms");
+            for (Finding.Symptom symptom : finding.symptoms()) {
+                ObjectNode each = symptoms.addObject()
+                        .put("code", symptom.code())
+                        .put("severity", lower(symptom.severity()))
+                        .put("node_id", symptom.node() == 0 ? null : Long.valueOf(symptom.node()))
+                        .put("headline", symptom.headline());
+                symptom.evidence().forEach(each.putArray("evidence")::add);
+            }
         }
     }
 

@@ -45,7 +45,7 @@ public final class Doctor {
 
     private Doctor() {}
 
-    /** Returns all checks in the order in which they run. */
+    /** Returns all checks in the order of their codes. */
     public static List<HealthCheck> checks() {
         return Found.ALL;
     }
@@ -98,16 +98,9 @@ public final class Doctor {
 
     private static List<Finding> runChecks(
             ClusterFacts cluster, boolean everyNodeMustAnswer, ZoneId zone, List<String> failures) {
-        DoctorCheckContext exam = new DoctorCheckContext(cluster, everyNodeMustAnswer, zone);
-        for (HealthCheck check : checks()) {
-            try {
-                exam.run(check);
-            } catch (RuntimeException e) {
-                // Another node can send arbitrary facts. If they break one check, the other checks are still useful.
-                failures.add(TextFormatting.printable("the check " + check.code() + " has failed: " + e));
-            }
-        }
-        return exam.findings();
+        DoctorCheckContext.Result result = DoctorCheckContext.run(checks(), cluster, everyNodeMustAnswer, zone);
+        failures.addAll(result.failures());
+        return result.findings();
     }
 
     /**
@@ -188,7 +181,7 @@ public final class Doctor {
                     }
                 }
             }
-            checks.sort(Comparator.comparing(HealthCheck::stage).thenComparing(HealthCheck::code));
+            checks.sort(Comparator.comparing(HealthCheck::code));
             return List.copyOf(checks);
         } catch (IOException | ReflectiveOperationException | URISyntaxException e) {
             throw new IllegalStateException("the checks cannot be loaded: " + e, e);

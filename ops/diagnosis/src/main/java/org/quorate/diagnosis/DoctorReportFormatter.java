@@ -22,6 +22,7 @@ import org.quorate.diagnosis.history.ClusterTimeline;
 /** Formats the doctor's report and the event log for a terminal. */
 public final class DoctorReportFormatter {
     private static final String INDENT = " ".repeat(9);
+    private static final int MAX_SYMPTOMS = 5;
 
     private final boolean coloured;
     private final StringBuilder text = new StringBuilder();
@@ -75,12 +76,23 @@ public final class DoctorReportFormatter {
             line(INDENT + label + evidence);
             label = "     ";
         }
+        symptoms(finding.symptoms());
         line(INDENT + "do:  " + finding.advice());
         if (!finding.command().isEmpty()) {
             line(INDENT + "     (can lose: " + finding.risk() + ')');
             line(INDENT + "     " + finding.command());
         }
         line("");
+    }
+
+    private void symptoms(List<Finding.Symptom> symptoms) {
+        for (int i = 0; i < Math.min(symptoms.size(), MAX_SYMPTOMS); i++) {
+            line(INDENT + (i == 0 ? "so:  " : "     ") + symptoms.get(i).headline());
+        }
+        if (symptoms.size() > MAX_SYMPTOMS) {
+            line(INDENT + "     and " + TextFormatting.count(symptoms.size() - MAX_SYMPTOMS, "more symptom")
+                    + ", which --json lists");
+        }
     }
 
     private static String summary(ClusterFacts cluster, DoctorReport report) {

@@ -84,7 +84,11 @@ public final class Acknowledgements {
     }
 
     private static Stream<String> details(Finding finding) {
-        return Stream.concat(finding.evidence().stream(), finding.effects().stream());
+        return Stream.concat(
+                finding.evidence().stream(),
+                finding.symptoms().stream()
+                        .filter(Finding.Symptom::isMalfunction)
+                        .map(Finding.Symptom::headline));
     }
 
     public List<Stored> all() {

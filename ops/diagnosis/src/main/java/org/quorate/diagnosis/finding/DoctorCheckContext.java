@@ -2,65 +2,111 @@ package org.quorate.diagnosis.finding;
 
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 
-/** One run of the checks: the facts that they examine, and the findings that they have reported so far. */
+/** One run of the checks: the facts that they examine, and what they observe. No check sees what another reports. */
 public final class DoctorCheckContext {
     private final ClusterFacts cluster;
     private final boolean everyNodeMustAnswer;
     private final ZoneId zone;
     private final List<RespondingNode> nodes;
     private final List<FindingBuilder> drafts = new ArrayList<>();
-    private final Set<AffectedComponent> explained = new HashSet<>();
-    /**
-     * The subjects that the current check has explained. They are kept apart so that a check does not suppress its own
-     * findings.
-     */
-    private final Set<AffectedComponent> explainedNow = new HashSet<>();
+    private final List<Group<?>> groups = new ArrayList<>();
+    private final Set<String> failures = new TreeSet<>();
+    private final CauseGraph graph;
 
     private @Nullable HealthCheck running;
 
+    /** Observations that are folded one by one, and described together. */
+    private record Group<T>(HealthCheck check, Map<Observation, T> items, Consumer<List<T>> describe) {}
+
     /**
-     * Starts a run.
+     * The result of a run.
      *
-     * @param zone the time zone in which times are shown
+     * @param findings the most urgent first
+     * @param failures a line for each check that has thrown an exception
      */
-    public DoctorCheckContext(ClusterFacts cluster, boolean everyNodeMustAnswer, ZoneId zone) {
+    public record Result(List<Finding> findings, List<String> failures) {}
+
+    private DoctorCheckContext(ClusterFacts cluster, boolean everyNodeMustAnswer, ZoneId zone) {
         this.cluster = cluster;
         this.everyNodeMustAnswer = everyNodeMustAnswer;
         this.zone = zone;
         this.nodes = cluster.nodes();
+        this.graph = new CauseGraph(cluster);
     }
 
-    public void run(HealthCheck check) {
+    /**
+     * Runs the checks, whose order does not matter.
+     *
+     * @param zone the time zone in which times are shown
+     */
+    public static Result run(List<HealthCheck> checks, ClusterFacts cluster, boolean everyNodeMustAnswer, ZoneId zone) {
+        DoctorCheckContext exam = new DoctorCheckContext(cluster, everyNodeMustAnswer, zone);
+        checks.forEach(check -> exam.runAs(check, () -> check.examine(exam)));
+        return new Result(exam.findings(), List.copyOf(exam.failures));
+    }
+
+    private void runAs(HealthCheck check, Runnable step) {
         running = check;
         try {
-            check.examine(this);
-        } finally {
-            explained.addAll(explainedNow);
-            explainedNow.clear();
+            step.run();
+        } catch (RuntimeException e) {
+            // Another node can send arbitrary facts. If they break one check, the other checks are still useful.
+            failures.add(TextFormatting.printable("the check " + check.code() + " has failed: " + e));
         }
     }
 
-    /** Returns the findings, most urgent first. */
-    public List<Finding> findings() {
+    private List<Finding> findings() {
+        boolean isInTransition = drafts.stream().anyMatch(FindingBuilder::isTransition);
+        drafts.removeIf(
+                draft -> isInTransition && draft.needsSettling && draft.check.stage() != DoctorCheckStage.CONSEQUENCE);
+        // A note leaves the status as it is, so it could hide a failure. During a transition the status is unknown.
+        CauseGraph.Faults causes = graph.findCauses(Stream.concat(
+                        drafts.stream()
+                                .filter(draft -> draft.severity != Severity.NOTE || draft.isTransition())
+                                .map(draft -> draft.observation),
+                        groups.stream().flatMap(group -> group.items().keySet().stream()))
+                .toList());
+        for (Group<?> group : groups) {
+            describe(group, causes::contains);
+            describe(group, each -> !causes.contains(each) && !each.isInference);
+        }
+        List<FindingBuilder> ranked = new ReportAssembly(causes, drafts).assemble();
+        boolean showsConsequences = !isInTransition
+                || ranked.stream().anyMatch(draft -> draft.severity == Severity.FAILURE && !draft.needsSettling);
         Optional<HaCommandReview> review = HaOverview.of(cluster).map(HaCommandReview::new);
-        return drafts.stream()
+        return ranked.stream()
+                .filter(draft -> showsConsequences || !draft.needsSettling)
                 .map(FindingBuilder::finish)
                 .map(finding -> review.map(ha -> ha.apply(finding)).orElse(finding))
-                .sorted(Comparator.comparing(Finding::severity))
                 .toList();
+    }
+
+    private <T> void describe(Group<T> group, Predicate<Observation> isChosen) {
+        Map<Observation, T> chosen = new LinkedHashMap<>(group.items());
+        chosen.keySet().removeIf(isChosen.negate());
+        if (!chosen.isEmpty()) {
+            int first = drafts.size();
+            runAs(group.check(), () -> group.describe().accept(List.copyOf(chosen.values())));
+            drafts.subList(first, drafts.size()).forEach(draft -> draft.restOn(chosen.keySet()));
+        }
     }
 
     public ClusterFacts cluster() {
@@ -95,8 +141,7 @@ public final class DoctorCheckContext {
      * @param node the affected node; 0 for the whole cluster
      */
     public FindingBuilder report(Severity severity, long node, String headline) {
-        FindingBuilder findingBuilder =
-                new FindingBuilder(Objects.requireNonNull(running), severity, node, headline, explainedNow);
+        FindingBuilder findingBuilder = new FindingBuilder(Objects.requireNonNull(running), severity, node, headline);
         drafts.add(findingBuilder);
         return findingBuilder;
     }
@@ -111,6 +156,13 @@ public final class DoctorCheckContext {
                 : report(Severity.WARNING, node.id(), headline);
     }
 
+    /** Does the same for a machine that is slow. That does not explain a fault of the network, or a stopped daemon. */
+    public FindingBuilder reportSlowMachine(RespondingNode node, String headline) {
+        return isOut(node.id())
+                ? report(Severity.FAILURE, node.id(), headline).explains(Part.MACHINE.of(node.id()))
+                : report(Severity.WARNING, node.id(), headline);
+    }
+
     /** Returns whether a node is outside the main partition, or is its only member and has no quorum. */
     public boolean isOut(long node) {
         return !cluster.isIn(node)
@@ -119,52 +171,21 @@ public final class DoctorCheckContext {
                         .isPresent();
     }
 
-    /** Returns whether an earlier check has found the cause of the subject's problem. */
-    public boolean isExplained(AffectedComponent component) {
-        return explained.contains(component)
-                || (component.needsCorosync() && explained.contains(AffectedComponent.node(component.node())));
-    }
-
-    /** Returns whether an earlier check has found a cause at either end of a link. */
-    public boolean isExplained(long one, long other, int link) {
-        return isExplained(AffectedComponent.link(one, link))
-                || isExplained(AffectedComponent.link(other, link))
-                || isExplained(AffectedComponent.path(one, other, link));
-    }
-
     /**
-     * Returns whether the known causes are enough to keep a node out of the main partition: its corosync does not take part, or each of its
-     * links to some member has a fault. A fault of one link explains nothing while another link should work.
+     * Reports many observations that a few findings summarize, such as the faulty paths of a link. Each observation is
+     * folded on its own, so that a finding never mixes a symptom of a known cause with an independent fault.
+     *
+     * @param describe calls {@link #report} for a part of the items that is not empty. Only {@code observe} decides what
+     *     is folded; the components that a finding names tell which of the items it covers.
      */
-    public boolean isAbsenceExplained(long node) {
-        RingFacts main = cluster.mainRing().orElse(null);
-        List<Integer> links = main == null ? List.of() : main.settings().links();
-        return isExplained(AffectedComponent.node(node))
-                || (main != null
-                        && !links.isEmpty()
-                        && main.members().stream()
-                                .anyMatch(member -> links.stream().allMatch(link -> isExplained(member, node, link))));
+    public <T> void reportTogether(List<T> items, Function<T, Observation> observe, Consumer<List<T>> describe) {
+        Map<Observation, T> observed = new LinkedHashMap<>();
+        items.forEach(item -> observed.put(observe.apply(item), item));
+        groups.add(new Group<>(Objects.requireNonNull(running), observed, describe));
     }
 
-    /** Returns whether a cause has been found in the network itself. Only that explains what pings show. */
-    public boolean isNetworkExplained(long one, long other, int link) {
-        return explained.contains(AffectedComponent.link(one, link))
-                || explained.contains(AffectedComponent.link(other, link))
-                || explained.contains(AffectedComponent.path(one, other, link));
-    }
-
-    /** Records a malfunction with the findings that explain it, so that an acknowledgement of one of them does not cover a later malfunction. */
-    public void attribute(String malfunction, List<AffectedComponent> components) {
-        drafts.forEach(draft -> draft.addEffect(malfunction, components));
-    }
-
-    /** Returns whether a change is in progress on any node, so that the current votes mean little. */
-    public boolean isInTransition() {
-        return findings().stream().anyMatch(finding -> finding.stage() == DoctorCheckStage.TRANSITION);
-    }
-
-    /** Returns whether a failure has already been reported. */
-    public boolean hasFailure() {
-        return findings().stream().anyMatch(finding -> finding.severity() == Severity.FAILURE);
+    /** Adds an edge to the graph that follows from the facts, such as that from a service to one that needs it. */
+    public void dependency(AffectedComponent cause, AffectedComponent effect) {
+        graph.addEdge(cause, effect);
     }
 }

@@ -1,8 +1,8 @@
 package org.quorate.diagnosis.finding;
 
 /**
- * The order in which checks run, and in which findings of the same severity are shown. Causes come before their
- * effects.
+ * The category of a check. It orders findings of the same severity that do not depend on each other, and has no
+ * part in deciding what is the cause of what.
  */
 public enum DoctorCheckStage {
     /** A change is in progress, which explains what would otherwise look wrong. */

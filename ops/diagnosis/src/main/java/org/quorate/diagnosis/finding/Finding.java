@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param advice what to do, in words
  * @param command a command for a root shell on the local node; empty if manual action is needed
  * @param risk what the command can lose; empty without a command
- * @param effects the malfunctions that are not reported, because this finding explains them
+ * @param symptoms the findings that follow from this one, and are therefore not reported on their own
  */
 public record Finding(
         String code,
@@ -25,8 +25,16 @@ public record Finding(
         String advice,
         String command,
         String risk,
-        List<String> effects) {
-    /** Creates a finding that explains no malfunction. */
+        List<Symptom> symptoms) {
+    /**
+     * A finding that is folded under its cause.
+     *
+     * @param isMalfunction whether a function of a node or of HA fails. An acknowledgement covers no new malfunction.
+     */
+    public record Symptom(
+            String code, Severity severity, long node, String headline, List<String> evidence, boolean isMalfunction) {}
+
+    /** Creates a finding without symptoms. */
     public Finding(
             String code,
             Severity severity,
@@ -47,14 +55,14 @@ public record Finding(
     /** Returns this finding as a note, with one more line of evidence. */
     Finding asNote(String why) {
         List<String> extended = Stream.concat(evidence.stream(), Stream.of(why)).toList();
-        return new Finding(code, Severity.NOTE, stage, node, headline, extended, advice, command, risk, effects);
+        return new Finding(code, Severity.NOTE, stage, node, headline, extended, advice, command, risk, symptoms);
     }
 
     Finding withRisk(String otherRisk) {
-        return new Finding(code, severity, stage, node, headline, evidence, advice, command, otherRisk, effects);
+        return new Finding(code, severity, stage, node, headline, evidence, advice, command, otherRisk, symptoms);
     }
 
     public Finding withoutCommand(String otherAdvice) {
-        return new Finding(code, severity, stage, node, headline, evidence, otherAdvice, "", "", effects);
+        return new Finding(code, severity, stage, node, headline, evidence, otherAdvice, "", "", symptoms);
     }
 }

@@ -1,31 +1,40 @@
 package org.quorate.diagnosis.finding;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 
 /** Builds a finding while its check runs. */
 public final class FindingBuilder {
-    private final HealthCheck check;
-    private final Severity severity;
+    final HealthCheck check;
+    final Observation observation = new Observation();
+    final Set<Long> cutOff = new HashSet<>();
+    final List<AffectedComponent> neededByFix = new ArrayList<>();
+    final List<FindingBuilder> symptoms = new ArrayList<>();
+
+    /** The observations that stand for this finding in the graph. */
+    List<Observation> basis = List.of(observation);
+
+    Severity severity;
+    boolean needsSettling;
+
     private final long node;
     private final String headline;
-    private final Set<AffectedComponent> explained;
     private final List<String> evidence = new ArrayList<>();
-    private final Set<AffectedComponent> covered = new HashSet<>();
-    private final List<String> effects = new ArrayList<>();
     private String advice = "";
     private String command = "";
     private String risk = "";
 
-    FindingBuilder(HealthCheck check, Severity severity, long node, String headline, Set<AffectedComponent> explained) {
+    FindingBuilder(HealthCheck check, Severity severity, long node, String headline) {
         this.check = check;
         this.severity = severity;
         this.node = node;
         this.headline = headline;
-        this.explained = explained;
     }
 
     public FindingBuilder because(String line) {
@@ -38,19 +47,50 @@ public final class FindingBuilder {
         return this;
     }
 
-    /** Marks the subject as explained, so that later checks do not report its symptoms. */
+    /** Says that the fault breaks the component, and with it all that depends on it. A note explains nothing. */
     public FindingBuilder explains(AffectedComponent component) {
-        // A note leaves the status as it is, so it could hide a failure. During a transition the status is unknown.
-        if (severity != Severity.NOTE || check.stage() == DoctorCheckStage.TRANSITION) {
-            explained.add(component);
-            covered.add(component);
-        }
+        observation.explains(component);
+        return this;
+    }
+
+    /** Says that the component was seen to fail. If all such components have a cause, the finding is listed under it. */
+    public FindingBuilder about(AffectedComponent component) {
+        observation.subjects.add(component);
+        return this;
+    }
+
+    /** Says that the finding is a likely reason why the component fails. It is discarded if a cause was observed. */
+    public FindingBuilder infers(AffectedComponent component) {
+        observation.isInference = true;
+        return about(component);
+    }
+
+    /**
+     * Says that the finding means nothing while a node starts or the cluster changes. A consequence is still shown then,
+     * if something else has failed.
+     */
+    public FindingBuilder onlyWhenSettled() {
+        needsSettling = true;
+        return this;
+    }
+
+    /** Makes the finding a failure, unless the node would be out of the membership with a sound network too. */
+    FindingBuilder mayCutOff(long absentNode) {
+        cutOff.add(absentNode);
+        return this;
+    }
+
+    /** Withholds the fix if another finding says that the component is broken. */
+    public FindingBuilder fixNeeds(AffectedComponent component) {
+        neededByFix.add(component);
         return this;
     }
 
     /** Sets advice that needs manual action. */
     public void suggestFix(String words) {
         advice = words;
+        command = "";
+        risk = "";
     }
 
     /**
@@ -64,10 +104,29 @@ public final class FindingBuilder {
         risk = command.isEmpty() ? "" : canLose.text();
     }
 
-    void addEffect(String malfunction, List<AffectedComponent> components) {
-        if (components.stream().anyMatch(covered::contains)) {
-            effects.add(malfunction);
-        }
+    boolean isTransition() {
+        return check.stage() == DoctorCheckStage.TRANSITION;
+    }
+
+    /** Bases the finding on those observations of its group that are at the nodes, units or paths that it names. */
+    void restOn(Collection<Observation> group) {
+        Set<AffectedComponent> places =
+                observation.components().map(each -> each.as(Part.WHOLE)).collect(Collectors.toSet());
+        List<Observation> named = group.stream()
+                .filter(each -> each.components().anyMatch(at -> places.contains(at.as(Part.WHOLE))))
+                .toList();
+        basis = named.isEmpty() ? List.copyOf(group) : named;
+        basis.forEach(each -> observation.subjects.addAll(each.subjects));
+    }
+
+    private Finding.Symptom asSymptom() {
+        return new Finding.Symptom(
+                check.code(),
+                severity,
+                node,
+                TextFormatting.printable(headline),
+                evidence.stream().map(TextFormatting::printable).toList(),
+                observation.root().isPurpose());
     }
 
     Finding finish() {
@@ -81,7 +140,7 @@ public final class FindingBuilder {
                 TextFormatting.printable(advice),
                 command,
                 TextFormatting.printable(risk),
-                effects.stream().map(TextFormatting::printable).toList());
+                symptoms.stream().map(FindingBuilder::asSymptom).toList());
         if (FixCommandBuilder.needsTerminal(command)) {
             return finding.withoutCommand(
                     finding.advice()

@@ -13,8 +13,7 @@ public abstract class HealthCheck {
     /**
      * Creates a check.
      *
-     * @param code {@code QR-AREA-NNN}; a code is never changed or reused. The checks of a stage run in the order of
-     *     their codes.
+     * @param code {@code QR-AREA-NNN}; a code is never changed or reused
      * @param explanation the text for the manual: what the finding means, how it is detected, and how to fix it
      */
     protected HealthCheck(String code, DoctorCheckStage stage, String title, String explanation) {

@@ -2,6 +2,7 @@ package org.quorate.diagnosis.finding;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 
@@ -14,7 +15,7 @@ public final class LinkCause {
     /** Starts a finding that explains these paths of a node. */
     public static FindingBuilder report(
             DoctorCheckContext exam, RespondingNode node, List<LinkPath> paths, String headline) {
-        FindingBuilder finding = exam.report(severity(exam, paths), node.id(), headline);
+        FindingBuilder finding = start(exam, node.id(), paths, headline);
         paths.forEach(
                 path -> finding.explains(AffectedComponent.path(path.from().id(), path.to(), path.link())));
         return finding;
@@ -22,24 +23,24 @@ public final class LinkCause {
 
     /** Starts a finding that explains a node's end of a link. */
     public static FindingBuilder report(DoctorCheckContext exam, RespondingNode node, int link, String headline) {
-        return exam.report(
-                        isCutOff(exam, node.id()) ? Severity.FAILURE : severity(exam, LinkPath.of(exam, node, link)),
-                        node.id(),
-                        headline)
+        return mayCutOff(exam, start(exam, node.id(), LinkPath.of(exam, node, link), headline), Stream.of(node.id()))
                 .explains(AffectedComponent.link(node.id(), link));
     }
 
-    /** Returns a failure if one of the paths helps to keep a running node out of the membership, and otherwise a warning. */
-    public static Severity severity(DoctorCheckContext exam, List<LinkPath> paths) {
-        return paths.stream()
-                        .anyMatch(path -> isCutOff(exam, path.from().id())
-                                || (path.isBroken() && path.isPeerAlive() && isCutOff(exam, path.to())))
-                ? Severity.FAILURE
-                : Severity.WARNING;
+    /** Starts a warning that becomes a failure if one of the paths helps to keep a running node out of the membership. */
+    public static FindingBuilder start(DoctorCheckContext exam, long node, List<LinkPath> paths, String headline) {
+        return mayCutOff(
+                exam,
+                exam.report(Severity.WARNING, node, headline),
+                paths.stream()
+                        .flatMap(path -> path.isBroken() && path.isPeerAlive()
+                                ? Stream.of(path.from().id(), path.to())
+                                : Stream.of(path.from().id())));
     }
 
-    static boolean isCutOff(DoctorCheckContext exam, long node) {
-        return exam.isOut(node) && !exam.isExplained(AffectedComponent.node(node));
+    static FindingBuilder mayCutOff(DoctorCheckContext exam, FindingBuilder finding, Stream<Long> nodes) {
+        nodes.distinct().filter(exam::isOut).forEach(finding::mayCutOff);
+        return finding;
     }
 
     /** Names the nodes at the other ends, or counts them if they are many. */

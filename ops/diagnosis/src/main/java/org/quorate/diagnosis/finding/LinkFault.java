@@ -3,6 +3,7 @@ package org.quorate.diagnosis.finding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import org.quorate.diagnosis.fact.NetworkFacts.Device;
 import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 
 /**
  * A fault of one link between one node and other nodes.
@@ -25,14 +27,22 @@ public record LinkFault(int link, long node, List<Long> others, List<String> evi
 
     /** One faulty direction of a link, as seen by {@code from}. */
     public record FaultyPath(long from, long to, int link, String evidence) {
+        public AffectedComponent component(Part part) {
+            return part.between(from, to, link);
+        }
+
         boolean touches(long node) {
             return from == node || to == node;
         }
     }
 
-    /** Returns the faults of the paths whose ping results match {@code isBad}. */
-    public static List<LinkFault> ofEchoes(
-            DoctorCheckContext exam, Predicate<PingResult> isBad, Function<PingResult, String> words) {
+    /** Reports the paths whose ping results match {@code isBad}, as symptoms of this part. */
+    public static void ofEchoes(
+            DoctorCheckContext exam,
+            Part part,
+            Predicate<PingResult> isBad,
+            Function<PingResult, String> words,
+            Consumer<LinkFault> describe) {
         List<FaultyPath> ways = new ArrayList<>();
         for (RespondingNode node : exam.nodes()) {
             node.facts().echoes().stream()
@@ -44,23 +54,24 @@ public record LinkFault(int link, long node, List<Long> others, List<String> evi
                             "from " + node.name() + " to " + exam.cluster().title(pingResult.node()) + ": "
                                     + words.apply(pingResult))));
         }
-        ways.removeIf(path -> exam.isNetworkExplained(path.from, path.to, path.link));
-        return group(exam, ways);
+        exam.reportTogether(
+                ways,
+                path -> Observation.symptom(path.component(part)),
+                paths -> group(exam, paths).forEach(describe));
+    }
+
+    /** Reports a likely reason why this part of the paths fails. */
+    public static void infer(DoctorCheckContext exam, Part part, List<FaultyPath> bad, Consumer<LinkFault> describe) {
+        exam.reportTogether(
+                bad,
+                path -> Observation.inference(path.component(part)),
+                paths -> group(exam, paths).forEach(describe));
     }
 
     /**
-     * Groups the faulty paths that have no known cause, blaming as few nodes as possible. Between two nodes, the one
-     * whose interface has counted more errors is blamed, and otherwise the remote one.
+     * Groups faulty paths, blaming as few nodes as possible. Between two nodes, the one whose interface has counted more
+     * errors is blamed, and otherwise the remote one.
      */
-    public static List<LinkFault> of(DoctorCheckContext exam, List<FaultyPath> bad) {
-        return group(
-                exam,
-                bad.stream()
-                        .filter(path -> !exam.isExplained(path.from, path.to, path.link))
-                        .toList());
-    }
-
-    /** Groups the paths in the same way, whether or not another cause is known for them. */
     public static List<LinkFault> group(DoctorCheckContext exam, List<FaultyPath> bad) {
         List<FaultyPath> left = new ArrayList<>(bad);
         List<LinkFault> troubles = new ArrayList<>();
@@ -128,10 +139,8 @@ public record LinkFault(int link, long node, List<Long> others, List<String> evi
 
     /** Reports the fault as a warning, or as a failure if it may be why one of its nodes is out of the membership. */
     public FindingBuilder reportAs(DoctorCheckContext exam, String headline) {
-        boolean cutsOff =
-                LinkCause.isCutOff(exam, node) || others.stream().anyMatch(other -> LinkCause.isCutOff(exam, other));
-        FindingBuilder finding = exam.report(cutsOff ? Severity.FAILURE : Severity.WARNING, node, headline)
-                .because(evidence);
+        FindingBuilder finding = exam.report(Severity.WARNING, node, headline).because(evidence);
+        LinkCause.mayCutOff(exam, finding, Stream.concat(Stream.of(node), others.stream()));
         others.forEach(other -> finding.explains(AffectedComponent.path(node, other, link)));
         return finding;
     }

@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ import org.quorate.diagnosis.fact.NetworkFacts.Route;
 import org.quorate.diagnosis.fact.NetworkFacts.Traffic;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 
 /**
  * One link from a node that has answered to another node, with what both ends know about it.
@@ -54,8 +57,23 @@ public record LinkPath(
 
     /** Returns the paths that match, in one list for each node and link. */
     public static Collection<List<LinkPath>> grouped(DoctorCheckContext exam, Predicate<LinkPath> matches) {
-        return all(exam).stream()
-                .filter(matches)
+        return byLink(all(exam).stream().filter(matches).toList());
+    }
+
+    /** Reports the paths that match, with one finding for each node and link. */
+    public static void report(
+            DoctorCheckContext exam,
+            Predicate<LinkPath> matches,
+            Function<LinkPath, Observation> observe,
+            Consumer<List<LinkPath>> describe) {
+        exam.reportTogether(
+                all(exam).stream().filter(matches).toList(),
+                observe,
+                paths -> byLink(paths).forEach(describe));
+    }
+
+    private static Collection<List<LinkPath>> byLink(List<LinkPath> paths) {
+        return paths.stream()
                 .collect(Collectors.groupingBy(
                         path -> path.from.id() + "/" + path.link, LinkedHashMap::new, Collectors.toList()))
                 .values();
@@ -265,8 +283,8 @@ public record LinkPath(
                 && reverse().map(LinkPath::isOnLink).orElse(true);
     }
 
-    public boolean isExplained(DoctorCheckContext exam) {
-        return exam.isExplained(from.id(), to, link);
+    public AffectedComponent component(Part part) {
+        return part.between(from.id(), to, link);
     }
 
     public LinkFault.FaultyPath fault(String evidence) {

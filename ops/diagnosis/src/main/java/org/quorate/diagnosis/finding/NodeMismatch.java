@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.finding;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -93,46 +94,68 @@ public record NodeMismatch(RespondingNode node, String value, RespondingNode mod
         return conf == null ? Long.MAX_VALUE : conf.changedMs();
     }
 
-    /** Compares a value from corosync.conf among the nodes whose file no earlier check has blamed. */
+    /** Compares a value from corosync.conf among the nodes whose file is usable. */
     public static List<NodeMismatch> aboutConf(DoctorCheckContext exam, Function<CorosyncSettings, String> question) {
-        return amongUnexplained(
+        return amongUsable(
                 exam,
                 node -> node.facts().written().nodes().isEmpty()
                         ? ""
                         : question.apply(node.facts().written()));
     }
 
-    /**
-     * Compares the nodes whose configuration no earlier check has blamed. A file that is in force with quorum still counts as a reference,
-     * so that a fault of the shared file does not hide that of another node.
-     */
-    public static List<NodeMismatch> amongUnexplained(
-            DoctorCheckContext exam, Function<RespondingNode, String> question) {
-        Predicate<RespondingNode> isOpen = node -> !exam.isExplained(AffectedComponent.conf(node.id()));
-        List<RespondingNode> sound = exam.nodes().stream()
-                .filter(isOpen.or(node -> node.facts().isQuorate()
-                        && node.facts()
-                                .written()
-                                .differences(node.facts().settings())
-                                .isEmpty()))
-                .toList();
-        return among(sound, question).stream()
-                .filter(mismatch -> isOpen.test(mismatch.node()))
-                .toList();
+    /** Compares the nodes whose corosync.conf is usable. A file that is in force with quorum counts in any case. */
+    public static List<NodeMismatch> amongUsable(DoctorCheckContext exam, Function<RespondingNode, String> question) {
+        return among(
+                exam.nodes().stream()
+                        .filter(node -> hasUsableConf(node.facts()))
+                        .toList(),
+                question);
+    }
+
+    private static boolean hasUsableConf(NodeFacts facts) {
+        ConfigFileFacts conf = facts.conf();
+        return conf != null
+                && !facts.hasForeignConf()
+                && ((conf.refusal().isEmpty() && duplicates(conf).isEmpty())
+                        || (facts.isQuorate()
+                                && facts.written().differences(facts.settings()).isEmpty()));
     }
 
     /** Reports the mismatch as a fault in the node's corosync.conf, and advises replacing the file. */
-    public FindingBuilder blameConf(DoctorCheckContext exam, String what) {
+    public FindingBuilder blameConf(DoctorCheckContext exam, AffectedComponent.Setting setting, String what) {
         ConfigFileFacts conf = Objects.requireNonNull(node.facts().conf());
         FindingBuilder findingBuilder = exam.reportCause(
                         node, node + " has a different " + what + " in its corosync.conf than " + model)
                 .because(node.name() + " has " + value + ", " + model.name() + " has " + modelValue)
                 .because("its file was changed at " + exam.when(node, conf.changedMs()))
-                .explains(AffectedComponent.conf(node.id()));
+                .about(setting.of(node.id()));
         findingBuilder.suggestFix(
                 "Copy corosync.conf from " + model.name() + ".",
                 exam.commands().riskOfTakeConf(node, model),
                 exam.commands().takeConf(node, model));
         return findingBuilder;
+    }
+
+    /** Returns a phrase for each id, name or address that the node list contains twice. */
+    public static List<String> duplicates(ConfigFileFacts conf) {
+        Map<String, String> owners = new HashMap<>();
+        List<String> twice = new ArrayList<>();
+        for (CorosyncSettings.ConfiguredNode configuredNode : conf.settings().nodes()) {
+            List<String> marks = new ArrayList<>(List.of("the name " + configuredNode.name()));
+            if (configuredNode.id() != 0) {
+                marks.add("the id " + configuredNode.id());
+            }
+            configuredNode.addresses().forEach((link, name) -> {
+                String numeric = conf.resolved().getOrDefault(name, "");
+                marks.add("the address " + (numeric.isEmpty() ? name : numeric) + " on link " + link);
+            });
+            for (String mark : marks) {
+                String owner = owners.putIfAbsent(mark, configuredNode.name());
+                if (owner != null) {
+                    twice.add(mark + " twice: for " + owner + " and " + configuredNode.name());
+                }
+            }
+        }
+        return twice;
     }
 }

@@ -2,6 +2,8 @@ package org.quorate.diagnosis.finding;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -11,6 +13,7 @@ import org.quorate.diagnosis.fact.QnetdProbeResult;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 
 /**
  * One node's connection to one qnetd, as the checks of the QDevice see it.
@@ -20,8 +23,23 @@ import org.quorate.diagnosis.fact.TextFormatting;
 public record QnetdConnection(RespondingNode node, int server, QnetdConnectionFacts facts) {
     /** Returns the matching connections of all nodes, in one list for each qnetd that has any. */
     public static List<List<QnetdConnection>> byServer(DoctorCheckContext exam, Predicate<QnetdConnection> matches) {
-        return List.copyOf(all(exam).stream()
-                .filter(matches)
+        return byServer(all(exam).stream().filter(matches).toList());
+    }
+
+    /** Reports the matching connections, and describes those to the same qnetd together. */
+    public static void reportByServer(
+            DoctorCheckContext exam,
+            Predicate<QnetdConnection> matches,
+            Function<QnetdConnection, Observation> observe,
+            Consumer<List<QnetdConnection>> describe) {
+        exam.reportTogether(
+                all(exam).stream().filter(matches).toList(),
+                observe,
+                found -> byServer(found).forEach(describe));
+    }
+
+    private static List<List<QnetdConnection>> byServer(List<QnetdConnection> connections) {
+        return List.copyOf(connections.stream()
                 .collect(Collectors.groupingBy(QnetdConnection::title, LinkedHashMap::new, Collectors.toList()))
                 .values());
     }
@@ -97,7 +115,8 @@ public record QnetdConnection(RespondingNode node, int server, QnetdConnectionFa
         FindingBuilder finding = report(exam, affected, headline).because(evidence);
         List<QnetdConnection> broken =
                 affected.stream().filter(each -> !each.facts.isConnected()).toList();
-        broken.forEach(each -> finding.explains(AffectedComponent.unit(each.node.id(), SystemdUnitFacts.DEVICE)));
+        broken.forEach(each -> finding.explains(Part.QNETD_ADMISSION.of(each.node.id()))
+                .explains(AffectedComponent.unit(each.node.id(), SystemdUnitFacts.DEVICE)));
         broken.stream()
                 .limit(1)
                 .forEach(each -> finding.because(QdeviceMessages.quote(each.node, SystemdUnitFacts.DEVICE)));

@@ -37,9 +37,14 @@ public final class UnitCommands {
         };
     }
 
-    /** Marks everything as explained that fails while a unit is down. */
+    /** Says that the finding keeps a unit down. */
     public static void explainDown(FindingBuilder finding, RespondingNode node, String unit) {
         finding.explains(AffectedComponent.unit(node.id(), unit));
+        explainEffects(finding, node, unit);
+    }
+
+    /** Says that the finding breaks what the unit provides. */
+    static void explainEffects(FindingBuilder finding, RespondingNode node, String unit) {
         dependents(unit).forEach(dependent -> finding.explains(AffectedComponent.unit(node.id(), dependent)));
         switch (unit) {
             case SystemdUnitFacts.ENGINE -> finding.explains(AffectedComponent.node(node.id()));

@@ -12,6 +12,7 @@ import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.fact.UnitDetails;
 import org.quorate.diagnosis.fact.UnitResources;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 
 /** A service that does not stay up, for a reason that merely starting it would not remove, or did not when it last ran. */
 public record UnitFailure(RespondingNode node, SystemdUnitFacts unit, UnitDetails details, Kind kind) {
@@ -190,20 +191,16 @@ public record UnitFailure(RespondingNode node, SystemdUnitFacts unit, UnitDetail
         return isVital ? Severity.FAILURE : Severity.WARNING;
     }
 
-    /** Reports the failure with its cause, unless it only follows from that of a service that it needs. */
+    /** Reports the failure with its cause. */
     public void report(DoctorCheckContext exam) {
-        boolean followsAnother = all(node).stream()
-                .anyMatch(other -> UnitCommands.dependents(other.unit.name()).contains(unit.name()));
-        if (followsAnother || exam.isExplained(AffectedComponent.unit(node.id(), unit.name()))) {
-            return;
-        }
         String cause = cause();
         FindingBuilder finding = exam.report(
                         severity(),
                         node.id(),
                         unit.name() + " on " + node + ' ' + kind.words + (cause.isEmpty() ? "" : ": " + cause))
+                .about(Part.UNIT_RESULT.of(node.id(), unit.name()))
                 .because(evidence(exam));
-        UnitCommands.explainDown(finding, node, unit.name());
+        UnitCommands.explainEffects(finding, node, unit.name());
         new UnitFailureAdvice(exam, this, finding).give();
     }
 }

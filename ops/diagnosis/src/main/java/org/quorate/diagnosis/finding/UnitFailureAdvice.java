@@ -12,6 +12,7 @@ import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.UnitResources;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.host.ServiceProblem;
 
 /**
@@ -37,13 +38,15 @@ final class UnitFailureAdvice {
 
     void give() {
         boolean isPmxcfs = name.equals(SystemdUnitFacts.FILES);
-        if (failure.kind() == UnitFailure.Kind.FAILED && isCauseGone() && !isExplainedOtherwise()) {
+        if (failure.kind() == UnitFailure.Kind.FAILED && isCauseGone()) {
+            requireOtherCausesGone();
             finding.because("that cause is gone")
                     .suggestFix(
                             "Start the service again.",
                             UnitCommands.riskOfStart(node, name),
                             UnitCommands.start(exam, node, name));
-        } else if (failure.hasCrashedOnce() && !isExplainedOtherwise()) {
+        } else if (failure.hasCrashedOnce()) {
+            requireOtherCausesGone();
             finding.suggestFix(
                     "It has crashed once. Save its log with 'quorate report', and start it again.",
                     UnitCommands.riskOfStart(node, name),
@@ -109,14 +112,12 @@ final class UnitFailureAdvice {
         return " && systemctl reset-failed " + name + " && systemctl restart " + name;
     }
 
-    private boolean isExplainedOtherwise() {
-        return switch (name) {
-            case SystemdUnitFacts.ENGINE ->
-                exam.isExplained(AffectedComponent.node(node.id()))
-                        || exam.isExplained(AffectedComponent.conf(node.id()));
-            case SystemdUnitFacts.FILES -> exam.isExplained(AffectedComponent.files(node.id()));
-            default -> false;
-        };
+    private void requireOtherCausesGone() {
+        if (name.equals(SystemdUnitFacts.ENGINE)) {
+            finding.fixNeeds(AffectedComponent.node(node.id())).fixNeeds(Part.CONF_IN_FORCE.of(node.id()));
+        } else if (name.equals(SystemdUnitFacts.FILES)) {
+            finding.fixNeeds(AffectedComponent.files(node.id()));
+        }
     }
 
     private boolean isNameUnresolved() {

@@ -16,6 +16,7 @@ import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.Severity;
 
 /**
@@ -80,7 +81,7 @@ public final class NodeVerification {
                         "the node is a member, but no pmxcfs of it is in the process group " + RingFacts.TREE_GROUP
                                 + "; it has exited, or was evicted because the node's disk hangs or its memory is short",
                         SystemdUnitFacts.FILES,
-                        List.of(AffectedComponent.files(id), AffectedComponent.node(id))))
+                        List.of(Part.CONSISTENCY.of(id))))
                 : List.of();
     }
 
@@ -92,7 +93,7 @@ public final class NodeVerification {
                     "corosync on " + node + " is running, but no client can connect to it",
                     "clients need its sockets in their network namespace, and its buffers in their /dev/shm",
                     SystemdUnitFacts.ENGINE,
-                    AffectedComponent.node(id));
+                    Part.MEMBERSHIP.of(id));
             return;
         }
         if (ring != null
@@ -104,8 +105,8 @@ public final class NodeVerification {
                     node + " has no quorum, although the other members have",
                     "it is in their ring, but counts other votes",
                     SystemdUnitFacts.ENGINE,
-                    AffectedComponent.node(id),
-                    AffectedComponent.conf(id),
+                    Part.MEMBERSHIP.of(id),
+                    Part.CONF_IN_FORCE.of(id),
                     AffectedComponent.device(id));
         }
         boolean isClustered = facts.conf() != null || cluster.answers().size() > 1;
@@ -119,7 +120,7 @@ public final class NodeVerification {
                         ? "corosync does not answer there"
                         : "its ring " + ring.id() + " has " + titles(ring.members()),
                 SystemdUnitFacts.ENGINE,
-                AffectedComponent.node(id));
+                Part.MEMBERSHIP.of(id));
     }
 
     private void verifyLinks(RingFacts ring) {
@@ -139,9 +140,7 @@ public final class NodeVerification {
                                     ? "corosync reports it as disconnected"
                                     : "it is in the node list, but corosync has not set it up",
                             SystemdUnitFacts.ENGINE,
-                            AffectedComponent.link(id, link),
-                            AffectedComponent.link(other.id(), link),
-                            AffectedComponent.path(id, other.id(), link));
+                            Part.CONNECTION.between(id, other.id(), link));
                 }
             }
         }
@@ -156,7 +155,7 @@ public final class NodeVerification {
                         "corosync on " + node + " does not count votes",
                         "its configuration has no quorum.provider, so nothing prevents a split brain",
                         SystemdUnitFacts.ENGINE,
-                        AffectedComponent.conf(id));
+                        Part.CONF_IN_FORCE.of(id));
             }
             return;
         }
@@ -170,7 +169,7 @@ public final class NodeVerification {
                                 + listed.votes(),
                         "its votes were changed at run time, as 'corosync-quorumtool -v' does, or by quorum.votes",
                         SystemdUnitFacts.ENGINE,
-                        AffectedComponent.conf(id)));
+                        Part.CONF_IN_FORCE.of(id)));
         // qnetd rightly withholds its vote from the smaller partition.
         if (ring.settings().hasDevice() && !votes.flags().contains("device_cast_vote") && cluster.isIn(id)) {
             fails(
@@ -181,7 +180,7 @@ public final class NodeVerification {
                             : "it does not report to corosync",
                     SystemdUnitFacts.DEVICE,
                     AffectedComponent.device(id),
-                    AffectedComponent.conf(id));
+                    Part.CONF_IN_FORCE.of(id));
         }
     }
 
@@ -206,9 +205,8 @@ public final class NodeVerification {
                             : "the file has " + wanted.quote(keys) + ", but corosync uses "
                                     + ring.settings().quote(keys),
                     SystemdUnitFacts.ENGINE,
-                    AffectedComponent.conf(id),
-                    AffectedComponent.files(id),
-                    AffectedComponent.node(id));
+                    Part.CONF_IN_FORCE.of(id),
+                    Part.CONSISTENCY.of(id));
         }
     }
 
@@ -257,8 +255,7 @@ public final class NodeVerification {
                 "/etc/pve on " + node + ' ' + how,
                 evidence,
                 SystemdUnitFacts.FILES,
-                AffectedComponent.files(id),
-                AffectedComponent.node(id));
+                Part.CONSISTENCY.of(id));
     }
 
     /** A node that had to be asked over ssh has a port that does not work from here, whatever it sees itself. */
@@ -274,8 +271,7 @@ public final class NodeVerification {
                     "the HTTPS port of " + node + " does not answer " + cluster.own(),
                     failure + "; the node has answered over ssh",
                     SystemdUnitFacts.API,
-                    AffectedComponent.port(id),
-                    AffectedComponent.unit(id, SystemdUnitFacts.API));
+                    AffectedComponent.port(id));
         }
     }
 
@@ -284,7 +280,7 @@ public final class NodeVerification {
             if (unit.state().equals("failed")
                     || (unit.state().equals("activating") && !unit.result().equals("success"))) {
                 Stream<AffectedComponent> served = switch (unit.name()) {
-                    case SystemdUnitFacts.ENGINE -> Stream.of(AffectedComponent.node(id));
+                    case SystemdUnitFacts.ENGINE -> Stream.of(Part.MEMBERSHIP.of(id));
                     case SystemdUnitFacts.DEVICE -> Stream.of(AffectedComponent.device(id));
                     case SystemdUnitFacts.API -> Stream.of(AffectedComponent.port(id), AffectedComponent.files(id));
                     default -> Stream.of(AffectedComponent.files(id));
@@ -294,7 +290,7 @@ public final class NodeVerification {
                         unit.name() + " on " + node + " is failing",
                         "systemd reports " + unit.result() + ", with status " + unit.status(),
                         unit.name(),
-                        Stream.concat(Stream.of(AffectedComponent.unit(id, unit.name())), served)
+                        Stream.concat(Stream.of(Part.UNIT_RESULT.of(id, unit.name())), served)
                                 .toArray(AffectedComponent[]::new));
             }
         }

@@ -4,10 +4,11 @@ import java.util.List;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -28,19 +29,20 @@ public final class StuckClientCheck extends HealthCheck {
         for (RespondingNode node : exam.nodes()) {
             RingFacts ring = node.facts().ring();
             for (RingFacts.Client client : ring == null ? List.<RingFacts.Client>of() : ring.clients()) {
-                if (client.queued() > MANY
-                        && !(client.name().equals(ProcessFacts.FILES)
-                                && exam.isExplained(AffectedComponent.files(node.id())))) {
-                    exam.report(
+                if (client.queued() > MANY) {
+                    FindingBuilder finding = exam.report(
                                     Severity.WARNING,
                                     node.id(),
                                     client.name() + " (process " + client.pid() + ") on " + node
                                             + " is not reading its messages")
-                            .because(client.queued() + " messages are queued for it in corosync")
-                            .suggestFix(
-                                    "If the process is paused, resume it with this command. Otherwise restart it.",
-                                    CommandRisk.NOTHING,
-                                    exam.commands().on(node.id(), "kill -CONT " + Math.max(2, client.pid())));
+                            .because(client.queued() + " messages are queued for it in corosync");
+                    if (client.name().equals(ProcessFacts.FILES)) {
+                        finding.about(Part.FILES_CLIENT.of(node.id()));
+                    }
+                    finding.suggestFix(
+                            "If the process is paused, resume it with this command. Otherwise restart it.",
+                            CommandRisk.NOTHING,
+                            exam.commands().on(node.id(), "kill -CONT " + Math.max(2, client.pid())));
                 }
             }
         }

@@ -22,7 +22,7 @@ public final class AuthkeyMismatchCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
 
-        for (NodeMismatch nodeMismatch : NodeMismatch.amongUnexplained(exam, AuthkeyMismatchCheck::fingerprint)) {
+        for (NodeMismatch nodeMismatch : NodeMismatch.amongUsable(exam, AuthkeyMismatchCheck::fingerprint)) {
             RespondingNode node = nodeMismatch.node();
             if (areInDifferentRotationPhases(
                     node.facts().written(), nodeMismatch.model().facts().written())) {
@@ -33,7 +33,7 @@ public final class AuthkeyMismatchCheck extends HealthCheck {
                             + nodeMismatch.value() + " on " + node.name() + ", but " + nodeMismatch.modelValue()
                             + " on "
                             + nodeMismatch.model().name())
-                    .explains(AffectedComponent.conf(node.id()))
+                    .about(AffectedComponent.Setting.AUTHKEY.of(node.id()))
                     .suggestFix(
                             "Copy the authkey from " + nodeMismatch.model().name() + ", unless " + node.name()
                                     + " was removed from the cluster.",

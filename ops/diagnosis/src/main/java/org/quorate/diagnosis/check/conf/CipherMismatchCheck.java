@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.check.conf;
 
+import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -18,6 +19,6 @@ public final class CipherMismatchCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
         NodeMismatch.aboutConf(
                         exam, conf -> conf.text("totem.crypto_cipher") + " with " + conf.text("totem.crypto_hash"))
-                .forEach(each -> each.blameConf(exam, "cipher or hash"));
+                .forEach(each -> each.blameConf(exam, AffectedComponent.Setting.CIPHER, "cipher or hash"));
     }
 }

@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.check.conf;
 
+import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -19,6 +20,6 @@ public final class ClusterNameMismatchCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
         NodeMismatch.aboutConf(exam, conf -> "the name '" + conf.text("totem.cluster_name") + '\'')
-                .forEach(each -> each.blameConf(exam, "cluster_name"));
+                .forEach(each -> each.blameConf(exam, AffectedComponent.Setting.CLUSTER_NAME, "cluster_name"));
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.diagnosis.check.conf;
 
 import java.util.List;
 import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -28,6 +29,7 @@ public final class ConfigMismatchCheck extends HealthCheck {
             new NodeMismatch(whole.node(), own.quote(keys), whole.model(), model.quote(keys))
                     .blameConf(
                             exam,
+                            AffectedComponent.Setting.ALL,
                             keys.contains("totem.config_version") ? "config_version" : "value of " + keys.getFirst());
         }
     }

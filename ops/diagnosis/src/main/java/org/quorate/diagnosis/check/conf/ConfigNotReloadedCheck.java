@@ -7,7 +7,7 @@ import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -42,10 +42,8 @@ public final class ConfigNotReloadedCheck extends HealthCheck {
         for (RespondingNode node : exam.nodes()) {
             RingFacts ring = node.facts().ring();
             CorosyncSettings written = node.facts().written();
-            if (ring == null
-                    || written.nodes().isEmpty()
-                    || exam.isExplained(AffectedComponent.conf(node.id()))
-                    || LocalConfigEditCheck.isIn(exam, node)) {
+            if (ring == null || written.nodes().isEmpty() || LocalConfigEditCheck.isIn(exam, node)) {
+
                 continue;
             }
             List<String> keys = written.differences(ring.settings());
@@ -54,7 +52,7 @@ public final class ConfigNotReloadedCheck extends HealthCheck {
                                 node, "the running configuration of " + node + " differs from its corosync.conf")
                         .because("the file has " + written.quote(keys) + ", but corosync is using "
                                 + ring.settings().quote(keys))
-                        .explains(AffectedComponent.conf(node.id()));
+                        .about(Part.CONF_IN_FORCE.of(node.id()));
                 List<String> complaints = complaints(node);
                 findingBuilder.because(complaints);
                 if (exam.isOut(node.id())) {

@@ -14,6 +14,7 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -39,9 +40,6 @@ public final class InvalidConfigCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
         for (RespondingNode node : exam.nodes()) {
             ConfigFileFacts conf = node.facts().conf();
-            if (exam.isExplained(AffectedComponent.conf(node.id()))) {
-                continue;
-            }
             Matcher other = FILE_AND_LINE.matcher(conf == null ? "" : conf.refusal());
             List<String> unresolved = conf == null
                     ? List.of()
@@ -55,7 +53,7 @@ public final class InvalidConfigCheck extends HealthCheck {
                         .because("neither /etc/hosts nor DNS has " + TextFormatting.all(unresolved))
                         .because(conf.refusal())
                         .explains(AffectedComponent.unit(node.id(), SystemdUnitFacts.ENGINE))
-                        .explains(AffectedComponent.conf(node.id()))
+                        .about(Part.CONF_SYNTAX.of(node.id()))
                         .suggestFix(
                                 "Restore these names in /etc/hosts, unless they are misspelled in corosync.conf. This command shows that file.",
                                 CommandRisk.ONLY_READS,
@@ -64,7 +62,7 @@ public final class InvalidConfigCheck extends HealthCheck {
                 exam.reportCause(node, "corosync on " + node + " cannot start with the file " + other.group(1))
                         .because(conf.refusal())
                         .explains(AffectedComponent.unit(node.id(), SystemdUnitFacts.ENGINE))
-                        .explains(AffectedComponent.conf(node.id()))
+                        .about(Part.CONF_SYNTAX.of(node.id()))
                         .suggestFix(
                                 "Correct that file, or move it out of its directory; corosync reads it together with corosync.conf. This command shows it.",
                                 CommandRisk.ONLY_READS,
@@ -78,7 +76,7 @@ public final class InvalidConfigCheck extends HealthCheck {
                                         + node)
                         .because(conf.refusal())
                         .explains(AffectedComponent.unit(node.id(), SystemdUnitFacts.ENGINE))
-                        .explains(AffectedComponent.conf(node.id()));
+                        .about(Part.CONF_SYNTAX.of(node.id()));
                 model(exam, _ -> isKey)
                         .ifPresentOrElse(
                                 model -> findingBuilder.suggestFix(
@@ -94,7 +92,7 @@ public final class InvalidConfigCheck extends HealthCheck {
                         node,
                         exam.reportCause(node, node + " has no corosync.conf")
                                 .because("the other nodes have it in their node list")
-                                .explains(AffectedComponent.conf(node.id())),
+                                .about(Part.CONF_SYNTAX.of(node.id())),
                         _ -> true);
             }
         }

@@ -6,13 +6,14 @@ import org.quorate.diagnosis.fact.ConfigFileFacts;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Observation;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.SharedTree;
 
@@ -29,13 +30,14 @@ public final class LocalConfigEditCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
 
-        SharedTree shared = SharedTree.of(exam.cluster()).orElse(null);
-        List<RespondingNode> edited = exam.nodes().stream()
-                .filter(node -> isIn(exam, node) && !exam.isExplained(AffectedComponent.conf(node.id())))
-                .toList();
-        if (shared == null || edited.isEmpty()) {
-            return;
-        }
+        SharedTree.of(exam.cluster())
+                .ifPresent(shared -> exam.reportTogether(
+                        exam.nodes().stream().filter(node -> isIn(exam, node)).toList(),
+                        node -> Observation.inference(Part.CONF_IN_FORCE.of(node.id())),
+                        edited -> report(exam, shared, edited)));
+    }
+
+    private static void report(DoctorCheckContext exam, SharedTree shared, List<RespondingNode> edited) {
         RespondingNode first = edited.getFirst();
         ConfigFileFacts conf = Objects.requireNonNull(first.facts().conf());
         List<String> keys = shared.differences(conf.settings());
@@ -49,7 +51,6 @@ public final class LocalConfigEditCheck extends HealthCheck {
                         + (conf.settings().version() > shared.settings().version()
                                 ? "; with its higher config_version it does not receive the cluster's next change"
                                 : "; pmxcfs will overwrite it"));
-        edited.forEach(node -> finding.explains(AffectedComponent.conf(node.id())));
         if (edited.stream()
                 .allMatch(node ->
                         shared.settings().differences(node.facts().settings()).isEmpty())) {

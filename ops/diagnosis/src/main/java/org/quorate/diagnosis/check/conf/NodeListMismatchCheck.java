@@ -32,7 +32,8 @@ public final class NodeListMismatchCheck extends HealthCheck {
                     .noneMatch(each -> each.name().equals(whole.node().name()))) {
                 exam.reportCause(whole.node(), whole.node() + " is not in the node list of " + whole.model())
                         .because("the node was removed, or the other nodes have not learned of its join")
-                        .explains(AffectedComponent.conf(whole.node().id()))
+                        .about(AffectedComponent.Setting.NODE_LIST.of(
+                                whole.node().id()))
                         .suggestFix(
                                 "If the node was removed, run 'quorate pvecm leave' on it to make it a standalone machine.");
                 continue;
@@ -41,7 +42,7 @@ public final class NodeListMismatchCheck extends HealthCheck {
             Set<String> model = entries(whole.model().facts().written());
             FindingBuilder findingBuilder = new NodeMismatch(
                             whole.node(), only(own, model), whole.model(), only(model, own))
-                    .blameConf(exam, "node list");
+                    .blameConf(exam, AffectedComponent.Setting.NODE_LIST, "node list");
             whole.model()
                     .facts()
                     .written()

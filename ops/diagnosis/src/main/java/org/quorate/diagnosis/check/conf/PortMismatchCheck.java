@@ -25,7 +25,7 @@ public final class PortMismatchCheck extends HealthCheck {
             CorosyncSettings own = nodeMismatch.node().facts().written();
             CorosyncSettings model = nodeMismatch.model().facts().written();
             if (own.links().equals(model.links())) {
-                FindingBuilder findingBuilder = nodeMismatch.blameConf(exam, "port");
+                FindingBuilder findingBuilder = nodeMismatch.blameConf(exam, AffectedComponent.Setting.PORT, "port");
                 own.links().stream()
                         .filter(link -> own.port(link) != model.port(link))
                         .forEach(link -> findingBuilder.explains(

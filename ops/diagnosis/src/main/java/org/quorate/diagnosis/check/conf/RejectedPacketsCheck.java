@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.LinkFacts;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -36,10 +36,9 @@ public final class RejectedPacketsCheck extends HealthCheck {
                     .map(LoggedEvent::text)
                     .collect(Collectors.toSet());
             for (LinkFacts link : node.facts().links()) {
-                boolean isNew = !exam.isExplained(node.id(), link.node(), link.link()) && !told.contains(link.node());
                 if (!link.connected()
                         && sources.contains(link.remote())
-                        && isNew
+                        && !told.contains(link.node())
                         && (!exam.isOut(node.id())
                                 || exam.isOut(link.node())
                                 || exam.nodes().size() == 1)) {
@@ -51,7 +50,8 @@ public final class RejectedPacketsCheck extends HealthCheck {
                                             + exam.cluster().title(link.node()))
                             .because("packets from " + link.remote()
                                     + " arrive, but fail authentication or come from an unlisted address")
-                            .explains(AffectedComponent.node(link.node()))
+                            .infers(Part.ACCEPTANCE.between(node.id(), link.node(), link.link()))
+                            .explains(Part.AUTHENTICATION.of(link.node()))
                             .suggestFix(
                                     "Give both nodes the same authkey and corosync.conf, then restart"
                                             + " corosync where they changed. This command prints their checksums.",

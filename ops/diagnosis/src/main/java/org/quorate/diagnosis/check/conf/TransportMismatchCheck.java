@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.check.conf;
 
+import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -18,6 +19,6 @@ public final class TransportMismatchCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
         NodeMismatch.aboutConf(exam, conf -> "transport " + conf.text("totem.transport"))
-                .forEach(each -> each.blameConf(exam, "transport"));
+                .forEach(each -> each.blameConf(exam, AffectedComponent.Setting.TRANSPORT, "transport"));
     }
 }

@@ -19,7 +19,7 @@ public final class UnencryptedTrafficCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
         CorosyncSettings settings = exam.cluster().own().facts().settings();
-        if (settings.nodes().size() > 1 && !settings.isEncrypted() && !exam.hasFailure()) {
+        if (settings.nodes().size() > 1 && !settings.isEncrypted()) {
             exam.report(Severity.WARNING, 0, "cluster traffic is neither encrypted nor authenticated")
                     .because("totem.crypto_hash is none")
                     .suggestFix("Create a key with corosync-keygen and copy it to all nodes."

@@ -4,9 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import org.quorate.diagnosis.fact.QdeviceFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -32,9 +31,7 @@ public final class QdeviceCertificateExpiryCheck extends HealthCheck {
             long leftMs = device == null || device.certificateEndsMs() == 0
                     ? Long.MAX_VALUE
                     : device.certificateEndsMs() - node.facts().takenMs();
-            if (device != null
-                    && leftMs < SOON.toMillis()
-                    && !(leftMs < 0 && exam.isExplained(AffectedComponent.unit(node.id(), SystemdUnitFacts.DEVICE)))) {
+            if (device != null && leftMs < SOON.toMillis()) {
                 FindingBuilder finding = exam.report(
                                 leftMs < 0 ? Severity.FAILURE : Severity.WARNING,
                                 node.id(),
@@ -43,6 +40,9 @@ public final class QdeviceCertificateExpiryCheck extends HealthCheck {
                                                 ? " has expired"
                                                 : " expires in " + TextFormatting.duration(leftMs)))
                         .because("its expiry date is " + Instant.ofEpochMilli(device.certificateEndsMs()));
+                if (leftMs < 0) {
+                    finding.infers(Part.DEVICE_CERTIFICATE.of(node.id()));
+                }
                 new QdeviceFixCommands(exam).setUpAgain(finding, "");
             }
         }

@@ -48,11 +48,9 @@ public final class QdeviceHeuristicsCheck extends HealthCheck {
                                         .stream()
                                         .toList());
                 if (QnetdConnection.of(node).stream()
-                        .allMatch(each -> each.facts().isConnected())) {
-                    finding.explains(AffectedComponent.unit(node.id(), SystemdUnitFacts.DEVICE));
-                    if (!node.facts().isQuorate()) {
-                        finding.explains(AffectedComponent.device(node.id()));
-                    }
+                                .allMatch(each -> each.facts().isConnected())
+                        && !node.facts().isQuorate()) {
+                    finding.explains(AffectedComponent.device(node.id()));
                 }
                 finding.suggestFix(
                         "Run those commands of corosync.conf as root on that node, and repair what they test, or correct them."

@@ -10,6 +10,7 @@ import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Observation;
 import org.quorate.diagnosis.finding.QdeviceFixCommands;
 import org.quorate.diagnosis.finding.QnetdConnection;
 import org.quorate.diagnosis.finding.Severity;
@@ -28,33 +29,40 @@ public final class QdeviceNoVoteCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
         QdeviceFixCommands commands = new QdeviceFixCommands(exam);
-        for (List<QnetdConnection> cut : QnetdConnection.byServer(
-                exam, each -> isOpen(exam, each) && !each.facts().isConnected())) {
-            QnetdConnection first = cut.getFirst();
-            QnetdProbeResult probe = first.facts().probe();
-            boolean isTrusted = probe != null
-                    && probe.certificate() != null
-                    && probe.certificate().trusted();
-            QnetdConnection.reportFatal(
-                            exam,
-                            cut,
-                            "the QDevice on " + QnetdConnection.names(cut) + " is not connected, although "
-                                    + first.title() + " answers",
-                            isTrusted ? List.of("qnetd's certificate is from the CA that the node trusts") : List.of())
-                    .suggestFix(
-                            "The QDevice retries every few seconds. If this lasts, read qnetd's journal, and check the clock of its host:"
-                                    + " qnetd refuses a certificate that is not valid by that clock.",
-                            CommandRisk.ONLY_READS,
-                            commands.onQnetd(first.server(), "'date; journalctl -n 20 -u corosync-qnetd'"));
-        }
+        QnetdConnection.reportByServer(
+                exam,
+                each -> each.facts().session() != null && !each.facts().isConnected(),
+                QdeviceNoVoteCheck::observe,
+                cut -> {
+                    QnetdConnection first = cut.getFirst();
+                    QnetdProbeResult probe = first.facts().probe();
+                    boolean isTrusted = probe != null
+                            && probe.certificate() != null
+                            && probe.certificate().trusted();
+                    QnetdConnection.reportFatal(
+                                    exam,
+                                    cut,
+                                    "the QDevice on " + QnetdConnection.names(cut) + " is not connected, although "
+                                            + first.title() + " answers",
+                                    isTrusted
+                                            ? List.of("qnetd's certificate is from the CA that the node trusts")
+                                            : List.of())
+                            .suggestFix(
+                                    "The QDevice retries every few seconds. If this lasts, read qnetd's journal, and check the clock of its host:"
+                                            + " qnetd refuses a certificate that is not valid by that clock.",
+                                    CommandRisk.ONLY_READS,
+                                    commands.onQnetd(first.server(), "'date; journalctl -n 20 -u corosync-qnetd'"));
+                });
         boolean votesElsewhere = exam.nodes().stream()
                 .anyMatch(node ->
                         node.facts().castsQdeviceVote() && !exam.cluster().isIn(node.id()));
-        List<QnetdConnection> denied = QnetdConnection.all(exam).stream()
-                .filter(each ->
-                        each.server() == 0 && isOpen(exam, each) && !votesElsewhere && shouldVote(exam, each.node()))
+        List<QnetdConnection> withoutVote = QnetdConnection.all(exam).stream()
+                .filter(each -> each.server() == 0
+                        && each.facts().session() != null
+                        && !votesElsewhere
+                        && shouldVote(exam, each.node()))
                 .toList();
-        if (!denied.isEmpty()) {
+        exam.reportTogether(withoutVote, QdeviceNoVoteCheck::observe, denied -> {
             FindingBuilder finding = exam.report(
                             denied.getFirst().node().facts().isQuorate() ? Severity.WARNING : Severity.FAILURE,
                             0,
@@ -68,12 +76,11 @@ public final class QdeviceNoVoteCheck extends HealthCheck {
                             + " with the same name. qnetd also waits while its clients report different node lists.",
                     CommandRisk.ONLY_READS,
                     commands.onQnetd(0, "corosync-qnetd-tool -lv"));
-        }
+        });
     }
 
-    private static boolean isOpen(DoctorCheckContext exam, QnetdConnection connection) {
-        return connection.facts().session() != null
-                && !exam.isExplained(AffectedComponent.device(connection.node().id()));
+    private static Observation observe(QnetdConnection connection) {
+        return Observation.inference(AffectedComponent.device(connection.node().id()));
     }
 
     /** With ffsplit, a partition with less than half of the nodes never gets the vote. */

@@ -10,6 +10,7 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -26,8 +27,6 @@ import org.quorate.qdevice.wire.TieBreaker;
 public final class QdeviceStaleSettingsCheck extends HealthCheck {
 
     public QdeviceStaleSettingsCheck() {
-        // The stage makes this run before QR-DEV-008: qnetd refuses the restarted nodes because of one that was not
-        // restarted.
         super(
                 "QR-DEV-009",
                 DoctorCheckStage.STANDSTILL,
@@ -59,7 +58,8 @@ public final class QdeviceStaleSettingsCheck extends HealthCheck {
                                 .filter(error -> error == QnetdErrorCode.ALGORITHM_DIFFERS
                                         || error == QnetdErrorCode.TIE_BREAKER_DIFFERS)
                                 .isPresent())
-                .forEach(node -> finding.explains(AffectedComponent.device(node.id()))
+                .forEach(node -> finding.explains(Part.QNETD_ADMISSION.of(node.id()))
+                        .explains(AffectedComponent.device(node.id()))
                         .explains(AffectedComponent.unit(node.id(), SystemdUnitFacts.DEVICE)));
         finding.suggestFix(
                 "Restart corosync-qdevice there, while all nodes are online.",

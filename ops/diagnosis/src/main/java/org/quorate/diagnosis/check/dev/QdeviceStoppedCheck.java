@@ -34,8 +34,7 @@ public final class QdeviceStoppedCheck extends HealthCheck {
             if (ring == null
                     || ring.votes() == null
                     || !ring.settings().hasDevice()
-                    || QdeviceStartingCheck.isStarting(node)
-                    || exam.isExplained(AffectedComponent.unit(node.id(), SystemdUnitFacts.DEVICE))) {
+                    || QdeviceStartingCheck.isStarting(node)) {
                 continue;
             }
             QdeviceFacts device = node.facts().device();
@@ -73,7 +72,7 @@ public final class QdeviceStoppedCheck extends HealthCheck {
                         .orElse("no QDevice is registered with corosync on that node"))
                 .because(keepsFailing ? QdeviceMessages.quote(node, SystemdUnitFacts.DEVICE) : List.of())
                 .explains(AffectedComponent.device(node.id()))
-                .explains(AffectedComponent.unit(node.id(), SystemdUnitFacts.DEVICE));
+                .about(AffectedComponent.unit(node.id(), SystemdUnitFacts.DEVICE));
         if (daemon == QdeviceFacts.Daemon.NOT_INSTALLED) {
             finding.suggestFix(
                     "Install the package corosync-qdevice there. Then run the doctor again, because the node also needs the certificates.");

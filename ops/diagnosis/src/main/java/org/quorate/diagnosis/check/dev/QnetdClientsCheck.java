@@ -6,7 +6,7 @@ import org.quorate.diagnosis.fact.QnetdFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SuspectFirewallRule;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -29,9 +29,7 @@ public final class QnetdClientsCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
         for (RespondingNode node : exam.nodes()) {
             QnetdFacts qnetd = node.facts().usedQnetd();
-            if (qnetd != null
-                    && qnetd.daemon() == QdeviceFacts.Daemon.ANSWERS
-                    && !exam.isExplained(AffectedComponent.unit(node.id(), QnetdFacts.UNIT))) {
+            if (qnetd != null && qnetd.daemon() == QdeviceFacts.Daemon.ANSWERS) {
                 examine(exam, node, qnetd);
             }
         }
@@ -50,6 +48,7 @@ public final class QnetdClientsCheck extends HealthCheck {
                             qnetd.clusters().isEmpty() ? Severity.FAILURE : Severity.WARNING,
                             node.id(),
                             "the firewall on " + node + " blocks qnetd's TCP port " + qnetd.port())
+                    .about(Part.QNETD_CLIENTS.of(node.id()))
                     .because(rule.quote())
                     .because(qnetd.clusters().isEmpty() ? "no cluster is connected" : "nodes are missing")
                     .suggestFix(
@@ -58,6 +57,7 @@ public final class QnetdClientsCheck extends HealthCheck {
                             exam.commands().on(node.id(), QdeviceFixCommands.allow(rule, qnetd.port())));
         } else if (qnetd.clusters().isEmpty()) {
             exam.report(Severity.WARNING, node.id(), "no cluster is connected to qnetd on " + node)
+                    .about(Part.QNETD_CLIENTS.of(node.id()))
                     .because("it listens on " + qnetd.address() + ':' + qnetd.port())
                     .because(
                             absent.isEmpty() && qnetd.store() != null
@@ -70,6 +70,7 @@ public final class QnetdClientsCheck extends HealthCheck {
                                     : askThere);
         } else if (!absent.isEmpty()) {
             exam.report(Severity.NOTE, node.id(), "qnetd on " + node + " knows clusters that are not connected")
+                    .about(Part.QNETD_CLIENTS.of(node.id()))
                     .because(absent)
                     .suggestFix(
                             askThere
@@ -94,6 +95,7 @@ public final class QnetdClientsCheck extends HealthCheck {
                     + " of " + name + (cluster.missing().size() == 1 ? " is" : " are") + " not connected to qnetd";
         }
         exam.report(Severity.WARNING, node.id(), headline)
+                .about(Part.QNETD_CLIENTS.of(node.id()))
                 .because("the connected node ids are " + TextFormatting.all(cluster.connected()))
                 .suggestFix(
                         askThere + " qnetd's list shows the address and the vote of each client.",

@@ -7,10 +7,12 @@ import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.QnetdProbeResult.Outcome;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Observation;
 import org.quorate.diagnosis.finding.QdeviceFixCommands;
 import org.quorate.diagnosis.finding.QdeviceMessages;
 import org.quorate.diagnosis.finding.QnetdConnection;
@@ -29,18 +31,19 @@ public final class QnetdRefusalCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        for (List<QnetdConnection> server : QnetdConnection.byServer(
+        QnetdConnection.reportByServer(
                 exam,
                 each -> each.facts().endedWith(Outcome.ANSWERED)
-                        && !exam.isExplained(AffectedComponent.unit(each.node().id(), SystemdUnitFacts.DEVICE))
-                        && QdeviceMessages.errorReply(each.node()).isPresent())) {
-            server.stream()
-                    .collect(Collectors.groupingBy(
-                            each -> QdeviceMessages.errorReply(each.node()).orElseThrow(),
-                            TreeMap::new,
-                            Collectors.toList()))
-                    .forEach((error, refused) -> report(exam, error, refused));
-        }
+                        && QdeviceMessages.errorReply(each.node()).isPresent(),
+                each -> Observation.symptom(Part.QNETD_ADMISSION.of(each.node().id()))
+                        .explains(AffectedComponent.unit(each.node().id(), SystemdUnitFacts.DEVICE))
+                        .explains(AffectedComponent.device(each.node().id())),
+                server -> server.stream()
+                        .collect(Collectors.groupingBy(
+                                each -> QdeviceMessages.errorReply(each.node()).orElseThrow(),
+                                TreeMap::new,
+                                Collectors.toList()))
+                        .forEach((error, refused) -> report(exam, error, refused)));
     }
 
     private static void report(DoctorCheckContext exam, QnetdErrorCode error, List<QnetdConnection> refused) {

@@ -32,7 +32,7 @@ public final class QnetdStoppedCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
         for (RespondingNode node : exam.nodes()) {
             QnetdFacts qnetd = node.facts().usedQnetd();
-            if (qnetd != null && !exam.isExplained(AffectedComponent.unit(node.id(), QnetdFacts.UNIT))) {
+            if (qnetd != null) {
                 examine(exam, node, qnetd);
             }
         }
@@ -107,6 +107,6 @@ public final class QnetdStoppedCheck extends HealthCheck {
 
     private static FindingBuilder report(DoctorCheckContext exam, RespondingNode node, String state) {
         return exam.report(Severity.FAILURE, node.id(), "corosync-qnetd on " + node + ' ' + state)
-                .explains(AffectedComponent.unit(node.id(), QnetdFacts.UNIT));
+                .about(AffectedComponent.unit(node.id(), QnetdFacts.UNIT));
     }
 }

@@ -7,13 +7,14 @@ import org.quorate.diagnosis.fact.QnetdConnectionFacts;
 import org.quorate.diagnosis.fact.QnetdProbeResult;
 import org.quorate.diagnosis.fact.QnetdProbeResult.Outcome;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Observation;
 import org.quorate.diagnosis.finding.QdeviceFixCommands;
 import org.quorate.diagnosis.finding.QnetdConnection;
 
@@ -21,7 +22,6 @@ import org.quorate.diagnosis.finding.QnetdConnection;
 public final class QnetdUnreachableCheck extends HealthCheck {
 
     public QnetdUnreachableCheck() {
-        // The stage follows NETWORK, because a fault of the node's own network is the likelier cause.
         super("QR-DEV-002", DoctorCheckStage.MACHINE, "The QDevice server (qnetd) is unreachable", """
                 A node cannot connect to corosync-qnetd. This has no effect while more than half of the nodes are
                 connected to each other. But if the cluster splits evenly, neither partition gets the QDevice's
@@ -32,11 +32,13 @@ public final class QnetdUnreachableCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        for (List<QnetdConnection> server : QnetdConnection.byServer(exam, each -> isCut(exam, each))) {
-            server.stream()
-                    .collect(Collectors.groupingBy(QnetdUnreachableCheck::cause, TreeMap::new, Collectors.toList()))
-                    .forEach((cause, cut) -> report(exam, cause, cut));
-        }
+        QnetdConnection.reportByServer(
+                exam,
+                QnetdUnreachableCheck::isCut,
+                QnetdUnreachableCheck::observe,
+                server -> server.stream()
+                        .collect(Collectors.groupingBy(QnetdUnreachableCheck::cause, TreeMap::new, Collectors.toList()))
+                        .forEach((cause, cut) -> report(exam, cause, cut)));
     }
 
     private enum Cause {
@@ -48,14 +50,23 @@ public final class QnetdUnreachableCheck extends HealthCheck {
         HANGS
     }
 
-    private static boolean isCut(DoctorCheckContext exam, QnetdConnection connection) {
+    private static boolean isCut(QnetdConnection connection) {
         QnetdConnectionFacts facts = connection.facts();
-        // A node whose own network is broken cannot reach qnetd either.
-        boolean mayBeEffect = facts.rules().isEmpty()
-                && facts.endedWith(Outcome.NO_ROUTE, Outcome.HOST_UNREACHABLE, Outcome.TIMED_OUT);
-        return mayBeEffect
-                ? !exam.isExplained(AffectedComponent.node(connection.node().id())) || !reachesNobody(connection.node())
-                : !facts.rules().isEmpty() || facts.endedWith(Outcome.UNRESOLVED, Outcome.REFUSED, Outcome.SILENT);
+        return !facts.rules().isEmpty()
+                || isLost(facts)
+                || facts.endedWith(Outcome.UNRESOLVED, Outcome.REFUSED, Outcome.SILENT);
+    }
+
+    private static boolean isLost(QnetdConnectionFacts facts) {
+        return facts.endedWith(Outcome.NO_ROUTE, Outcome.HOST_UNREACHABLE, Outcome.TIMED_OUT);
+    }
+
+    /** A node whose own network is broken cannot reach qnetd either. */
+    private static Observation observe(QnetdConnection connection) {
+        long id = connection.node().id();
+        return connection.facts().rules().isEmpty() && isLost(connection.facts()) && reachesNobody(connection.node())
+                ? Observation.inference(Part.QNETD_ROUTE.of(id)).explains(AffectedComponent.device(id))
+                : Observation.cause(AffectedComponent.device(id));
     }
 
     private static boolean reachesNobody(RespondingNode node) {
@@ -119,15 +130,6 @@ public final class QnetdUnreachableCheck extends HealthCheck {
                             + facts.port() + ": " + probe.detail());
         }
         facts.rules().stream().limit(1).forEach(rule -> finding.because(rule.quote()));
-        // A QDevice keeps running without qnetd, so this explains only its complaint.
-        if (connection
-                .node()
-                .facts()
-                .unit(SystemdUnitFacts.DEVICE)
-                .filter(SystemdUnitFacts::isActive)
-                .isPresent()) {
-            finding.explains(AffectedComponent.unit(connection.node().id(), SystemdUnitFacts.DEVICE));
-        }
     }
 
     private static void suggest(

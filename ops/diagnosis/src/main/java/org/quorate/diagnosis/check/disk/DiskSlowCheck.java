@@ -8,6 +8,7 @@ import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -63,6 +64,9 @@ public final class DiskSlowCheck extends HealthCheck {
                         node.id(),
                         "a disk of " + node + " hangs or is slow")
                 .because(evidence(facts));
+        if (isFailure) {
+            finding.explains(Part.DISK.of(node.id()));
+        }
         if (blocksFiles) {
             finding.because(
                             facts.isPmxcfsOutOfGroup()

@@ -6,7 +6,7 @@ import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -35,10 +35,7 @@ public final class GroupMembershipCheck extends HealthCheck {
                     .program(ProcessFacts.FILES)
                     .filter(files -> files.ageMs() > SETTLING_MS)
                     .isPresent();
-            if (!isSettled
-                    || SharedTree.on(node).isEmpty()
-                    || exam.isInTransition()
-                    || exam.isExplained(AffectedComponent.files(node.id()))) {
+            if (!isSettled || SharedTree.on(node).isEmpty()) {
                 continue;
             }
             for (String group : List.of(RingFacts.TREE_GROUP, RingFacts.STATUS_GROUP)) {
@@ -52,7 +49,8 @@ public final class GroupMembershipCheck extends HealthCheck {
                                     node.id(),
                                     "pmxcfs on " + node + " is missing from the process group " + group)
                             .because("it is not a member according to corosync on " + TextFormatting.all(missing))
-                            .explains(AffectedComponent.files(node.id()))
+                            .about(Part.CONSISTENCY.of(node.id()))
+                            .onlyWhenSettled()
                             .suggestFix(
                                     "If this persists, restart pmxcfs there, so that it joins again.",
                                     CommandRisk.RESTARTS_PMXCFS,

@@ -8,7 +8,7 @@ import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.ReplicationFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -52,7 +52,7 @@ public final class NewerFilesAwaitedCheck extends HealthCheck {
         exam.nodes().stream()
                 .filter(each -> awaitedBy(each).equals(awaited))
                 .forEach(each -> finding.because("pmxcfs on " + each.name() + " may have missed changes")
-                        .explains(AffectedComponent.files(each.id())));
+                        .explains(Part.REPLICATION.of(each.id())));
         finding.suggestFix("Start pve-cluster and corosync on " + names
                 + ". Only if that is impossible, run 'quorate fs accept-stale' on " + node.name()
                 + ", which gives up the changes that it has missed.");

@@ -8,7 +8,7 @@ import org.quorate.diagnosis.fact.ReplicationFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -54,9 +54,7 @@ public final class PmxcfsNotReplicatingCheck extends HealthCheck {
                             .getOrDefault(RingFacts.TREE_GROUP, List.of())
                             .contains(node.facts().nodeId())
                     // Without a working ring, pmxcfs may be unable to join its group.
-                    && ring.quorate()
-                    && !exam.isExplained(AffectedComponent.node(node.id()))
-                    && !exam.isExplained(AffectedComponent.files(node.id()))) {
+                    && ring.quorate()) {
                 String end = node.facts()
                         .program(ProcessFacts.FILES)
                         .filter(_ -> node.facts()
@@ -71,7 +69,7 @@ public final class PmxcfsNotReplicatingCheck extends HealthCheck {
                                 "pmxcfs on " + node + " is not replicating /etc/pve with the cluster")
                         .because("the node is not in the process group " + RingFacts.TREE_GROUP
                                 + (end.isEmpty() ? "" : ", and its pmxcfs was started by hand"))
-                        .explains(AffectedComponent.files(node.id()));
+                        .about(Part.REPLICATION.of(node.id()));
                 if (Optional.ofNullable(node.facts().tree())
                         .map(PmxcfsFacts::replication)
                         .filter(ReplicationFacts::hasGivenUp)

@@ -47,10 +47,9 @@ public final class PmxcfsUnresponsiveCheck extends HealthCheck {
                                         .on(
                                                 node.id(),
                                                 isFrozen ? "systemctl thaw pve-cluster" : "kill -CONT " + files.pid()));
-            } else if (pmxcfsFacts != null
-                    && pmxcfsFacts.state() == PmxcfsFacts.State.SILENT
-                    && !exam.isExplained(AffectedComponent.files(node.id()))) {
+            } else if (pmxcfsFacts != null && pmxcfsFacts.state() == PmxcfsFacts.State.SILENT) {
                 report(exam, node, pmxcfsFacts.mount() + " does not respond on that node")
+                        .about(AffectedComponent.files(node.id()))
                         .suggestFix(
                                 "Check the node's disk and memory first. If they are healthy and this persists, restart pmxcfs.",
                                 CommandRisk.RESTARTS_PMXCFS,

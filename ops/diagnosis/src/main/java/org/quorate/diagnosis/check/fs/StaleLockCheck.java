@@ -32,8 +32,7 @@ public final class StaleLockCheck extends HealthCheck {
     private static boolean isHeldTooLong(DoctorCheckContext exam, String name, long ageMs) {
         return name.startsWith("file-")
                 && ageMs > (name.equals("file-corosync_conf") ? CHANGE_MS : WAIT_MS)
-                && !SharedTree.isChanging(exam.cluster())
-                && !exam.isInTransition();
+                && !SharedTree.isChanging(exam.cluster());
     }
 
     @Override
@@ -59,6 +58,7 @@ public final class StaleLockCheck extends HealthCheck {
                                         0,
                                         "the cluster lock " + name
                                                 + " is being held, which blocks changes of that file")
+                                .onlyWhenSettled()
                                 .because("it was taken or renewed at " + exam.when(shared.source(), renewedMs)
                                         + ", and no node runs pvecm")
                                 .suggestFix(

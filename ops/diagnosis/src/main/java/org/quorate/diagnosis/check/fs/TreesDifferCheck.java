@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import org.quorate.diagnosis.fact.ReplicationFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -28,7 +28,7 @@ public final class TreesDifferCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
 
         List<RespondingNode> synced = exam.nodes().stream()
-                .filter(node -> exam.cluster().isIn(node.id()) && !exam.isExplained(AffectedComponent.files(node.id())))
+                .filter(node -> exam.cluster().isIn(node.id()))
                 .filter(node -> SharedTree.on(node)
                         .map(shared -> shared.tree().replication())
                         .filter(each -> each.mode().equals(ReplicationFacts.SYNCED))
@@ -46,7 +46,7 @@ public final class TreesDifferCheck extends HealthCheck {
                 RespondingNode other = others.getFirst();
                 exam.report(Severity.FAILURE, node.id(), "/etc/pve on " + node + " differs from that on " + other)
                         .because(describe(node) + "; " + describe(other))
-                        .explains(AffectedComponent.files(node.id()))
+                        .about(Part.CONSISTENCY.of(node.id()))
                         .suggestFix(
                                 "Back up both sides, and restart pmxcfs on the node whose files are wrong, so that it compares them with the others."
                                         + " This command makes the backup on " + node.name() + '.',

@@ -1,19 +1,22 @@
 package org.quorate.diagnosis.check.fs;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.ReplicationFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Observation;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.SharedTree;
 
@@ -32,28 +35,31 @@ public final class WritesStalledCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
 
-        Set<List<Long>> told = new HashSet<>();
-        boolean hadFailure = exam.hasFailure();
+        List<Stall> stalls = new ArrayList<>();
         for (RespondingNode node : exam.nodes()) {
-            ReplicationFacts replication = SharedTree.on(node)
+            SharedTree.on(node)
                     .map(shared -> shared.tree().replication())
-                    .orElse(null);
-            if (replication == null
-                    || replication.stalledMs() < STALLED_MS
-                    || exam.isExplained(AffectedComponent.files(node.id()))) {
-                continue;
-            }
-            List<Long> awaited = replication.awaited();
-            boolean isExplained = awaited.isEmpty()
-                    ? hadFailure
-                    : awaited.stream()
-                            .anyMatch(id -> exam.isExplained(AffectedComponent.files(id))
-                                    || exam.isExplained(AffectedComponent.node(id)));
-            if (!isExplained && told.add(awaited)) {
-                report(exam, node, replication);
-            }
+                    .filter(replication -> replication.stalledMs() >= STALLED_MS)
+                    .ifPresent(replication -> stalls.add(new Stall(node, replication)));
         }
+        for (Stall stall : stalls) {
+            List<Long> awaited = stall.replication().awaited();
+            exam.cluster().answers().stream()
+                    .map(NodeQueryResult::id)
+                    .filter(id -> awaited.isEmpty() ? exam.cluster().isIn(id) : awaited.contains(id))
+                    .forEach(id -> exam.dependency(
+                            Part.REPLICATION.of(id), Part.WRITES.of(stall.node().id())));
+        }
+        exam.reportTogether(
+                stalls, stall -> Observation.symptom(Part.WRITES.of(stall.node().id())), found -> {
+                    Set<List<Long>> told = new HashSet<>();
+                    found.stream()
+                            .filter(stall -> told.add(stall.replication().awaited()))
+                            .forEach(stall -> report(exam, stall.node(), stall.replication()));
+                });
     }
+
+    private record Stall(RespondingNode node, ReplicationFacts replication) {}
 
     private static void report(DoctorCheckContext exam, RespondingNode node, ReplicationFacts replication) {
         Optional<Long> culprit = replication.awaited().stream()
@@ -67,8 +73,7 @@ public final class WritesStalledCheck extends HealthCheck {
                                                 + exam.cluster().title(id))
                                         .orElse(" on " + node))
                 .because("pmxcfs on " + node.name() + " has waited for "
-                        + TextFormatting.duration(replication.stalledMs()) + ": " + replication.reason())
-                .explains(AffectedComponent.files(node.id()));
+                        + TextFormatting.duration(replication.stalledMs()) + ": " + replication.reason());
         if (culprit.isPresent() && !replication.reason().startsWith("corosync")) {
             finding.suggestFix(
                     "Restart pmxcfs on that node.",

@@ -3,7 +3,7 @@ package org.quorate.diagnosis.check.ha;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HaFixCommands;
@@ -36,14 +36,14 @@ public final class DeadLrmCheck extends HealthCheck {
             if (!ha.isMember(node.name())
                     || ha.hasLiveLrm(node)
                     || ha.isDetached(node)
-                    || ha.mayBeStarting(node.name())
-                    || exam.isExplained(AffectedComponent.files(id))) {
+                    || ha.mayBeStarting(node.name())) {
                 continue;
             }
             exam.report(
                             node.activeServices() > 0 ? Severity.FAILURE : Severity.WARNING,
                             id,
                             "the HA manager on " + ha.title(node.name()) + " does not report")
+                    .about(Part.HA_LRM.of(id))
                     .because(
                             node.lrmMs() == 0
                                     ? "its LRM has never written a status"

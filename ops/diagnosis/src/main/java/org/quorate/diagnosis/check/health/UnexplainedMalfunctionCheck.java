@@ -7,6 +7,7 @@ import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -16,7 +17,7 @@ import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.health.Malfunction;
 import org.quorate.diagnosis.health.NodeVerification;
 
-/** Reports each function of a node that fails, unless an earlier check has found a cause that can explain it. */
+/** Reports each function of a node that fails, which is a finding of its own only if no cause is found. */
 public final class UnexplainedMalfunctionCheck extends HealthCheck {
     /** The probes do not all run at the same moment, so their results can contradict each other this soon after a new ring. */
     private static final Duration SETTLING = Duration.ofSeconds(5);
@@ -39,9 +40,7 @@ public final class UnexplainedMalfunctionCheck extends HealthCheck {
                     .node(id)
                     .map(node -> NodeVerification.malfunctions(exam.cluster(), node))
                     .orElseGet(() -> NodeVerification.malfunctionsFromOutside(exam.cluster(), id))) {
-                if (malfunction.explainedBy().stream().anyMatch(component -> isExplained(exam, component))) {
-                    exam.attribute(malfunction.headline(), malfunction.explainedBy());
-                } else if (reported.add(Set.copyOf(malfunction.explainedBy()))) {
+                if (reported.add(Set.copyOf(malfunction.explainedBy()))) {
                     report(exam, id, malfunction);
                 }
             }
@@ -49,17 +48,21 @@ public final class UnexplainedMalfunctionCheck extends HealthCheck {
     }
 
     private static void report(DoctorCheckContext exam, long id, Malfunction malfunction) {
+        AffectedComponent function = Part.FUNCTION.of(id, malfunction.headline());
+        malfunction.explainedBy().forEach(cause -> exam.dependency(cause, function));
         if (exam.nodes().stream()
                 .anyMatch(each ->
                         !each.facts().recent(LoggedEvent.Kind.RING, SETTLING).isEmpty())) {
             exam.report(Severity.NOTE, id, malfunction.headline())
+                    .about(function)
                     .because(malfunction.evidence())
                     .because("the membership has only just changed")
                     .suggestFix("Run the doctor again in a few seconds.");
             return;
         }
-        FindingBuilder finding =
-                exam.report(malfunction.severity(), id, malfunction.headline()).because(malfunction.evidence());
+        FindingBuilder finding = exam.report(malfunction.severity(), id, malfunction.headline())
+                .about(function)
+                .because(malfunction.evidence());
         exam.cluster()
                 .node(id)
                 .flatMap(node -> ServiceFacts.of(node.facts()).unit(malfunction.unit()))
@@ -72,13 +75,6 @@ public final class UnexplainedMalfunctionCheck extends HealthCheck {
                         + " 'quorate report' collects everything for a bug report.",
                 CommandRisk.ONLY_READS,
                 log(exam, id, malfunction.unit()));
-    }
-
-    private static boolean isExplained(DoctorCheckContext exam, AffectedComponent component) {
-        return exam.isExplained(component)
-                || (component.part() == AffectedComponent.Part.WHOLE
-                        && !exam.cluster().isIn(component.node())
-                        && exam.isAbsenceExplained(component.node()));
     }
 
     private static String log(DoctorCheckContext exam, long id, String unit) {

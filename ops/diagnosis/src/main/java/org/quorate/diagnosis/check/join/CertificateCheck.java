@@ -6,6 +6,7 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.fact.TrustFacts;
 import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -35,9 +36,7 @@ public final class CertificateCheck extends HealthCheck {
         for (RespondingNode node : exam.nodes()) {
             TrustFacts trust =
                     SharedTree.on(node).map(shared -> shared.tree().trust()).orElse(null);
-            if (trust == null
-                    || SharedTree.isChanging(exam.cluster())
-                    || exam.isExplained(AffectedComponent.files(node.id()))) {
+            if (trust == null || SharedTree.isChanging(exam.cluster())) {
                 continue;
             }
             for (TrustFacts.Certificate certificate : trust.certificates()) {
@@ -82,6 +81,9 @@ public final class CertificateCheck extends HealthCheck {
                         isCa ? 0 : node.id(),
                         (isCa ? "the certificate of the cluster's CA " : "the certificate of " + node + ' ') + fault)
                 .because("the file is " + file);
+        if (!isCa) {
+            finding.infers(Part.CERTIFICATE.of(node.id()));
+        }
         if (!stillWorks) {
             (isCa ? exam.nodes() : List.of(node)).forEach(each -> finding.explains(AffectedComponent.port(each.id())));
         }

@@ -36,8 +36,7 @@ public final class ReinstalledNodeCheck extends HealthCheck {
                     || facts.conf() != null
                     || facts.ring() != null
                     || facts.unknown().containsKey(NodeFacts.CONF)
-                    || exam.cluster().own().facts().settings().node(node.id()).isEmpty()
-                    || exam.isExplained(AffectedComponent.conf(node.id()))) {
+                    || exam.cluster().own().facts().settings().node(node.id()).isEmpty()) {
                 continue;
             }
             exam.report(
@@ -47,7 +46,7 @@ public final class ReinstalledNodeCheck extends HealthCheck {
                     .because("the machine at its address, " + facts.host()
                             + ", has no corosync.conf, and none of the cluster's files")
                     .explains(AffectedComponent.node(node.id()))
-                    .explains(AffectedComponent.conf(node.id()))
+                    .infers(AffectedComponent.conf(node.id()))
                     .explains(AffectedComponent.files(node.id()))
                     .explains(AffectedComponent.port(node.id()))
                     .explains(AffectedComponent.unit(node.id(), SystemdUnitFacts.ENGINE))

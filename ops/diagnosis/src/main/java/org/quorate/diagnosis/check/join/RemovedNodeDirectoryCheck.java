@@ -28,7 +28,6 @@ public final class RemovedNodeDirectoryCheck extends HealthCheck {
         PmxcfsFacts pmxcfsFacts = exam.cluster().own().facts().tree();
         if (pmxcfsFacts == null
                 || pmxcfsFacts.settings().nodes().isEmpty()
-                || exam.isInTransition()
                 || !exam.cluster().own().facts().isTreeWritable()
                 || pmxcfsFacts.isLocal()) {
             return;
@@ -41,6 +40,7 @@ public final class RemovedNodeDirectoryCheck extends HealthCheck {
                 String directory = TextFormatting.quoted(pmxcfsFacts.mount() + "/nodes/" + name);
                 FindingBuilder findingBuilder = exam.report(
                                 Severity.WARNING, 0, name + " is not a cluster member, but its directory still exists")
+                        .onlyWhenSettled()
                         .because(directory + " exists and contains " + TextFormatting.count(guests, "guest"));
                 if (guests > 0) {
                     findingBuilder.suggestFix(

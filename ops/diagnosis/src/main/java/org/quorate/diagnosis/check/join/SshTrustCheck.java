@@ -2,7 +2,7 @@ package org.quorate.diagnosis.check.join;
 
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TrustFacts;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -29,16 +29,14 @@ public final class SshTrustCheck extends HealthCheck {
         for (RespondingNode node : exam.nodes()) {
             TrustFacts trust =
                     SharedTree.on(node).map(shared -> shared.tree().trust()).orElse(null);
-            if (trust == null
-                    || trust.sshFaults().isEmpty()
-                    || SharedTree.isChanging(exam.cluster())
-                    || exam.isExplained(AffectedComponent.files(node.id()))) {
+            if (trust == null || trust.sshFaults().isEmpty() || SharedTree.isChanging(exam.cluster())) {
                 continue;
             }
             FindingBuilder finding = exam.report(
                             Severity.WARNING,
                             node.id(),
                             "root's ssh trust between " + node + " and the other nodes is broken")
+                    .about(Part.SSH_TRUST.of(node.id()))
                     .because(trust.sshFaults());
             if (trust.sshFaults().stream().anyMatch(fault -> fault.startsWith(TrustFacts.CLIENT_FAULT))) {
                 finding.suggestFix(

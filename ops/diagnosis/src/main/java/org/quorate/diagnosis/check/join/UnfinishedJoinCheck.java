@@ -5,6 +5,7 @@ import java.util.Set;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -28,11 +29,12 @@ public final class UnfinishedJoinCheck extends HealthCheck {
         Set<String> told = new HashSet<>();
         for (RespondingNode node : exam.nodes()) {
             PmxcfsFacts pmxcfsFacts = node.facts().tree();
-            if (pmxcfsFacts == null || pmxcfsFacts.changing() || exam.isExplained(AffectedComponent.conf(node.id()))) {
+            if (pmxcfsFacts == null || pmxcfsFacts.changing()) {
                 continue;
             }
             if (pmxcfsFacts.hasJoinJournal()) {
                 exam.report(Severity.FAILURE, node.id(), "the join of " + node + " was interrupted")
+                        .infers(Part.JOIN.of(node.id()))
                         .because("the node has a join log, but pvecm is not running on it")
                         .explains(AffectedComponent.node(node.id()))
                         .suggestFix(
@@ -43,6 +45,7 @@ public final class UnfinishedJoinCheck extends HealthCheck {
             } else if (!pmxcfsFacts.joining().isEmpty() && told.add(pmxcfsFacts.joining())) {
                 FindingBuilder findingBuilder = exam.report(
                                 Severity.WARNING, 0, "the join of " + pmxcfsFacts.joining() + " was interrupted")
+                        .infers(Part.JOIN.of(node.id()))
                         .because("the node is listed without a vote, which blocks other joins");
                 pmxcfsFacts.settings().nodes().stream()
                         .filter(each -> each.name().equals(pmxcfsFacts.joining()))

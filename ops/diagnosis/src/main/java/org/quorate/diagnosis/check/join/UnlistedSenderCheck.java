@@ -38,8 +38,7 @@ public final class UnlistedSenderCheck extends HealthCheck {
             ConfigFileFacts conf = facts.conf();
             if (conf == null
                     || facts.links().isEmpty()
-                    || !facts.links().stream().allMatch(LinkFacts::connected)
-                    || exam.isInTransition()) {
+                    || !facts.links().stream().allMatch(LinkFacts::connected)) {
                 continue;
             }
             for (LoggedEvent event : facts.recent(LoggedEvent.Kind.REJECTED, RECENT)) {
@@ -57,6 +56,7 @@ public final class UnlistedSenderCheck extends HealthCheck {
                                     0,
                                     source
                                             + " is not in the node list, but sends cluster traffic, as a removed node does")
+                            .onlyWhenSettled()
                             .because("corosync on " + node.name() + " rejected its packets at "
                                     + exam.when(node, event.atMs()))
                             .suggestFix(

@@ -5,7 +5,7 @@ import org.quorate.diagnosis.fact.InterfaceFacts;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -28,7 +28,7 @@ public final class AddressMissingCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
         for (RespondingNode node : exam.nodes()) {
             NodeFacts facts = node.facts();
-            for (int link : facts.adapters().isEmpty() || exam.isExplained(AffectedComponent.conf(node.id()))
+            for (int link : facts.adapters().isEmpty()
                     ? List.<Integer>of()
                     : facts.settings().links()) {
                 String address = facts.addressOf(facts.nodeId(), link);
@@ -37,6 +37,7 @@ public final class AddressMissingCheck extends HealthCheck {
                         && facts.adapter(link).isEmpty()) {
                     FindingBuilder findingBuilder = LinkCause.report(
                                     exam, node, link, node + " is missing its address for link " + link)
+                            .about(Part.ADDRESS.of(node.id()))
                             .because("no interface on that node has the address " + address);
                     suggestFix(exam, node, link, address, findingBuilder);
                 }

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.NetworkFacts.Flow;
 import org.quorate.diagnosis.fact.SuspectFirewallRule;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -58,11 +59,11 @@ public final class AddressTranslationCheck extends HealthCheck {
                                 + "), and none from " + path.destination())));
             }
         }
-        for (LinkFault fault : LinkFault.of(exam, between)) {
+        LinkFault.infer(exam, Part.TRAFFIC, between, fault -> {
             fault.report(exam, "is down, because NAT changes the source address of its packets")
                     .suggestFix(
                             "Exclude the cluster's addresses from NAT, on the sender or on the router between the nodes.");
-        }
+        });
     }
 
     /** Returns the evidence that the node itself translates the path's packets. */

@@ -1,8 +1,10 @@
 package org.quorate.diagnosis.check.link;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,6 +13,7 @@ import org.quorate.diagnosis.fact.NetworkFacts.Flow;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -19,6 +22,7 @@ import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkCause;
 import org.quorate.diagnosis.finding.LinkFault;
 import org.quorate.diagnosis.finding.LinkPath;
+import org.quorate.diagnosis.finding.Observation;
 
 /** Reports swapped cables, and an interface that is in the network of another link. */
 public final class CrossedCablesCheck extends HealthCheck {
@@ -34,14 +38,23 @@ public final class CrossedCablesCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
         List<LinkFault.FaultyPath> crossed = new ArrayList<>();
+        Set<AffectedComponent> certain = new HashSet<>();
         for (LinkPath path : LinkPath.all(exam)) {
             wrongArrival(exam, path)
                     .or(() -> wrongAnswer(exam, path))
                     .ifPresent(evidence -> crossed.add(path.fault(evidence)));
+            if (wrongAnswer(exam, path).isPresent()) {
+                certain.add(path.component(Part.PATH));
+            }
         }
-        LinkFault.group(exam, crossed).stream()
-                .collect(Collectors.groupingBy(LinkFault::node, TreeMap::new, Collectors.toList()))
-                .forEach((node, faults) -> report(exam, node, faults));
+        exam.reportTogether(
+                crossed,
+                path -> certain.contains(path.component(Part.PATH))
+                        ? Observation.cause(path.component(Part.PATH))
+                        : Observation.inference(path.component(Part.PATH)),
+                paths -> LinkFault.group(exam, paths).stream()
+                        .collect(Collectors.groupingBy(LinkFault::node, TreeMap::new, Collectors.toList()))
+                        .forEach((node, faults) -> report(exam, node, faults)));
     }
 
     private static Optional<String> wrongArrival(DoctorCheckContext exam, LinkPath path) {
@@ -52,7 +65,6 @@ public final class CrossedCablesCheck extends HealthCheck {
         if (!path.isBroken()
                 || path.stack().isEmpty()
                 || !path.isOnLink()
-                || exam.isExplained(AffectedComponent.path(path.from().id(), path.to(), path.link()))
                 || seen.stream().anyMatch(flow -> path.uses(flow.device()))
                 || path.owners().stream().anyMatch(rightMacs::contains)) {
             return Optional.empty();
@@ -119,9 +131,10 @@ public final class CrossedCablesCheck extends HealthCheck {
                         && path.isBroken()
                         && (path.from().id() == node || path.to() == node))
                 .toList();
-        FindingBuilder finding = exam.report(
-                LinkCause.severity(exam, paths),
+        FindingBuilder finding = LinkCause.start(
+                exam,
                 node,
+                paths,
                 links.size() > 1
                         ? "the cables of links " + TextFormatting.all(links) + " are swapped on " + where
                         : "the cable of link " + links.getFirst() + " on " + where

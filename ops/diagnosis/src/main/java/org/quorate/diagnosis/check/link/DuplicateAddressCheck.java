@@ -99,9 +99,10 @@ public final class DuplicateAddressCheck extends HealthCheck {
                             && other.link() != path.link()
                             && other.owners().containsAll(macs));
             if (macs.size() > 1 && !isOneMachine && (path.isBroken() || PacketLossCheck.isLossy(path))) {
-                FindingBuilder finding = exam.report(
-                                LinkCause.severity(exam, toIt),
+                FindingBuilder finding = LinkCause.start(
+                                exam,
                                 path.to(),
+                                toIt,
                                 "duplicate IP address: " + macs.size() + " machines have " + path.destination()
                                         + ", the address of " + exam.cluster().title(path.to()) + " on link "
                                         + path.link())

@@ -1,7 +1,6 @@
 package org.quorate.diagnosis.check.link;
 
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,6 +10,7 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SuspectFirewallRule;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -19,6 +19,7 @@ import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkCause;
 import org.quorate.diagnosis.finding.LinkPath;
+import org.quorate.diagnosis.finding.Observation;
 
 /** Reports firewall rules that drop the packets of a link that is down or lossy. */
 public final class FirewallCheck extends HealthCheck {
@@ -35,64 +36,76 @@ public final class FirewallCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
         for (RespondingNode node : exam.nodes()) {
-            Map<String, List<SuspectFirewallRule>> byChain = node.facts().rules().stream()
-                    .filter(rule -> isGuilty(exam, path(exam, node, rule), rule))
-                    .collect(Collectors.groupingBy(
-                            rule -> rule.family() + ' ' + rule.table() + ' ' + rule.chain(),
-                            TreeMap::new,
-                            Collectors.toList()));
-            byChain.values().forEach(rules -> {
-                List<Integer> links = rules.stream()
-                        .map(SuspectFirewallRule::link)
-                        .distinct()
-                        .sorted()
-                        .toList();
-                FindingBuilder findingBuilder = LinkCause.report(
-                                exam,
-                                node,
-                                rules.stream()
-                                        .map(rule -> path(exam, node, rule))
-                                        .toList(),
-                                "the firewall on " + node + " blocks "
-                                        + (rules.getFirst().outgoing() ? "outgoing" : "incoming") + " packets on link "
-                                        + TextFormatting.all(links))
-                        .because(rules.stream()
-                                .map(SuspectFirewallRule::quote)
-                                .distinct()
-                                .toList())
-                        .because("this affects the path to "
-                                + TextFormatting.all(rules.stream()
-                                        .map(rule -> exam.cluster().title(rule.node()))
-                                        .distinct()
-                                        .toList()));
-                rules.stream()
-                        .flatMap(rule ->
-                                rule.outgoing() ? Stream.<Flow>empty() : path(exam, node, rule).received().stream())
-                        .limit(1)
-                        .forEach(flow -> findingBuilder.because(
-                                "packets from " + flow.source() + " do arrive on " + flow.device()));
-                if (rules.getFirst().family().equals("arp")) {
-                    findingBuilder.suggestFix(
-                            "Allow ARP between the nodes. This command shows the rules.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands().on(node.id(), "nft --handle list ruleset arp"));
-                    return;
-                }
-                boolean isOurs = rules.getFirst().table().equals("quorate")
-                        || rules.getFirst().chain().equals("QUORATE");
-                findingBuilder.suggestFix(
-                        (isRandom(rules.getFirst()) ? "Delete that rule" : "Allow the cluster's UDP traffic")
-                                + ", and make the change permanent "
-                                + (isOurs
-                                        ? "with 'quorate firewall --apply' on that node."
-                                        : "in the firewall's configuration."),
-                        new CommandRisk(
-                                isRandom(rules.getFirst())
-                                        ? "that rule"
-                                        : "nothing; only the other nodes' packets on the cluster's ports are let through"),
-                        exam.commands().on(node.id(), pass(node.facts(), rules.getFirst())));
-            });
+            exam.reportTogether(
+                    node.facts().rules().stream()
+                            .filter(rule -> isGuilty(exam, path(exam, node, rule), rule))
+                            .toList(),
+                    rule -> observe(path(exam, node, rule), rule),
+                    guilty -> guilty.stream()
+                            .collect(Collectors.groupingBy(
+                                    rule -> rule.family() + ' ' + rule.table() + ' ' + rule.chain(),
+                                    TreeMap::new,
+                                    Collectors.toList()))
+                            .values()
+                            .forEach(rules -> report(exam, node, rules)));
         }
+    }
+
+    /** A rule that certainly drops the packets is reported whatever else is wrong. */
+    private static Observation observe(LinkPath path, SuspectFirewallRule rule) {
+        if (rule.certain()) {
+            return Observation.cause(path.component(Part.PATH));
+        }
+        return Observation.inference(path.component(PacketLossCheck.isLossy(path) ? Part.PATH : Part.TRAFFIC));
+    }
+
+    private static void report(DoctorCheckContext exam, RespondingNode node, List<SuspectFirewallRule> rules) {
+        List<Integer> links = rules.stream()
+                .map(SuspectFirewallRule::link)
+                .distinct()
+                .sorted()
+                .toList();
+        FindingBuilder findingBuilder = LinkCause.report(
+                        exam,
+                        node,
+                        rules.stream().map(rule -> path(exam, node, rule)).toList(),
+                        "the firewall on " + node + " blocks "
+                                + (rules.getFirst().outgoing() ? "outgoing" : "incoming") + " packets on link "
+                                + TextFormatting.all(links))
+                .because(rules.stream()
+                        .map(SuspectFirewallRule::quote)
+                        .distinct()
+                        .toList())
+                .because("this affects the path to "
+                        + TextFormatting.all(rules.stream()
+                                .map(rule -> exam.cluster().title(rule.node()))
+                                .distinct()
+                                .toList()));
+        rules.stream()
+                .flatMap(rule -> rule.outgoing() ? Stream.<Flow>empty() : path(exam, node, rule).received().stream())
+                .limit(1)
+                .forEach(flow ->
+                        findingBuilder.because("packets from " + flow.source() + " do arrive on " + flow.device()));
+        if (rules.getFirst().family().equals("arp")) {
+            findingBuilder.suggestFix(
+                    "Allow ARP between the nodes. This command shows the rules.",
+                    CommandRisk.ONLY_READS,
+                    exam.commands().on(node.id(), "nft --handle list ruleset arp"));
+            return;
+        }
+        boolean isOurs = rules.getFirst().table().equals("quorate")
+                || rules.getFirst().chain().equals("QUORATE");
+        findingBuilder.suggestFix(
+                (isRandom(rules.getFirst()) ? "Delete that rule" : "Allow the cluster's UDP traffic")
+                        + ", and make the change permanent "
+                        + (isOurs
+                                ? "with 'quorate firewall --apply' on that node."
+                                : "in the firewall's configuration."),
+                new CommandRisk(
+                        isRandom(rules.getFirst())
+                                ? "that rule"
+                                : "nothing; only the other nodes' packets on the cluster's ports are let through"),
+                exam.commands().on(node.id(), pass(node.facts(), rules.getFirst())));
     }
 
     private static LinkPath path(DoctorCheckContext exam, RespondingNode node, SuspectFirewallRule rule) {
@@ -100,10 +113,10 @@ public final class FirewallCheck extends HealthCheck {
                 node, rule.node(), rule.link(), exam.cluster().node(rule.node()).orElse(null));
     }
 
-    /** A rule that certainly drops the packets is reported whatever else is wrong. A suspect must fit what was captured. */
+    /** A rule that is only a suspect must fit what was captured. */
     private static boolean isGuilty(DoctorCheckContext exam, LinkPath path, SuspectFirewallRule rule) {
         long node = path.from().id();
-        if (PacketLossCheck.isLossy(path) && !exam.isNetworkExplained(node, path.to(), path.link())) {
+        if (PacketLossCheck.isLossy(path)) {
             return true;
         }
         boolean isDown = path.from()
@@ -121,7 +134,7 @@ public final class FirewallCheck extends HealthCheck {
                 .orElse(exam.isOut(node)
                         || exam.cluster().isIn(path.to())
                         || !path.received().isEmpty());
-        return rule.certain() || (isThere && !path.isExplained(exam) && fitsCapture(path, rule));
+        return rule.certain() || (isThere && fitsCapture(path, rule));
     }
 
     private static boolean fitsCapture(LinkPath path, SuspectFirewallRule rule) {

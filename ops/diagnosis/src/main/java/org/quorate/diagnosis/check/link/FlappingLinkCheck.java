@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -56,14 +57,14 @@ public final class FlappingLinkCheck extends HealthCheck {
                     .forEach(downs -> ways.add(new LinkFault.FaultyPath(
                             node.id(), downs.getFirst().node(), downs.getFirst().link(), describe(exam, node, downs))));
         }
-        for (LinkFault linkFault : LinkFault.of(exam, ways)) {
+        LinkFault.infer(exam, Part.LINK_STABILITY, ways, linkFault -> {
             exam.report(Severity.WARNING, linkFault.node(), linkFault.title(exam.cluster()) + " is flapping")
                     .because(linkFault.evidence())
                     .suggestFix(
                             "Check the cable, and check which jobs run at those times.",
                             CommandRisk.ONLY_READS,
-                            exam.commands().quorate("history --since 7d"));
-        }
+                            exam.commands().quorate("history --since7d"));
+        });
     }
 
     private static String describe(DoctorCheckContext exam, RespondingNode node, List<LoggedEvent> downs) {

@@ -2,6 +2,7 @@ package org.quorate.diagnosis.check.link;
 
 import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -21,18 +22,18 @@ public final class HighJitterCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        for (LinkFault linkFault : LinkFault.ofEchoes(
+        LinkFault.ofEchoes(
                 exam,
+                Part.JITTER,
                 HighJitterCheck::isJittery,
                 pingResult -> "the median round trip is " + TextFormatting.micros(pingResult.medianUs())
-                        + ", with a jitter of " + TextFormatting.micros(pingResult.spreadUs()))) {
-            linkFault
-                    .report(exam, "has high jitter")
-                    .suggestFix(
-                            "Find out what else uses that network. This command shows the interface's counters.",
-                            CommandRisk.ONLY_READS,
-                            linkFault.statisticsCommand(exam));
-        }
+                        + ", with a jitter of " + TextFormatting.micros(pingResult.spreadUs()),
+                linkFault -> linkFault
+                        .report(exam, "has high jitter")
+                        .suggestFix(
+                                "Find out what else uses that network. This command shows the interface's counters.",
+                                CommandRisk.ONLY_READS,
+                                linkFault.statisticsCommand(exam)));
     }
 
     static boolean isJittery(PingResult pingResult) {

@@ -5,6 +5,7 @@ import java.util.List;
 import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -28,19 +29,19 @@ public final class HighLatencyCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        for (LinkFault linkFault : LinkFault.ofEchoes(
+        LinkFault.ofEchoes(
                 exam,
+                Part.LATENCY,
                 HighLatencyCheck::isSlow,
-                pingResult -> "a round trip takes " + TextFormatting.micros(pingResult.medianUs()))) {
-            linkFault
-                    .report(exam, "has high latency")
-                    .suggestFix(
-                            "Keep storage and backup traffic off the cluster network."
-                                    + " If the latency is unavoidable, use the timeouts that this command recommends.",
-                            CommandRisk.ONLY_READS,
-                            exam.commands().quorate("config advise"));
-        }
-        for (LinkFault linkFault : LinkFault.of(exam, tooSlowForPings(exam))) {
+                pingResult -> "a round trip takes " + TextFormatting.micros(pingResult.medianUs()),
+                linkFault -> linkFault
+                        .report(exam, "has high latency")
+                        .suggestFix(
+                                "Keep storage and backup traffic off the cluster network."
+                                        + " If the latency is unavoidable, use the timeouts that this command recommends.",
+                                CommandRisk.ONLY_READS,
+                                exam.commands().quorate("config advise")));
+        LinkFault.infer(exam, Part.LATENCY, tooSlowForPings(exam), linkFault -> {
             linkFault
                     .report(exam, "has very high latency, as if other traffic saturates it")
                     .suggestFix(
@@ -48,7 +49,7 @@ public final class HighLatencyCheck extends HealthCheck {
                                     + " Run this command twice to see the interface's rate.",
                             CommandRisk.ONLY_READS,
                             linkFault.statisticsCommand(exam));
-        }
+        });
     }
 
     private static List<LinkFault.FaultyPath> tooSlowForPings(DoctorCheckContext exam) {

@@ -2,10 +2,12 @@ package org.quorate.diagnosis.check.link;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.quorate.diagnosis.fact.NetworkFacts.BoundSocket;
 import org.quorate.diagnosis.fact.NetworkFacts.Device;
 import org.quorate.diagnosis.fact.NetworkFacts.Route;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -13,6 +15,7 @@ import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkCause;
 import org.quorate.diagnosis.finding.LinkPath;
+import org.quorate.diagnosis.finding.Observation;
 
 /** Reports what, besides a firewall, discards a link's packets inside one of its nodes. */
 public final class KernelDropCheck extends HealthCheck {
@@ -30,28 +33,28 @@ public final class KernelDropCheck extends HealthCheck {
                 LinkPath.grouped(exam, path -> tcFilter(path).isPresent())) {
             reportFilter(exam, paths);
         }
-        for (List<LinkPath> paths : LinkPath.grouped(
-                exam, path -> !path.isExplained(exam) && strictDevice(path).isPresent())) {
-            reportReversePath(exam, paths);
-        }
-        for (List<LinkPath> paths :
-                LinkPath.grouped(exam, path -> path.isUndelivered() && !path.isExplained(exam) && isSocketDeaf(path))) {
-            LinkPath path = paths.getFirst();
-            LinkCause.report(
-                            exam,
-                            path.from(),
-                            paths,
-                            "corosync on " + path.from() + " does not read the packets of link " + path.link())
-                    .because("packets from " + path.destination() + " arrive, but "
-                            + socket(path)
-                                    .map(each -> "its socket holds " + each.queuedBytes() + " bytes, and has dropped "
-                                            + TextFormatting.count(each.drops(), "packet"))
-                                    .orElse("no socket is bound to " + path.source() + " port " + path.port()))
-                    .suggestFix(
-                            "Restart corosync, so that it opens its sockets again.",
-                            CommandRisk.RESTARTS_COROSYNC,
-                            exam.commands().engine("restart", path.from()));
-        }
+        Function<LinkPath, Observation> observe = path -> Observation.inference(path.component(Part.TRAFFIC));
+        LinkPath.report(exam, path -> strictDevice(path).isPresent(), observe, paths -> reportReversePath(exam, paths));
+        LinkPath.report(
+                exam, path -> path.isUndelivered() && isSocketDeaf(path), observe, paths -> reportSocket(exam, paths));
+    }
+
+    private static void reportSocket(DoctorCheckContext exam, List<LinkPath> paths) {
+        LinkPath path = paths.getFirst();
+        LinkCause.report(
+                        exam,
+                        path.from(),
+                        paths,
+                        "corosync on " + path.from() + " does not read the packets of link " + path.link())
+                .because("packets from " + path.destination() + " arrive, but "
+                        + socket(path)
+                                .map(each -> "its socket holds " + each.queuedBytes() + " bytes, and has dropped "
+                                        + TextFormatting.count(each.drops(), "packet"))
+                                .orElse("no socket is bound to " + path.source() + " port " + path.port()))
+                .suggestFix(
+                        "Restart corosync, so that it opens its sockets again.",
+                        CommandRisk.RESTARTS_COROSYNC,
+                        exam.commands().engine("restart", path.from()));
     }
 
     private static Optional<Device> tcFilter(LinkPath path) {

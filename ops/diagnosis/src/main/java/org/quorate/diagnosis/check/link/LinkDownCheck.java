@@ -5,6 +5,7 @@ import java.util.List;
 import org.quorate.diagnosis.fact.LinkFacts;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -27,7 +28,7 @@ public final class LinkDownCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        for (LinkFault linkFault : LinkFault.of(exam, ways(exam))) {
+        LinkFault.infer(exam, Part.CONNECTION, ways(exam), linkFault -> {
             FindingBuilder findingBuilder = linkFault.report(exam, "is down");
             if (exam.cluster().practice() != null) {
                 findingBuilder.suggestFix(
@@ -37,7 +38,7 @@ public final class LinkDownCheck extends HealthCheck {
             } else {
                 advise(exam, linkFault, findingBuilder);
             }
-        }
+        });
     }
 
     private static void advise(DoctorCheckContext exam, LinkFault fault, FindingBuilder finding) {

@@ -9,6 +9,7 @@ import org.quorate.diagnosis.fact.NetworkFacts.Device;
 import org.quorate.diagnosis.fact.NetworkFacts.Route;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
@@ -31,8 +32,7 @@ public final class LinksOnOneInterfaceCheck extends HealthCheck {
             Map<Long, List<LinkPath>> byPeer = LinkPath.of(exam, node).stream()
                     .collect(Collectors.groupingBy(LinkPath::to, TreeMap::new, Collectors.toList()));
             byPeer.values().stream()
-                    .filter(paths -> paths.size() > 1
-                            && paths.stream().noneMatch(path -> path.isBroken() || path.isExplained(exam)))
+                    .filter(paths -> paths.size() > 1 && paths.stream().noneMatch(LinkPath::isBroken))
                     .filter(paths -> !ports(paths.getFirst()).isEmpty()
                             && paths.stream()
                                             .map(LinksOnOneInterfaceCheck::ports)
@@ -68,6 +68,7 @@ public final class LinksOnOneInterfaceCheck extends HealthCheck {
                         .subnet()
                         .filter(subnet -> subnet.contains(path.source()))
                         .isPresent());
+        paths.forEach(path -> exam.dependency(path.component(Part.PATH), Part.LINK_REDUNDANCY.of(node.id())));
         exam.report(
                         Severity.WARNING,
                         node.id(),
@@ -77,6 +78,7 @@ public final class LinksOnOneInterfaceCheck extends HealthCheck {
                                 + " use the same interface, "
                                 + (ports.size() == 1 ? ports.getFirst() : "with the ports " + TextFormatting.all(ports))
                                 + ", so they fail together")
+                .about(Part.LINK_REDUNDANCY.of(node.id()))
                 .because(paths.stream()
                         .map(path -> "link " + path.link() + " has "
                                 + path.subnet().map(Subnet::toString).orElse(path.source()) + " on " + path.adapter()

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -17,6 +18,7 @@ import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkCause;
 import org.quorate.diagnosis.finding.LinkFault;
 import org.quorate.diagnosis.finding.LinkPath;
+import org.quorate.diagnosis.finding.Observation;
 import org.quorate.diagnosis.finding.PathTrace;
 
 /** Reports where a link's packets are lost, if no setting on either node accounts for it. */
@@ -32,10 +34,16 @@ public final class LostPacketsCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        List<PathTrace> left = new ArrayList<>(LinkPath.all(exam).stream()
-                .filter(path -> !path.isExplained(exam))
-                .flatMap(path -> PathTrace.of(path).stream())
-                .toList());
+        exam.reportTogether(
+                LinkPath.all(exam).stream()
+                        .flatMap(path -> PathTrace.of(path).stream())
+                        .toList(),
+                trace -> Observation.inference(trace.path().component(Part.DELIVERY)),
+                traces -> report(exam, traces));
+    }
+
+    private static void report(DoctorCheckContext exam, List<PathTrace> all) {
+        List<PathTrace> left = new ArrayList<>(all);
         for (PathTrace.Loss loss : PathTrace.Loss.values()) {
             List<PathTrace> traces =
                     left.stream().filter(trace -> trace.loss() == loss).toList();

@@ -2,6 +2,7 @@ package org.quorate.diagnosis.check.link;
 
 import java.util.List;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -30,7 +31,7 @@ public final class OneWayLinkCheck extends HealthCheck {
                 .map(path -> path.fault(path.from().name() + " receives pings from "
                         + exam.cluster().title(path.to()) + ", but its own pings get no reply"))
                 .toList();
-        for (LinkFault fault : LinkFault.of(exam, ways)) {
+        LinkFault.infer(exam, Part.DELIVERY, ways, fault -> {
             LinkPath path = paths.stream()
                     .filter(each -> each.link() == fault.link()
                             && (each.from().id() == fault.node() || each.to() == fault.node()))
@@ -51,6 +52,6 @@ public final class OneWayLinkCheck extends HealthCheck {
                                 CommandRisk.ONLY_READS,
                                 exam.commands().on(path.to(), "quorate doctor --local"));
             }
-        }
+        });
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.diagnosis.check.link;
 
 import org.quorate.diagnosis.fact.PingResult;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -20,19 +21,19 @@ public final class PacketLossCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        for (LinkFault linkFault : LinkFault.ofEchoes(
+        LinkFault.ofEchoes(
                 exam,
+                Part.LOSS,
                 PingResult::isLossy,
-                pingResult -> (pingResult.sent() - pingResult.answered()) + " of " + pingResult.sent()
-                        + " pings were lost")) {
-            linkFault
-                    .report(exam, "loses packets")
-                    .because(linkFault.errorCounters(exam))
-                    .suggestFix(
-                            "Look for a bad cable or an overloaded port. This command shows the interface's error counters.",
-                            CommandRisk.ONLY_READS,
-                            linkFault.statisticsCommand(exam));
-        }
+                pingResult ->
+                        (pingResult.sent() - pingResult.answered()) + " of " + pingResult.sent() + " pings were lost",
+                linkFault -> linkFault
+                        .report(exam, "loses packets")
+                        .because(linkFault.errorCounters(exam))
+                        .suggestFix(
+                                "Look for a bad cable or an overloaded port. This command shows the interface's error counters.",
+                                CommandRisk.ONLY_READS,
+                                linkFault.statisticsCommand(exam)));
     }
 
     static boolean isLossy(LinkPath path) {

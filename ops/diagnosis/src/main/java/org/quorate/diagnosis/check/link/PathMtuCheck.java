@@ -6,6 +6,7 @@ import org.quorate.diagnosis.fact.NetworkFacts.Device;
 import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -38,65 +39,61 @@ public final class PathMtuCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        for (LinkFault linkFault : LinkFault.ofEchoes(
+        LinkFault.ofEchoes(
                 exam,
+                Part.PATH,
                 PathMtuCheck::isNarrow,
                 pingResult -> "the interface has an MTU of " + pingResult.claimedMtu() + ", but only "
                         + (pingResult.passingMtu() == 0
                                 ? "small packets"
                                 : "packets of up to " + pingResult.passingMtu() + " bytes")
-                        + " get through")) {
-            if (isTunnelled(exam, linkFault) || blamesPort(exam, linkFault)) {
-                continue;
-            }
-            FindingBuilder findingBuilder = linkFault.report(exam, "drops packets of the interface's MTU");
-            List<NodeMismatch> odd = NodeMismatch.among(
-                    exam.nodes(),
-                    node -> node.facts()
-                            .adapter(linkFault.link())
-                            .map(each -> Integer.toString(each.mtu()))
-                            .orElse(""));
-            if (odd.isEmpty()) {
-                int passing = exam.nodes().stream()
-                        .flatMap(node -> node.facts().echoes().stream())
-                        .filter(pingResult -> pingResult.link() == linkFault.link() && isNarrow(pingResult))
-                        .mapToInt(PingResult::passingMtu)
-                        .min()
-                        .orElse(0);
-                findingBuilder.suggestFix(
-                        "Raise the MTU of the switch between the nodes."
-                                + " Or lower the MTU on all nodes, also in their persistent network configuration.",
-                        CHANGES_MTU,
-                        exam.nodes().stream()
-                                .filter(_ -> isSensible(passing)
-                                        && exam.nodes().size()
-                                                == exam.cluster().answers().size())
-                                .flatMap(node -> setMtu(exam, node, linkFault.link(), Integer.toString(passing)))
-                                .toArray(String[]::new));
-            } else {
-                odd.forEach(each -> findingBuilder.because(each.node().name() + " has an MTU of " + each.value()
-                        + " on this link, but " + each.model().name() + " has " + each.modelValue()));
-                findingBuilder.suggestFix(
-                        "Set the same MTU on all nodes, also in their persistent network configuration.",
-                        CHANGES_MTU,
-                        odd.stream()
-                                .filter(each -> isSensible(Integer.parseInt(each.modelValue())))
-                                .flatMap(each -> setMtu(exam, each.node(), linkFault.link(), each.modelValue()))
-                                .toArray(String[]::new));
-            }
+                        + " get through",
+                fault -> report(exam, fault));
+    }
+
+    private static void report(DoctorCheckContext exam, LinkFault linkFault) {
+        if (blamesPort(exam, linkFault)) {
+            return;
+        }
+        FindingBuilder findingBuilder = linkFault.report(exam, "drops packets of the interface's MTU");
+        List<NodeMismatch> odd = NodeMismatch.among(
+                exam.nodes(),
+                node -> node.facts()
+                        .adapter(linkFault.link())
+                        .map(each -> Integer.toString(each.mtu()))
+                        .orElse(""));
+        if (odd.isEmpty()) {
+            int passing = exam.nodes().stream()
+                    .flatMap(node -> node.facts().echoes().stream())
+                    .filter(pingResult -> pingResult.link() == linkFault.link() && isNarrow(pingResult))
+                    .mapToInt(PingResult::passingMtu)
+                    .min()
+                    .orElse(0);
+            findingBuilder.suggestFix(
+                    "Raise the MTU of the switch between the nodes."
+                            + " Or lower the MTU on all nodes, also in their persistent network configuration.",
+                    CHANGES_MTU,
+                    exam.nodes().stream()
+                            .filter(_ -> isSensible(passing)
+                                    && exam.nodes().size()
+                                            == exam.cluster().answers().size())
+                            .flatMap(node -> setMtu(exam, node, linkFault.link(), Integer.toString(passing)))
+                            .toArray(String[]::new));
+        } else {
+            odd.forEach(each -> findingBuilder.because(each.node().name() + " has an MTU of " + each.value()
+                    + " on this link, but " + each.model().name() + " has " + each.modelValue()));
+            findingBuilder.suggestFix(
+                    "Set the same MTU on all nodes, also in their persistent network configuration.",
+                    CHANGES_MTU,
+                    odd.stream()
+                            .filter(each -> isSensible(Integer.parseInt(each.modelValue())))
+                            .flatMap(each -> setMtu(exam, each.node(), linkFault.link(), each.modelValue()))
+                            .toArray(String[]::new));
         }
     }
 
     private static boolean isSensible(int mtu) {
         return mtu >= LEAST_MTU && mtu <= MOST_MTU;
-    }
-
-    /** A tunnel that has captured the link has a smaller MTU, but the route is what is wrong. */
-    private static boolean isTunnelled(DoctorCheckContext exam, LinkFault fault) {
-        return LinkPath.all(exam).stream()
-                .anyMatch(path -> path.link() == fault.link()
-                        && (path.from().id() == fault.node() || path.to() == fault.node())
-                        && RouteCheck.isCapturedByTunnel(path));
     }
 
     /** Reports a device below the blamed node's interface that has a smaller MTU than the interface, if there is one. */

@@ -82,7 +82,7 @@ public final class RouteCheck extends HealthCheck {
         return Optional.of(Fault.DEAD_GATEWAY).filter(_ -> !route.gateway().isEmpty() && route.isUnresolved());
     }
 
-    static boolean isCapturedByTunnel(LinkPath path) {
+    private static boolean isCapturedByTunnel(LinkPath path) {
         if (!isTunnelled(path) || path.stack().stream().anyMatch(Device::isTunnel)) {
             return false;
         }

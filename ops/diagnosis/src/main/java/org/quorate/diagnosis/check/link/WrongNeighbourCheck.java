@@ -5,12 +5,14 @@ import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.NetworkFacts.Device;
 import org.quorate.diagnosis.fact.NetworkFacts.Route;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkCause;
 import org.quorate.diagnosis.finding.LinkPath;
+import org.quorate.diagnosis.finding.Observation;
 
 /** Reports a neighbour entry whose MAC address is not that of the other node. */
 public final class WrongNeighbourCheck extends HealthCheck {
@@ -24,39 +26,46 @@ public final class WrongNeighbourCheck extends HealthCheck {
 
     @Override
     public void examine(DoctorCheckContext exam) {
-        for (List<LinkPath> paths : LinkPath.grouped(exam, path -> isWrong(exam, path))) {
-            LinkPath path = paths.getFirst();
-            boolean isStatic = isStatic(path.route().orElseThrow());
-            LinkCause.report(
-                            exam,
-                            path.from(),
-                            paths,
-                            "a " + (isStatic ? "static " : "stale ") + path.arp() + " entry on " + path.from()
-                                    + " sends the packets of link " + path.link() + " for "
-                                    + LinkCause.peers(exam, paths) + " to the wrong MAC address")
-                    .because(LinkCause.evidence(
-                            paths,
-                            each -> "the entry for " + each.destination() + " has "
-                                    + each.route().orElseThrow().neighbourMac() + ", but the node has "
-                                    + TextFormatting.all(rightMacs(each))))
-                    .suggestFix(
-                            "Delete the entry"
-                                    + (isStatic ? ", also from /etc/ethers or the network configuration." : "."),
-                            new CommandRisk("the entry, which the kernel then learns again"),
-                            exam.commands()
-                                    .on(
-                                            path.from().id(),
-                                            paths.stream()
-                                                    .map(each -> "ip neigh del " + LinkCause.address(each.destination())
-                                                            + " dev "
-                                                            + TextFormatting.quoted(each.route()
-                                                                    .orElseThrow()
-                                                                    .device()))
-                                                    .collect(Collectors.joining(" && "))));
-        }
+        LinkPath.report(
+                exam,
+                WrongNeighbourCheck::isWrong,
+                path -> isStatic(path.route().orElseThrow())
+                        ? Observation.cause(path.component(Part.PATH))
+                        : Observation.inference(path.component(Part.TRAFFIC)),
+                paths -> report(exam, paths));
     }
 
-    private static boolean isWrong(DoctorCheckContext exam, LinkPath path) {
+    private static void report(DoctorCheckContext exam, List<LinkPath> paths) {
+        LinkPath path = paths.getFirst();
+        boolean isStatic = isStatic(path.route().orElseThrow());
+        LinkCause.report(
+                        exam,
+                        path.from(),
+                        paths,
+                        "a " + (isStatic ? "static " : "stale ") + path.arp() + " entry on " + path.from()
+                                + " sends the packets of link " + path.link() + " for "
+                                + LinkCause.peers(exam, paths) + " to the wrong MAC address")
+                .because(LinkCause.evidence(
+                        paths,
+                        each -> "the entry for " + each.destination() + " has "
+                                + each.route().orElseThrow().neighbourMac() + ", but the node has "
+                                + TextFormatting.all(rightMacs(each))))
+                .suggestFix(
+                        "Delete the entry" + (isStatic ? ", also from /etc/ethers or the network configuration." : "."),
+                        new CommandRisk("the entry, which the kernel then learns again"),
+                        exam.commands()
+                                .on(
+                                        path.from().id(),
+                                        paths.stream()
+                                                .map(each -> "ip neigh del " + LinkCause.address(each.destination())
+                                                        + " dev "
+                                                        + TextFormatting.quoted(each.route()
+                                                                .orElseThrow()
+                                                                .device()))
+                                                .collect(Collectors.joining(" && "))));
+    }
+
+    private static boolean isWrong(LinkPath path) {
         Route route = path.route()
                 .filter(each -> each.gateway().isEmpty() && !each.neighbourMac().isEmpty())
                 .orElse(null);
@@ -68,7 +77,7 @@ public final class WrongNeighbourCheck extends HealthCheck {
                 && path.reverse()
                         .filter(back -> back.network().macs().contains(route.neighbourMac()))
                         .isEmpty()
-                && (isStatic(route) || (!path.owners().isEmpty() && !path.isExplained(exam)));
+                && (isStatic(route) || !path.owners().isEmpty());
     }
 
     private static boolean isStatic(Route route) {

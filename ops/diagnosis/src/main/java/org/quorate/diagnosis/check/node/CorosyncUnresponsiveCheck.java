@@ -6,7 +6,7 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -36,14 +36,11 @@ public final class CorosyncUnresponsiveCheck extends HealthCheck {
                     && facts.machine().load() < facts.machine().processors();
             boolean isOut =
                     exam.cluster().mainRing().isPresent() ? !exam.cluster().isIn(node.id()) : isAwake;
-            if (isLate
-                    && isOut
-                    && facts.program(ProcessFacts.ENGINE).isPresent()
-                    && !exam.isExplained(AffectedComponent.node(node.id()))
-                    && !exam.isInTransition()) {
+            if (isLate && isOut && facts.program(ProcessFacts.ENGINE).isPresent()) {
                 FindingBuilder findingBuilder = exam.report(
                                 Severity.FAILURE, node.id(), "corosync on " + node + " is running but unresponsive")
-                        .explains(AffectedComponent.node(node.id()));
+                        .about(Part.RESPONSE.of(node.id()))
+                        .onlyWhenSettled();
                 CpuAndMemoryFacts cpuAndMemoryFacts = facts.machine();
                 if (cpuAndMemoryFacts != null) {
                     findingBuilder.because(String.format(

@@ -6,12 +6,13 @@ import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Observation;
 import org.quorate.diagnosis.finding.Severity;
 
 /**
@@ -42,16 +43,16 @@ public final class NodeIsolatedCheck extends HealthCheck {
         // A node that has said goodbye was reachable until it stopped.
         List<Long> lost = missing.stream()
                 .map(NodeQueryResult::id)
-                .filter(id -> !exam.isAbsenceExplained(id))
                 .filter(id -> own.facts()
                         .lastDeparture(id)
                         .filter(event -> event.cause().equals("leave"))
                         .isEmpty())
                 .toList();
-        if (!lost.isEmpty()
-                && missing.stream().allMatch(other -> other.facts() == null)
-                && !exam.isExplained(AffectedComponent.node(own.id()))) {
-            report(exam, ring, lost);
+        if (missing.stream().allMatch(other -> other.facts() == null)) {
+            exam.reportTogether(
+                    lost,
+                    id -> Observation.inference(Part.REACHABILITY.of(id)).explains(Part.EXCHANGE.of(id)),
+                    ids -> report(exam, ring, ids));
         }
     }
 
@@ -84,7 +85,6 @@ public final class NodeIsolatedCheck extends HealthCheck {
                         + TextFormatting.all(
                                 event.left().stream().map(exam.cluster()::title).toList())
                         + (event.left().size() > 1 ? " at the same moment, " : " at ") + exam.when(own, event.atMs())));
-        lost.forEach(id -> finding.explains(AffectedComponent.node(id)));
         finding.suggestFix(
                 (isPingable
                                 ? "Check the filters in front of this node, and whether corosync runs on the others."

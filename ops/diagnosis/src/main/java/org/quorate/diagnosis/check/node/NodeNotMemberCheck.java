@@ -8,7 +8,7 @@ import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -38,10 +38,8 @@ public final class NodeNotMemberCheck extends HealthCheck {
                 ring == null ? List.<NodeQueryResult>of() : exam.cluster().answers()) {
             long id = nodeQueryResult.id();
             boolean isListed = ring != null && ring.settings().node(id).isPresent();
-            if (isListed && !exam.cluster().isIn(id) && !exam.isAbsenceExplained(id)) {
-                if (!reportUnreachablePair(exam, id)) {
-                    report(exam, nodeQueryResult);
-                }
+            if (isListed && !exam.cluster().isIn(id) && !reportUnreachablePair(exam, id)) {
+                report(exam, nodeQueryResult);
             }
         }
     }
@@ -67,7 +65,8 @@ public final class NodeNotMemberCheck extends HealthCheck {
                                 + " fails on every link, which keeps one of them out of the cluster")
                 .because("no ping and no link works between them, but " + absent + " answers "
                         + TextFormatting.all(connected))
-                .explains(AffectedComponent.node(id))
+                .infers(Part.MEMBERSHIP.of(id))
+                .explains(Part.KNET.of(id))
                 .suggestFix(
                         "Check the switches, routes and filters between these nodes. This command asks a node that reaches both.",
                         CommandRisk.ONLY_READS,
@@ -113,7 +112,12 @@ public final class NodeNotMemberCheck extends HealthCheck {
                                         : isDark
                                                 ? " is powered off or unreachable"
                                                 : " is not in the cluster membership"))
-                .explains(AffectedComponent.node(id));
+                .about(Part.MEMBERSHIP.of(id))
+                .explains(Part.KNET.of(id));
+        if (nodeQueryResult.facts() != null) {
+            // The node's verification already lists the absence under its cause.
+            findingBuilder.infers(Part.MEMBERSHIP.of(id));
+        }
         exam.nodes().stream()
                 .filter(node -> exam.cluster().isIn(node.id()))
                 .limit(1)

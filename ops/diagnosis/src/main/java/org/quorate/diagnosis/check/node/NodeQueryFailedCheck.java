@@ -2,7 +2,7 @@ package org.quorate.diagnosis.check.node;
 
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -28,18 +28,17 @@ public final class NodeQueryFailedCheck extends HealthCheck {
             boolean isExcused = nodeQueryResult.failure().equals(NodeQueryResult.NOT_QUERIED)
                     || (!exam.everyNodeMustAnswer()
                             && (nodeQueryResult.failure().contains(NodeFacts.LATE) || nodeQueryResult.unproven()));
-            boolean isExplained = exam.isExplained(AffectedComponent.port(id))
-                    || exam.isExplained(AffectedComponent.node(id))
-                    || (!exam.cluster().isIn(id) && exam.isAbsenceExplained(id))
-                    || exam.isOut(exam.cluster().own().id());
-            if (nodeQueryResult.facts() == null
-                    && !isExcused
-                    && (!isExplained || !exam.hasFailure())
-                    && !exam.isInTransition()) {
+            if (nodeQueryResult.facts() == null && !isExcused) {
+                long own = exam.cluster().own().id();
+                if (exam.isOut(own)) {
+                    exam.dependency(Part.QUORUM.of(own), Part.QUERY.of(id));
+                }
                 FindingBuilder finding = exam.report(
                                 Severity.WARNING,
                                 nodeQueryResult.id(),
                                 exam.cluster().title(nodeQueryResult.id()) + " could not be queried")
+                        .about(Part.QUERY.of(id))
+                        .onlyWhenSettled()
                         .because(nodeQueryResult.failure());
                 if (nodeQueryResult.unproven()) {
                     finding.suggestFix(

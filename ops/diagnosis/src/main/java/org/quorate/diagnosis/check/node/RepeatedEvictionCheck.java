@@ -6,7 +6,7 @@ import java.util.List;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.RespondingNode;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -29,7 +29,6 @@ public final class RepeatedEvictionCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
         for (NodeQueryResult suspect : exam.cluster().answers()) {
             exam.nodes().stream()
-                    .filter(_ -> !exam.isExplained(AffectedComponent.node(suspect.id())))
                     .max(Comparator.comparingInt(
                             observer -> evictions(observer, suspect.id()).size()))
                     .filter(observer -> evictions(observer, suspect.id()).size() >= OFTEN)
@@ -53,6 +52,7 @@ public final class RepeatedEvictionCheck extends HealthCheck {
                         id,
                         exam.cluster().title(id) + " has dropped out of the cluster " + evictions.size()
                                 + " times in the last hour")
+                .about(Part.MEMBERSHIP_STABILITY.of(id))
                 .because(observer.name() + " lost it first at "
                         + exam.when(observer, evictions.getFirst().atMs()) + ", and last at "
                         + exam.when(observer, evictions.getLast().atMs()))

@@ -24,7 +24,7 @@ public final class SwappingCheck extends HealthCheck {
                     .filter(each -> each.swappedKib() > 0 && 3 * each.swappedKib() >= each.residentKib())
                     .findFirst()
                     .ifPresent(
-                            processFacts -> exam.reportCause(
+                            processFacts -> exam.reportSlowMachine(
                                             node, processFacts.name() + " on " + node + " is swapped out")
                                     .because((processFacts.swappedKib() >> 10) + " MiB are in swap, "
                                             + (processFacts.residentKib() >> 10) + " MiB in memory")

@@ -20,7 +20,7 @@ public final class EvenVotesCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
         RingFacts ring = exam.cluster().mainRing().filter(RingFacts::quorate).orElse(null);
-        if (ring == null || ring.votes() == null || exam.isInTransition()) {
+        if (ring == null || ring.votes() == null) {
             return;
         }
         long expected = ring.votes().expected();
@@ -33,6 +33,7 @@ public final class EvenVotesCheck extends HealthCheck {
                             expected == 4 ? Severity.WARNING : Severity.NOTE,
                             0,
                             "an even split of the cluster would leave neither partition with quorum")
+                    .onlyWhenSettled()
                     .because("there are " + expected + " votes, and no tie-breaker")
                     .suggestFix(
                             "Add a QDevice as a tie-breaker; any small machine can host it. This command shows how to set it up.",

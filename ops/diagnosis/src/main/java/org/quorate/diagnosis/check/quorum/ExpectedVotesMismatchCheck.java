@@ -26,7 +26,7 @@ public final class ExpectedVotesMismatchCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
         RingFacts ring = exam.cluster().mainRing().orElse(null);
-        if (ring == null || ring.votes() == null || exam.isInTransition()) {
+        if (ring == null || ring.votes() == null) {
             return;
         }
         RingFacts.Votes votes = ring.votes();
@@ -45,6 +45,7 @@ public final class ExpectedVotesMismatchCheck extends HealthCheck {
                             0,
                             "the cluster expects " + TextFormatting.count(votes.expected(), "vote")
                                     + ", but the listed nodes have " + listed)
+                    .onlyWhenSettled()
                     .because("quorum is " + votes.quorum() + ", and " + votes.total()
                             + (votes.total() == 1 ? " is" : " are") + " present")
                     .because(origin(exam, votes.expected()));

@@ -4,6 +4,7 @@ import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
@@ -27,7 +28,7 @@ public final class NoQuorumCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
         RespondingNode own = exam.cluster().own();
         RingFacts ring = own.facts().ring();
-        if (ring == null || ring.quorate() || ring.votes() == null || (exam.isInTransition() && !exam.hasFailure())) {
+        if (ring == null || ring.quorate() || ring.votes() == null) {
             return;
         }
         RingFacts.Votes votes = ring.votes();
@@ -44,6 +45,8 @@ public final class NoQuorumCheck extends HealthCheck {
                         Severity.FAILURE,
                         isLocal ? own.id() : 0,
                         (isLocal ? own.toString() : "the cluster") + " has no quorum, so nothing can be written")
+                .explains(Part.QUORUM.of(own.id()))
+                .onlyWhenSettled()
                 .because("this partition has " + votes.total() + " of " + TextFormatting.count(votes.expected(), "vote")
                         + ", and needs " + votes.quorum());
         if (votes.flags().contains("wait_for_all")) {

@@ -22,10 +22,8 @@ public final class QuorumMarginCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
         RingFacts ring = exam.cluster().mainRing().filter(RingFacts::quorate).orElse(null);
-        if (ring == null
-                || ring.votes() == null
-                || exam.isInTransition()
-                || ring.settings().nodes().size() < 2) {
+        if (ring == null || ring.votes() == null || ring.settings().nodes().size() < 2) {
+
             return;
         }
         RingFacts.Votes votes = ring.votes();
@@ -36,6 +34,7 @@ public final class QuorumMarginCheck extends HealthCheck {
         if (!vital.isEmpty() && !votes.flags().contains("auto_tie_breaker")) {
             FindingBuilder findingBuilder = exam.report(
                             Severity.WARNING, 0, "the cluster loses quorum if one more node fails")
+                    .onlyWhenSettled()
                     .because(votes.total() + " of " + TextFormatting.count(votes.expected(), "vote")
                             + (votes.total() == 1 ? " is" : " are") + " present, and " + votes.quorum()
                             + (votes.quorum() == 1 ? " is" : " are") + " needed")

@@ -36,12 +36,13 @@ public final class WaitForAllCheck extends HealthCheck {
                 .filter(id -> !ring.members().contains(id))
                 .map(exam.cluster()::title)
                 .toList();
-        if (!missing.isEmpty() && !exam.isInTransition()) {
+        if (!missing.isEmpty()) {
             exam.report(
                             Severity.FAILURE,
                             0,
                             "wait_for_all withholds quorum, because " + TextFormatting.all(missing)
                                     + " has not been seen since corosync started")
+                    .onlyWhenSettled()
                     .because("this partition has " + TextFormatting.count(votes.total(), "vote")
                             + ", which would be enough")
                     .because(votes.flags().contains("two_node") ? List.of("two_node implies wait_for_all") : List.of())

@@ -4,7 +4,7 @@ import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CertificateAdvice;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -26,7 +26,6 @@ public final class CertificateExpiredCheck extends HealthCheck {
         for (RespondingNode node : exam.nodes()) {
             ServiceFacts services = ServiceFacts.of(node.facts());
             Stream.concat(Stream.ofNullable(services.proxyPort()), Stream.ofNullable(services.port()))
-                    .filter(_ -> !exam.isExplained(AffectedComponent.port(node.id())))
                     .filter(port ->
                             port.works() && port.notAfterMs() < node.facts().takenMs())
                     .findFirst()
@@ -37,6 +36,7 @@ public final class CertificateExpiredCheck extends HealthCheck {
                                             Severity.WARNING,
                                             node.id(),
                                             "the certificate on port " + port.port() + " of " + node + " has expired")
+                                    .about(Part.PORT_CERTIFICATE.of(node.id()))
                                     .because("it expired "
                                             + TextFormatting.duration(
                                                     node.facts().takenMs() - port.notAfterMs())

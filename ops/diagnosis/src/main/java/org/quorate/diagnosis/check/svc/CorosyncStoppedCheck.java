@@ -37,10 +37,10 @@ public final class CorosyncStoppedCheck extends HealthCheck {
             if (isGone
                     && facts.conf() != null
                     && UnitFailure.of(node, SystemdUnitFacts.ENGINE).isEmpty()
-                    && !CrashLoopCheck.isIn(node)
-                    && !exam.isExplained(AffectedComponent.node(node.id()))) {
-                FindingBuilder findingBuilder =
-                        exam.report(Severity.FAILURE, node.id(), "corosync is not running on " + node);
+                    && !CrashLoopCheck.isIn(node)) {
+                FindingBuilder findingBuilder = exam.report(
+                                Severity.FAILURE, node.id(), "corosync is not running on " + node)
+                        .about(AffectedComponent.node(node.id()));
                 UnitCommands.explainDown(findingBuilder, node, SystemdUnitFacts.ENGINE);
                 findingBuilder.because(facts.unit(SystemdUnitFacts.ENGINE)
                         .map(unit -> UnitCommands.state(exam, node, unit))

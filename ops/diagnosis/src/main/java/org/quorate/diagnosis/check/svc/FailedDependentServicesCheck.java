@@ -4,11 +4,12 @@ import java.util.List;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Observation;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.UnitCommands;
 import org.quorate.diagnosis.finding.UnitFailure;
@@ -27,30 +28,30 @@ public final class FailedDependentServicesCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
         for (RespondingNode node : exam.nodes()) {
-            List<SystemdUnitFacts> failed = node.facts().units().stream()
+            List<SystemdUnitFacts> killed = node.facts().units().stream()
                     .filter(unit -> unit.state().equals("failed")
                             && !List.of(SystemdUnitFacts.ENGINE, SystemdUnitFacts.FILES, SystemdUnitFacts.DEVICE)
                                     .contains(unit.name())
-                            && UnitFailure.of(node, unit.name()).isEmpty()
-                            && !exam.isExplained(AffectedComponent.unit(node.id(), unit.name())))
+                            && UnitFailure.of(node, unit.name()).isEmpty())
                     .toList();
-            if (!failed.isEmpty() && !exam.isExplained(AffectedComponent.files(node.id()))) {
-                FindingBuilder finding = exam.report(
-                                Severity.WARNING,
-                                node.id(),
-                                TextFormatting.all(failed.stream()
-                                                .map(SystemdUnitFacts::name)
-                                                .toList()) + " on " + node + (failed.size() == 1 ? " has" : " have")
-                                        + " failed")
-                        .because(failed.stream()
-                                .map(unit -> UnitCommands.state(exam, node, unit))
-                                .toList());
-                failed.forEach(unit -> UnitCommands.explainDown(finding, node, unit.name()));
-                finding.suggestFix(
-                        "Start the services in dependency order. 'journalctl -u NAME' shows why a service failed.",
-                        UnitCommands.riskOfStart(node, failed.getFirst().name()),
-                        UnitCommands.start(exam, node, failed.getFirst().name()));
-            }
+            exam.reportTogether(
+                    killed, unit -> Observation.symptom(Part.UNIT_RESULT.of(node.id(), unit.name())), failed -> {
+                        FindingBuilder finding = exam.report(
+                                        Severity.WARNING,
+                                        node.id(),
+                                        TextFormatting.all(failed.stream()
+                                                        .map(SystemdUnitFacts::name)
+                                                        .toList()) + " on " + node
+                                                + (failed.size() == 1 ? " has" : " have")
+                                                + " failed")
+                                .because(failed.stream()
+                                        .map(unit -> UnitCommands.state(exam, node, unit))
+                                        .toList());
+                        finding.suggestFix(
+                                "Start the services in dependency order. 'journalctl -u NAME' shows why a service failed.",
+                                UnitCommands.riskOfStart(node, failed.getFirst().name()),
+                                UnitCommands.start(exam, node, failed.getFirst().name()));
+                    });
         }
     }
 }

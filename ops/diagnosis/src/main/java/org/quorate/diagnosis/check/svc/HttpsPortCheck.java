@@ -11,6 +11,7 @@ import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.UnitDetails;
 import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CertificateAdvice;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
@@ -37,12 +38,8 @@ public final class HttpsPortCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
         for (RespondingNode node : exam.nodes()) {
             ServiceFacts services = ServiceFacts.of(node.facts());
-            if (!exam.isExplained(AffectedComponent.port(node.id()))) {
-                examine(exam, node, SystemdUnitFacts.API, services.port());
-            }
-            if (!exam.isExplained(AffectedComponent.files(node.id()))) {
-                examine(exam, node, "pveproxy", services.proxyPort());
-            }
+            examine(exam, node, SystemdUnitFacts.API, services.port());
+            examine(exam, node, "pveproxy", services.proxyPort());
         }
     }
 
@@ -66,10 +63,10 @@ public final class HttpsPortCheck extends HealthCheck {
                         Severity.WARNING,
                         node.id(),
                         unit + " on " + node + (port.works() ? " reports: " : " does not work: ") + cause)
-                .explains(
+                .about(
                         unit.equals(SystemdUnitFacts.API)
                                 ? AffectedComponent.port(node.id())
-                                : AffectedComponent.unit(node.id(), unit));
+                                : Part.PROXY_PORT.of(node.id()));
         if (!port.failure().isEmpty() && !port.failure().equals(cause)) {
             finding.because("a handshake with " + port.address() + " port " + port.port() + " on the node itself: "
                     + port.failure());

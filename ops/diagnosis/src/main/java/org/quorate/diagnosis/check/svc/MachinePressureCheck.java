@@ -31,7 +31,7 @@ public final class MachinePressureCheck extends HealthCheck {
                 continue;
             }
             if (pressure.memory() >= MEMORY_PERCENT) {
-                exam.reportCause(node, node + " stalls for lack of memory")
+                exam.reportSlowMachine(node, node + " stalls for lack of memory")
                         .because("its programs waited for memory for " + Math.round(pressure.memory())
                                 + " % of the past ten seconds")
                         .suggestFix(

@@ -47,10 +47,10 @@ public final class PmxcfsStoppedCheck extends HealthCheck {
                     && List.of(PmxcfsFacts.State.NOT_MOUNTED, PmxcfsFacts.State.STALE)
                             .contains(pmxcfsFacts.state())
                     && UnitFailure.of(node, SystemdUnitFacts.FILES).isEmpty()
-                    && !exam.cluster().doesWithoutPmxcfs(node)
-                    && !exam.isExplained(AffectedComponent.files(node.id()))) {
+                    && !exam.cluster().doesWithoutPmxcfs(node)) {
                 FindingBuilder findingBuilder = exam.report(
                                 Severity.FAILURE, node.id(), "pmxcfs is not running on " + node)
+                        .about(AffectedComponent.files(node.id()))
                         .because(pmxcfsFacts.mount()
                                 + (pmxcfsFacts.state() == PmxcfsFacts.State.STALE
                                         ? " is mounted, but the pmxcfs process has exited"

@@ -14,6 +14,7 @@ import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.UnitCommands;
+import org.quorate.diagnosis.finding.UnitFailure;
 import org.quorate.host.ServiceProblem;
 
 /** Reports the lasting problem that a running daemon has published. */
@@ -40,22 +41,21 @@ public final class ReportedProblemCheck extends HealthCheck {
                         .map(UnitDetails::problem)
                         .filter(problem ->
                                 unit.isActive() && !problem.hasExited() && !HAVE_OWN_CHECKS.contains(unit.name()))
-                        .filter(problem -> !problem.code().equals(ServiceProblem.COROSYNC_UNREACHABLE)
-                                || isOverdue(exam, node, problem))
+                        .filter(problem ->
+                                !problem.code().equals(ServiceProblem.COROSYNC_UNREACHABLE) || isOverdue(node, problem))
                         .filter(problem -> !problem.code().equals(ServiceProblem.DISK_STALLED))
                         .ifPresent(problem -> report(exam, node, unit.name(), problem));
             }
         }
     }
 
-    private static boolean isOverdue(DoctorCheckContext exam, RespondingNode node, UnitDetails.Problem problem) {
+    private static boolean isOverdue(RespondingNode node, UnitDetails.Problem problem) {
         return problem.ageMs() > CONNECTING_MS
                 && node.facts().ring() != null
                 && node.facts()
                         .program(ProcessFacts.ENGINE)
                         .filter(engine -> engine.ageMs() > CONNECTING_MS)
-                        .isPresent()
-                && !exam.isExplained(AffectedComponent.files(node.id()));
+                        .isPresent();
     }
 
     private static void report(DoctorCheckContext exam, RespondingNode node, String unit, UnitDetails.Problem problem) {
@@ -66,8 +66,13 @@ public final class ReportedProblemCheck extends HealthCheck {
                         node.id(),
                         unit + " on " + node + " reports: " + problem.text())
                 .because("it has had this problem (" + problem.code() + ") since "
-                        + exam.when(node, node.facts().takenMs() - problem.ageMs()))
-                .explains(AffectedComponent.unit(node.id(), unit));
+                        + exam.when(node, node.facts().takenMs() - problem.ageMs()));
+        if (!stillServes && UnitFailure.of(node, unit).isEmpty()) {
+            finding.explains(AffectedComponent.unit(node.id(), unit));
+        }
+        if (problem.code().equals(ServiceProblem.COROSYNC_UNREACHABLE)) {
+            finding.about(AffectedComponent.files(node.id()));
+        }
         if (unit.equals(SystemdUnitFacts.FILES) && !stillServes) {
             finding.explains(AffectedComponent.files(node.id()));
         }

@@ -39,11 +39,11 @@ public final class ServiceStoppedCheck extends HealthCheck {
                         && services.unit(unit.name())
                                 .filter(details -> !details.hasJob() && !details.isSkipped())
                                 .isPresent()
-                        && !exam.isExplained(AffectedComponent.unit(node.id(), unit.name()))
-                        && !isHeldUp(node, unit)
-                        && !exam.isInTransition()) {
+                        && !isHeldUp(node, unit)) {
                     FindingBuilder finding = exam.report(
                                     Severity.WARNING, node.id(), unit.name() + " is not running on " + node)
+                            .about(AffectedComponent.unit(node.id(), unit.name()))
+                            .onlyWhenSettled()
                             .because(UnitCommands.state(exam, node, unit));
                     UnitCommands.explainDown(finding, node, unit.name());
                     String name = FixCommandBuilder.name(unit.name());

@@ -4,7 +4,7 @@ import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -29,22 +29,19 @@ public final class UnmanagedDaemonCheck extends HealthCheck {
             for (ProcessFacts process : node.facts().programs()) {
                 boolean isCorosync = process.name().equals(ProcessFacts.ENGINE);
                 String name = isCorosync ? SystemdUnitFacts.ENGINE : SystemdUnitFacts.FILES;
-                boolean isExplained = exam.isExplained(
-                        isCorosync ? AffectedComponent.node(node.id()) : AffectedComponent.files(node.id()));
                 node.facts()
                         .unit(name)
                         .filter(unit -> unit.state().equals("inactive")
                                 && !unit.masked()
                                 && Math.min(unit.ageMs(), process.ageMs()) > SETTLING_MS)
-                        .filter(_ -> !isExplained
-                                && ServiceFacts.of(node.facts()).unit(name).isPresent())
+                        .filter(_ -> ServiceFacts.of(node.facts()).unit(name).isPresent())
                         .ifPresent(unit -> exam.report(
                                         Severity.WARNING,
                                         node.id(),
                                         process.name() + " on " + node + " was started by hand, outside its unit")
                                 .because("process " + process.pid() + " is running, but "
                                         + UnitCommands.state(exam, node, unit))
-                                .explains(AffectedComponent.unit(node.id(), name))
+                                .about(Part.SUPERVISION.of(node.id(), name))
                                 .suggestFix(
                                         "At a quiet time, end that process and start " + name
                                                 + ".service. First check with this command which options it was given.",

@@ -15,15 +15,16 @@ import org.quorate.diagnosis.finding.Severity;
 
 class HaCommandReviewTest {
     private static Finding reviewed(FakeClusterFacts cluster, long node, String command) {
-        DoctorCheckContext context = new DoctorCheckContext(cluster.facts(), false, ZoneOffset.UTC);
-        context.run(new HealthCheck("QR-TEST-001", DoctorCheckStage.RISK, "", "") {
+        HealthCheck check = new HealthCheck("QR-TEST-001", DoctorCheckStage.RISK, "", "") {
             @Override
             public void examine(DoctorCheckContext exam) {
                 exam.report(Severity.WARNING, node, "a fault")
                         .suggestFix("Fix it.", CommandRisk.RESTARTS_PMXCFS, command);
             }
-        });
-        return context.findings().getFirst();
+        };
+        return DoctorCheckContext.run(List.of(check), cluster.facts(), false, ZoneOffset.UTC)
+                .findings()
+                .getFirst();
     }
 
     @Test

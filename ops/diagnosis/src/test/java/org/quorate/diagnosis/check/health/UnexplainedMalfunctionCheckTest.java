@@ -48,9 +48,9 @@ class UnexplainedMalfunctionCheckTest {
     void eachFunctionIsVerified(Fault fault) {
         FakeClusterFacts cluster = new FakeClusterFacts(3);
         fault.injection().accept(cluster);
-        DoctorCheckContext exam = new DoctorCheckContext(cluster.facts(), false, ZoneOffset.UTC);
 
-        exam.run(new UnexplainedMalfunctionCheck());
+        DoctorCheckContext.Result exam = DoctorCheckContext.run(
+                List.of(new UnexplainedMalfunctionCheck()), cluster.facts(), false, ZoneOffset.UTC);
 
         assertThat(exam.findings()).anyMatch(finding -> finding.headline().contains(fault.headline()));
         assertThat(cluster.report().findings()).isNotEmpty();
