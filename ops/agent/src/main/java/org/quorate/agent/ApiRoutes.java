@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.quorate.agent.acts.DashboardActionHandler;
 import org.quorate.agent.http.Exchange;
@@ -14,8 +15,10 @@ import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
+import org.quorate.diagnosis.probe.Patience;
 import org.quorate.diagnosis.transport.FactsProof;
 import org.quorate.diagnosis.transport.FactsResponse;
+import org.quorate.diagnosis.transport.LoadQuery;
 import org.quorate.host.ApiClient;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
@@ -81,14 +84,15 @@ final class ApiRoutes {
             ClusterCredentials credentials,
             RequestAuthenticator authenticator,
             LoginHandler logins,
-            Function<Duration, NodeFacts> own) {
+            BiFunction<Duration, Duration, NodeFacts> own) {
         this.managedHost = managedHost;
         this.log = log;
         this.credentials = credentials;
         this.authenticator = authenticator;
         this.logins = logins;
         this.facts = new FactsResponse(own);
-        this.acts = new DashboardActionHandler(() -> own.apply(NodeFactsCollector.USUAL_BUDGET), log);
+        this.acts = new DashboardActionHandler(
+                () -> own.apply(NodeFactsCollector.USUAL_BUDGET, Patience.DEFAULT_LIMIT), log);
         this.api = new ClusterApi(managedHost, log);
     }
 
@@ -108,6 +112,7 @@ final class ApiRoutes {
     List<Route> routes() {
         List<Route> routes = new ArrayList<>();
         routes.add(route(FACTS.request(), PathTemplate::exactly, (exchange, _) -> facts(exchange)));
+        routes.add(route("GET " + LoadQuery.PATH, PathTemplate::exactly, (exchange, _) -> load(exchange)));
         routes.add(route(
                 LOGIN.request(),
                 PathTemplate::exactly,
@@ -194,14 +199,24 @@ final class ApiRoutes {
         HttpResponses.send(exchange, status, JSON, body);
     }
 
-    private byte[][] facts(Exchange exchange) throws IOException {
+    private void requireAccessToFacts(Exchange exchange) throws IOException {
         if (!authenticator.mayHaveFacts(exchange)) {
             throw new OperationException(
                     OperationException.Kind.NOT_LOGGED_IN,
                     "No ticket, and " + RequestAuthenticator.source(exchange)
                             + " is not the address of a cluster node");
         }
-        byte[][] body = facts.enveloped(exchange.header(FactsResponse.BUDGET_HEADER));
+    }
+
+    private byte[][] load(Exchange exchange) throws IOException {
+        requireAccessToFacts(exchange);
+        return envelope(LoadQuery.answer());
+    }
+
+    private byte[][] facts(Exchange exchange) throws IOException {
+        requireAccessToFacts(exchange);
+        byte[][] body = facts.enveloped(
+                exchange.header(FactsResponse.BUDGET_HEADER), exchange.header(FactsResponse.LIMIT_HEADER));
         String challenge = exchange.header(FactsProof.CHALLENGE_HEADER);
         if (!challenge.isEmpty()) {
             facts.proof(challenge, exchange.localAddress(), body)

@@ -10,6 +10,7 @@ import org.quorate.diagnosis.DoctorReportRenderer;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
 import org.quorate.diagnosis.probe.NodePaths;
+import org.quorate.diagnosis.probe.ProbeClock;
 import org.quorate.diagnosis.transport.DoctorSocketServer;
 import org.quorate.diagnosis.transport.RealClusterFactsCollector;
 import org.quorate.host.StandardPaths;
@@ -24,6 +25,9 @@ final class DoctorService {
 
     /** The time that a warm-up may take, and that corosync gets to start before the second one. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    /** At the lowest priority, a warm-up on a machine this slow would hold locks of the JVM that real queries need. */
+    private static final int TOO_SLOW = 3;
 
     private static final int NICEST = 19;
 
@@ -49,7 +53,7 @@ final class DoctorService {
         try {
             do {
                 LinuxManagedHost.INSTANCE.time().pause(BEFORE_REHEARSAL);
-            } while (!Files.exists(StandardPaths.COROSYNC_CONF));
+            } while (!Files.exists(StandardPaths.COROSYNC_CONF) || ProbeClock.SYSTEM.slowdown() >= TOO_SLOW);
             // The nice value applies to this thread and to the threads that it starts.
             CpuScheduling.nice(NICEST);
             if (!rehearse()) {

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -41,7 +41,7 @@ final class RouteTables {
             Consumer<String> failedLogins) {}
 
     /** Returns the router of the service. */
-    static Router withApi(Machine machine, ClusterFactsCollector cluster, Function<Duration, NodeFacts> own)
+    static Router withApi(Machine machine, ClusterFactsCollector cluster, BiFunction<Duration, Duration, NodeFacts> own)
             throws IOException {
         ClusterCredentials credentials = new ClusterCredentials(machine.host);
         LoginGate gate = new LoginGate(machine.host.time(), machine.nodes, machine.failedLogins);
@@ -53,7 +53,11 @@ final class RouteTables {
         ApiRoutes api = new ApiRoutes(machine.host, machine.log, credentials, authenticator, logins, own);
         return new Router(Stream.concat(
                         api.routes().stream(),
-                        pages(authenticator::mayRead, true, cluster, () -> own.apply(NodeFactsCollector.USUAL_BUDGET)))
+                        pages(
+                                authenticator::mayRead,
+                                true,
+                                cluster,
+                                () -> own.apply(NodeFactsCollector.USUAL_BUDGET, NodeFactsCollector.SCRAPE_LIMIT)))
                 .toList());
     }
 

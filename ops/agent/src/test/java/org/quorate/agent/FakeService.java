@@ -71,7 +71,7 @@ final class FakeService implements HostClock, RootAccount {
                 _ -> {
                     throw new AssertionError("no request here opens the stream");
                 },
-                _ -> facts);
+                (_, _) -> facts);
     }
 
     FakeService(Path root) throws IOException, ReflectiveOperationException {

@@ -25,6 +25,7 @@ import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.history.ClusterTimeline;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
 import org.quorate.diagnosis.probe.NodePaths;
+import org.quorate.diagnosis.probe.Patience;
 import org.quorate.diagnosis.transport.DoctorSocketClient;
 import org.quorate.diagnosis.transport.DoctorSocketServer;
 import org.quorate.diagnosis.transport.LocalClusterFactsCollector;
@@ -126,7 +127,7 @@ public final class AotCacheTrainingRun {
                 ReportRequest request =
                         new ReportRequest(false, false, new ColorOption().areOn(), ZoneId.systemDefault());
                 System.out.print(new DoctorSocketClient(socket, true, _ -> cluster)
-                        .report(new DiagnosisTargetOptions().nextBudget(), request, renderer)
+                        .report(new DiagnosisTargetOptions().nextBudget(), Patience.DEFAULT, request, renderer)
                         .text());
             } finally {
                 Files.deleteIfExists(socket);

@@ -15,6 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 
 /** Runs an external program to completion and collects its output. */
 public final class Subprocess {
@@ -59,8 +60,19 @@ public final class Subprocess {
      * @throws IOException if the program cannot be started, or prints more than {@link #MAX_OUTPUT_BYTES}
      */
     public static ProcessResult run(ProcessBuilder builder, byte[] input, Duration timeout) throws IOException {
-        List<String> words = builder.command();
         long deadline = System.nanoTime() + timeout.toNanos();
+        return run(builder, input, timeout, () -> deadline - System.nanoTime());
+    }
+
+    /**
+     * Runs a program as {@link #run(ProcessBuilder, byte[], Duration)} does, with a deadline that can move.
+     *
+     * @param timeout the timeout that an error message states
+     * @param nextWaitNanos returns how long to wait before it is asked again; 0 or less if the time is over
+     */
+    public static ProcessResult run(ProcessBuilder builder, byte[] input, Duration timeout, LongSupplier nextWaitNanos)
+            throws IOException {
+        List<String> words = builder.command();
         Process process = builder.start();
         try {
             Future<byte[]> output = start(words, () -> readAll(process.getInputStream(), process));
@@ -73,11 +85,15 @@ public final class Subprocess {
                     return input.length;
                 }
             });
-            if (!process.waitFor(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-                throw new TimeoutException();
+            while (!process.waitFor(nextWaitNanos.getAsLong(), TimeUnit.NANOSECONDS)) {
+                if (nextWaitNanos.getAsLong() <= 0) {
+                    throw new TimeoutException();
+                }
             }
             return new ProcessResult(
-                    process.exitValue(), await(output, deadline), new String(await(errors, deadline), UTF_8).strip());
+                    process.exitValue(),
+                    await(output, nextWaitNanos),
+                    new String(await(errors, nextWaitNanos), UTF_8).strip());
         } catch (TimeoutException e) {
             throw new TimedOutException(words, timeout, kill(process));
         } catch (InterruptedException e) {
@@ -106,9 +122,17 @@ public final class Subprocess {
         return task;
     }
 
-    private static byte[] await(Future<byte[]> reading, long deadline)
+    private static byte[] await(Future<byte[]> reading, LongSupplier nextWaitNanos)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return reading.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        while (true) {
+            try {
+                return reading.get(nextWaitNanos.getAsLong(), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException late) {
+                if (nextWaitNanos.getAsLong() <= 0) {
+                    throw late;
+                }
+            }
+        }
     }
 
     private static byte[] readAll(InputStream pipe, Process process) throws IOException {

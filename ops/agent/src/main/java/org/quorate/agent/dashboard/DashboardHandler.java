@@ -12,10 +12,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import org.quorate.agent.http.Client;
 import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
+import org.quorate.diagnosis.probe.ProbeDeadline;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
 
 /** Serves the page, its static files, and the event stream at {@code /events} that keeps it up to date. */
@@ -27,6 +29,9 @@ public final class DashboardHandler {
     static final int MOST_VIEWERS = 32;
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
+    /** No update takes this long unless a node is overloaded. The page gives up a stream that is silent for 13 s. */
+    private static final Duration KEEPALIVE = Duration.ofSeconds(8);
+
     private static final String POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
                     + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
@@ -124,25 +129,42 @@ public final class DashboardHandler {
             } else {
                 stream(exchange);
             }
-        } catch (InterruptedException serverStops) {
-            Thread.currentThread().interrupt();
+
         } finally {
             viewers.computeIfPresent(client, (_, count) -> count == 1 ? null : count - 1);
         }
     }
 
     /** Streams updates to one viewer. If the viewer disconnects, a write fails and ends the stream. */
-    private void stream(Exchange exchange) throws IOException, InterruptedException {
+    private void stream(Exchange exchange) throws IOException {
         exchange.setHeader("Content-Type", "text/event-stream");
         exchange.stream(new byte[0]);
         long start = System.nanoTime();
         long seen = 0;
         while (System.nanoTime() - start < STREAM.toNanos()) {
-            DashboardUpdateFeed.Update update = feed.after(seen);
+            DashboardUpdateFeed.Update update = awaitUpdate(exchange, seen);
             seen = update.number();
             exchange.stream("data: ".getBytes(UTF_8));
             exchange.stream(update.json());
             exchange.stream("\n\n".getBytes(UTF_8));
+        }
+    }
+
+    private DashboardUpdateFeed.Update awaitUpdate(Exchange exchange, long seen) throws IOException {
+        Future<DashboardUpdateFeed.Update> update = ProbeDeadline.begin("update", () -> feed.after(seen));
+        ProbeDeadline end = ProbeDeadline.fixed(STREAM);
+        try {
+            while (!end.isOver()) {
+                try {
+                    return ProbeDeadline.fixed(KEEPALIVE).await(update);
+                } catch (ProbeDeadline.DeadlineExceededException notYet) {
+                    exchange.stream(": waiting\n\n".getBytes(UTF_8));
+                }
+            }
+            throw end.exceeded();
+        } finally {
+            // The thread of a viewer that has left must not stay in the queue.
+            update.cancel(true);
         }
     }
 }

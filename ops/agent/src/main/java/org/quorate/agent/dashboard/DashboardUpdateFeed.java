@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.probe.Patience;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
 
 /**
@@ -15,6 +16,7 @@ import org.quorate.diagnosis.transport.ClusterFactsCollector;
  */
 final class DashboardUpdateFeed {
     private static final Duration BUDGET = Duration.ofSeconds(4);
+    private static final Patience PATIENCE = Patience.silent(Duration.ofMinutes(1));
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     /**
@@ -73,9 +75,12 @@ final class DashboardUpdateFeed {
         }
         Object content;
         try {
-            content = DashboardViewModel.of(clusterFactsCollector.take(BUDGET));
+            content = DashboardViewModel.of(clusterFactsCollector.take(BUDGET, PATIENCE));
         } catch (RuntimeException e) {
             content = Map.of("failure", "collecting the cluster state failed: " + e);
+        }
+        if (Thread.interrupted()) {
+            throw new InterruptedException("the viewer has left, and its collection is incomplete");
         }
         Update made =
                 new Update(last == null ? 1 : last.number + 1, System.nanoTime(), MAPPER.writeValueAsBytes(content));

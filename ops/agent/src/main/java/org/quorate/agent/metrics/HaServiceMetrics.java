@@ -65,6 +65,6 @@ final class HaServiceMetrics {
     }
 
     private static boolean isRecent(NodeFacts node, long atMs) {
-        return node.takenMs() - atMs < HaClusterState.ABANDONED_MS;
+        return node.undelayedMs() - atMs < HaClusterState.ABANDONED_MS;
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
@@ -56,16 +57,29 @@ public final class MetricsHandler {
         HttpResponses.send(exchange, HttpURLConnection.HTTP_OK, format.contentType(), text);
     }
 
-    /** One scrape is rendered at a time, so that many at once need no more memory than their results. */
-    private synchronized byte[] render(ScrapeFormat format) {
-        return scrape().text(format).getBytes(UTF_8);
+    private byte[] render(ScrapeFormat format) {
+        return collect(samples -> samples.text(format).getBytes(UTF_8));
     }
 
     ScrapeSamples scrape() {
+        return collect(samples -> samples);
+    }
+
+    /**
+     * One scrape is rendered at a time, so that many at once need no more memory than their results. They wait for the
+     * facts together, because each has its own time limit.
+     */
+    private <T> T collect(Function<ScrapeSamples, T> rendering) {
         long start = System.nanoTime();
         NodeFacts node = facts.get();
+        synchronized (this) {
+            return rendering.apply(samples(node, Duration.ofNanos(System.nanoTime() - start)));
+        }
+    }
+
+    private ScrapeSamples samples(NodeFacts node, Duration collection) {
         ScrapeSamples samples = new ScrapeSamples();
-        HaClusterMetrics.add(node, Duration.ofNanos(System.nanoTime() - start), samples);
+        HaClusterMetrics.add(node, collection, samples);
         RingMetrics.add(node, samples);
         LinkMetrics.add(node, samples);
         MachineMetrics.add(node, samples);

@@ -87,6 +87,16 @@ function showUnknown(state, word, why = '') {
   QUESTIONS.forEach(id => showAnswer(id, {level: 'unknown', headline: 'Unknown', detail: view ? `Last seen: ${view.answers[id].headline}` : ''}));
 }
 
+// Findings stay readable between slow updates, but an old "all is well" must not look current.
+function showWaiting() {
+  const why = 'A node is slow to answer; it may be overloaded.';
+  if (view && view.status !== 'ok') {
+    setState('live', 'Waiting', `${why} The data below is from ${clock(receivedMs, Date.now())}.`);
+  } else {
+    showUnknown('lost', 'Waiting', why);
+  }
+}
+
 // Reads the stream until the node ends it, which happens every few minutes. It uses fetch, because EventSource hides the HTTP status.
 async function read(response, heard) {
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
@@ -95,7 +105,9 @@ async function read(response, heard) {
     const events = (rest + chunk.value).split('\n\n');
     rest = events.pop();
     if (events.length > 0) {
-      heard(JSON.parse(events.at(-1).slice('data: '.length)));
+      // The node sends only comments while it waits for an overloaded machine.
+      const data = events.findLast(event => event.startsWith('data: '));
+      heard(data ? JSON.parse(data.slice('data: '.length)) : {waiting: true});
     }
   }
 }
@@ -123,7 +135,13 @@ async function follow() {
       await read(response, message => {
         watch();
         pauseMs = 0;
-        message.failure ? showUnknown('lost', 'Failed', `Not live: ${message.failure}.`) : showView(message);
+        if (message.waiting) {
+          showWaiting();
+        } else if (message.failure) {
+          showUnknown('lost', 'Failed', `Not live: ${message.failure}.`);
+        } else {
+          showView(message);
+        }
       });
     }
   } catch {

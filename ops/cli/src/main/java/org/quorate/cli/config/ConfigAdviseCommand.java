@@ -6,6 +6,7 @@ import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.report.TimeoutAdviceFormatter;
 import org.quorate.cli.selection.DiagnosisTargetOptions;
+import org.quorate.cli.selection.PatienceOption;
 import org.quorate.diagnosis.advice.LatencyMeasurements;
 import org.quorate.diagnosis.advice.TimeoutAdvice;
 import org.quorate.diagnosis.fact.ClusterFacts;
@@ -33,12 +34,15 @@ final class ConfigAdviseCommand implements Callable<Integer> {
     @Mixin
     private final DiagnosisTargetOptions diagnosisTargetOptions = new DiagnosisTargetOptions();
 
+    @Mixin
+    private final PatienceOption patienceOption = new PatienceOption();
+
     @Option(names = "--json", description = "Print one JSON object instead of text.")
     private boolean json;
 
     @Override
     public Integer call() throws CommandFailure {
-        ClusterFacts cluster = diagnosisTargetOptions.survey().take(BUDGET);
+        ClusterFacts cluster = diagnosisTargetOptions.survey().take(BUDGET, patienceOption.begin());
         CorosyncSettings settings = cluster.own().facts().settings();
         if (settings.nodes().isEmpty()) {
             String late = cluster.own().facts().unknown().get(NodeFacts.CONF);

@@ -13,6 +13,7 @@ import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.probe.AcknowledgementFile;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
 import org.quorate.diagnosis.probe.NodePaths;
+import org.quorate.diagnosis.probe.Patience;
 import org.quorate.posix.process.UnixAccounts;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -52,15 +53,15 @@ final class AcknowledgementOptions {
         return acknowledge != null || unacknowledge != null || list || reason != null;
     }
 
-    int run(DiagnosisTargetOptions target) throws CommandFailure, InterruptedException {
+    int run(DiagnosisTargetOptions target, Patience patience) throws CommandFailure, InterruptedException {
         requireValidUse();
         Integer node = list ? null : target.takeNode();
         NodePaths paths = target.gatherer().site();
         if (!list && paths.practice() == null && UnixAccounts.effectiveUser() != 0) {
             throw new CommandFailure("only root can acknowledge a warning or withdraw an acknowledgement");
         }
-        AcknowledgementEditor editor =
-                new AcknowledgementEditor(target.survey().take(target.nextBudget()), AcknowledgementFile.of(paths));
+        AcknowledgementEditor editor = new AcknowledgementEditor(
+                target.survey().take(target.nextBudget(), patience), AcknowledgementFile.of(paths));
         if (list) {
             editor.list();
             return ExitCode.OK;

@@ -54,7 +54,9 @@ public final class DashboardCommand implements Callable<Integer> {
         ClusterFactsCollector collector = diagnosisTargetOptions.surveyForViewers();
         NodeFactsCollector nodeFactsCollector = diagnosisTargetOptions.gatherer();
         try (ReadOnlyHttpServer server = new ReadOnlyHttpServer(
-                address, collector, () -> nodeFactsCollector.gather(NodeFactsCollector.USUAL_BUDGET))) {
+                address,
+                collector,
+                () -> nodeFactsCollector.gather(NodeFactsCollector.USUAL_BUDGET, NodeFactsCollector.SCRAPE_LIMIT))) {
             System.out.println("http://" + host + ':' + server.address().getPort() + '/');
             System.out.flush();
             if (!address.getAddress().isLoopbackAddress()) {

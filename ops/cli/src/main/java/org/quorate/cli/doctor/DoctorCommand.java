@@ -10,8 +10,11 @@ import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.command.WatchOption;
 import org.quorate.cli.selection.DiagnosisTargetOptions;
+import org.quorate.cli.selection.PatienceOption;
 import org.quorate.diagnosis.DoctorReportRenderer;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.probe.Patience;
+import org.quorate.diagnosis.probe.ProbeDeadline;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
 import org.quorate.diagnosis.transport.FactsResponse;
 import org.quorate.diagnosis.transport.RenderedReport;
@@ -25,7 +28,7 @@ import picocli.CommandLine.Option;
         name = "doctor",
         description = {
             "Diagnose the cluster: show each problem with its evidence and a suggested fix, most urgent first."
-                    + " Also queries the other nodes. Normally finishes within 5 s, but takes longer on an overloaded machine.",
+                    + " Also queries the other nodes. Normally finishes within 5 s, but waits for overloaded machines.",
             "Root is not required while quorate-api is running, unless /etc/quorate/dashboard-needs-login exists."
                     + " Otherwise, whatever only root can read is reported as unknown."
                     + " The suggested commands are for a root shell.",
@@ -36,6 +39,9 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Mixin
     private final DiagnosisTargetOptions diagnosisTargetOptions = new DiagnosisTargetOptions();
+
+    @Mixin
+    private final PatienceOption patienceOption = new PatienceOption();
 
     @Mixin
     private final WatchOption watchOption = new WatchOption();
@@ -86,7 +92,7 @@ public final class DoctorCommand implements Callable<Integer> {
                     ExitCode.USAGE, "--cluster queries all nodes and --local only this one; give only one of them");
         }
         if (acknowledgementOptions.areGiven()) {
-            return acknowledgementOptions.run(diagnosisTargetOptions);
+            return acknowledgementOptions.run(diagnosisTargetOptions, patienceOption.begin());
         }
         if (replayOption.isGiven()) {
             return replayOption.replay(recorded -> {
@@ -106,10 +112,14 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     /** A report without a running node can blame the wrong one, which is worse than a late report. */
-    private RenderedReport examine(ClusterFactsCollector collector) {
-        RenderedReport first = collector.report(diagnosisTargetOptions.nextBudget(), request(), renderer);
-        return first.hasLateAnswer()
-                ? collector.report(diagnosisTargetOptions.nextBudget(), request(), renderer)
+    private RenderedReport examine(ClusterFactsCollector collector) throws CommandFailure {
+        Patience patience = patienceOption.begin();
+        ProbeDeadline end = ProbeDeadline.fixed(patience.limit());
+        RenderedReport first = collector.report(diagnosisTargetOptions.nextBudget(), patience, request(), renderer);
+        // A second attempt with less time than the first has taken would know less.
+        boolean hasTime = end.limit().compareTo(patience.limit().dividedBy(2)) > 0;
+        return first.hasLateAnswer() && hasTime
+                ? collector.report(diagnosisTargetOptions.nextBudget(), patience.until(end), request(), renderer)
                 : first;
     }
 

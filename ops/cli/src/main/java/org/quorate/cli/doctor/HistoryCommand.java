@@ -10,6 +10,7 @@ import org.quorate.cli.command.ColorOption;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.selection.DiagnosisTargetOptions;
+import org.quorate.cli.selection.PatienceOption;
 import org.quorate.diagnosis.DiagnosisJson;
 import org.quorate.diagnosis.DoctorReportFormatter;
 import org.quorate.diagnosis.fact.ClusterFacts;
@@ -26,6 +27,9 @@ public final class HistoryCommand implements Callable<Integer> {
 
     @Mixin
     private final DiagnosisTargetOptions diagnosisTargetOptions = new DiagnosisTargetOptions();
+
+    @Mixin
+    private final PatienceOption patienceOption = new PatienceOption();
 
     @Mixin
     private final ColorOption colorOption = new ColorOption();
@@ -50,7 +54,11 @@ public final class HistoryCommand implements Callable<Integer> {
         Duration age = age(since);
         return replayOption.isGiven()
                 ? replayOption.replay(recorded -> show(recorded, age))
-                : show(diagnosisTargetOptions.survey(!local).take(diagnosisTargetOptions.nextBudget()), age);
+                : show(
+                        diagnosisTargetOptions
+                                .survey(!local)
+                                .take(diagnosisTargetOptions.nextBudget(), patienceOption.begin()),
+                        age);
     }
 
     private int show(ClusterFacts cluster, Duration age) {
@@ -65,10 +73,24 @@ public final class HistoryCommand implements Callable<Integer> {
                     "quorate: the events of " + cluster.title(id) + " could not be read: " + why)));
             System.out.print(
                     entries.isEmpty()
-                            ? "No events were recorded in the last " + since + ".\n"
+                            ? withoutEntries(cluster, since)
                             : new DoctorReportFormatter(colorOption.areOn()).story(entries, cluster.nowMs()));
         }
         return missing.containsKey(cluster.own().id()) ? ExitCode.ERROR : ExitCode.OK;
+    }
+
+    /** Returns the text for an empty timeline, which speaks only for the nodes whose events were read. */
+    static String withoutEntries(ClusterFacts cluster, String since) {
+        List<String> unread = ClusterTimeline.missing(cluster).keySet().stream()
+                .map(cluster::title)
+                .toList();
+        if (unread.isEmpty()) {
+            return "No events were recorded in the last " + since + ".\n";
+        }
+        return TextFormatting.printable("The events of " + TextFormatting.all(unread) + " are unknown.")
+                + (unread.size() < cluster.answers().size()
+                        ? " No other node has recorded any in the last " + since + ".\n"
+                        : "\n");
     }
 
     private static Duration age(String text) throws CommandFailure {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.selection.DiagnosisTargetOptions;
+import org.quorate.cli.selection.PatienceOption;
 import org.quorate.diagnosis.archive.JournalExcerpts;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
@@ -36,6 +37,9 @@ public final class ReportCommand implements Callable<Integer> {
     @Mixin
     private final DiagnosisTargetOptions diagnosisTargetOptions = new DiagnosisTargetOptions();
 
+    @Mixin
+    private final PatienceOption patienceOption = new PatienceOption();
+
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
@@ -51,7 +55,8 @@ public final class ReportCommand implements Callable<Integer> {
         if (file != null && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw exists(file);
         }
-        ClusterFacts facts = diagnosisTargetOptions.survey(!local).take(diagnosisTargetOptions.nextBudget());
+        ClusterFacts facts =
+                diagnosisTargetOptions.survey(!local).take(diagnosisTargetOptions.nextBudget(), patienceOption.begin());
         NodePaths paths = diagnosisTargetOptions.gatherer().site();
         JournalExcerpts journals = paths.practice() == null
                 ? JournalExcerpts.read()

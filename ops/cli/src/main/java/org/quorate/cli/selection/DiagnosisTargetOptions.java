@@ -93,10 +93,10 @@ public final class DiagnosisTargetOptions {
         }
         // The user is looked up only if the service does not answer, because the first native call of a process is
         // slow.
-        ClusterFactsCollector direct = length -> new RealClusterFactsCollector(
+        ClusterFactsCollector.Waiting direct = (length, patience) -> new RealClusterFactsCollector(
                         collector,
                         RealClusterFactsCollector.Reach.of(asksOthers, mayUseSsh && UnixAccounts.effectiveUser() == 0))
-                .take(length);
+                .take(length, patience);
         // The service would take the viewers of a dashboard for the user who runs it.
         return conf == null && (mayUseSsh || UnixAccounts.effectiveUser() != 0)
                 ? new DoctorSocketClient(DoctorSocketServer.SOCKET, asksOthers, direct)

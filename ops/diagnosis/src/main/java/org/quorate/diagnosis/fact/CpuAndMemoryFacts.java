@@ -1,10 +1,35 @@
 package org.quorate.diagnosis.fact;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The CPUs, load and memory of a machine.
  *
  * @param load the one-minute load average
  * @param governor the frequency governor of the first CPU; empty without cpufreq
  * @param driver the cpufreq driver
+ * @param runQueue {@code null} from an older release
  */
-public record CpuAndMemoryFacts(int processors, double load, String governor, String driver, long availableKib) {}
+public record CpuAndMemoryFacts(
+        int processors,
+        double load,
+        String governor,
+        String driver,
+        long availableKib,
+        @Nullable RunQueueFacts runQueue) {
+    /** The threads per CPU from which a machine is overloaded. A machine that is merely well used has one or two. */
+    public static final int OVERLOAD_PER_CPU = 5;
+
+    /**
+     * Returns whether the machine is known to be overloaded. The load average alone does not show that, because it lags,
+     * and counts threads that wait for a disk.
+     */
+    public boolean isOverloaded() {
+        return runQueue != null && Math.min(load, runQueue.runnable()) >= (double) OVERLOAD_PER_CPU * runQueue.cpus();
+    }
+
+    /** Returns whether the load average suggests an overload on an older release, whose probes do not allow for one. */
+    public boolean mayHaveStarvedProbes() {
+        return runQueue == null && load >= (double) OVERLOAD_PER_CPU * processors;
+    }
+}

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,9 +78,47 @@ public record NodeFacts(
     public static final String DEVICE_HISTORY = "the events of the QDevice";
     public static final String PREFLIGHT = "the HA preflight";
     public static final String HA_HISTORY = "the HA events";
+    public static final String INTERFACES = "the interfaces";
+    public static final String PINGS = "loss, latency and MTU";
+    public static final String ROUTES = "the routes";
+    public static final String FIREWALL = "the firewall";
+    public static final String DISKS = "the disks";
+    public static final String IDENTITY = "the host name";
+    public static final String ACKNOWLEDGEMENTS = "the acknowledgements";
+    public static final String PVE_CLUSTER = "the version of pve-cluster";
+
+    /** The keys of {@link #unknown} for a node about which nothing is known. */
+    public static final List<String> ALL_PARTS = List.of(
+            RING,
+            COUNTERS,
+            CLIENTS,
+            QDISCS,
+            CONF,
+            PROGRAMS,
+            HISTORY,
+            UNITS,
+            TREE,
+            DEVICE,
+            SERVICES,
+            QNETD,
+            HA_FILES,
+            FILES_HISTORY,
+            DEVICE_HISTORY,
+            HA_HISTORY,
+            INTERFACES,
+            PINGS,
+            ROUTES,
+            FIREWALL,
+            DISKS,
+            IDENTITY,
+            ACKNOWLEDGEMENTS,
+            PVE_CLUSTER);
 
     /** The reason that is given for a probe that timed out. */
     public static final String LATE = "no answer in time";
+
+    /** The reason that is given for a probe that did not get its share of CPU time. It is no sign that anything hangs. */
+    public static final String STARVED = LATE + ", because of an overload";
 
     /** The reason that is given for a corosync whose sockets or buffers a client cannot open. */
     public static final String REFUSES_CLIENTS = "the process is running, but does not accept connections";
@@ -91,7 +131,7 @@ public record NodeFacts(
     /** Returns the facts of a node about which nothing could be determined. */
     public static NodeFacts unknown(String host, long nowMs, String reason) {
         return builder(host, nowMs)
-                .unknown(Map.of(RING, reason, CONF, reason, PROGRAMS, reason))
+                .unknown(new TreeMap<>(ALL_PARTS.stream().collect(Collectors.toMap(part -> part, _ -> reason))))
                 .build();
     }
 
@@ -174,6 +214,23 @@ public record NodeFacts(
                 && !written().text(name).equals(tree.settings().text(name))
                 && written().nodes().stream().noneMatch(node -> node.name().equals(host))
                 && tree.settings().nodes().stream().anyMatch(node -> node.name().equals(host));
+    }
+
+    /** Returns whether the node's CPUs are overloaded or, for an older release, whether a high load has cost it facts. */
+    public boolean isOverloaded() {
+        return machine != null
+                && (machine.isOverloaded() || (machine.mayHaveStarvedProbes() && unknown.containsValue(STARVED)));
+    }
+
+    /**
+     * Returns {@link #takenMs} without the delay by an overload. Measure the age of a heartbeat against this time,
+     * because the heartbeat may have been read before that delay.
+     */
+    public long undelayedMs() {
+        return takenMs
+                - (machine == null || machine.runQueue() == null
+                        ? 0
+                        : machine.runQueue().delayedMs());
     }
 
     public boolean castsQdeviceVote() {

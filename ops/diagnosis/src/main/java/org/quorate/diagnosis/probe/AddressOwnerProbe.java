@@ -63,9 +63,12 @@ final class AddressOwnerProbe {
         }
         try (PacketSocket socket =
                 PacketSocket.open(isV6 ? PacketFilter.neighbourAdvertisements() : PacketFilter.arp())) {
-            for (int round = 0; round < ROUNDS && !deadline.isOver(); round++) {
+            for (int round = 0; round < ROUNDS; round++) {
+                if (deadline.isOver()) {
+                    throw deadline.exceeded();
+                }
                 ofFamily.forEach(question -> send(socket, question));
-                Thread.sleep(Math.min(ROUND_MS, deadline.leftMs()));
+                Thread.sleep(ROUND_MS);
                 // A broadcast storm must not keep the probe reading.
                 ProbeDeadline reading = ProbeDeadline.of(Duration.ofMillis(ROUND_MS));
                 for (var packet = socket.receive(); packet != null && !reading.isOver(); packet = socket.receive()) {

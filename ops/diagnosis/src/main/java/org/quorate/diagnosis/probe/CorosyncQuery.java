@@ -27,10 +27,24 @@ final class CorosyncQuery {
     /** Runs the query, or returns an empty result if no daemon is listening. */
     static <T> Optional<T> ask(NodePaths nodePaths, ProbeDeadline probeDeadline, Query<T> query)
             throws IOException, InterruptedException {
+        while (true) {
+            try {
+                return askOnce(nodePaths, probeDeadline.expected(), query);
+            } catch (ClusterTimeoutException late) {
+                // The timeout of a connection is fixed, whereas the deadline moves if the load rises.
+                if (probeDeadline.isOver()) {
+                    throw probeDeadline.exceeded();
+                }
+            }
+        }
+    }
+
+    private static <T> Optional<T> askOnce(NodePaths nodePaths, Duration timeout, Query<T> query)
+            throws IOException, InterruptedException {
         ConnectOptions options = ConnectOptions.DEFAULT
                 .withReconnect(ReconnectPolicy.NEVER)
                 .withConnectTimeout(Duration.ofMillis(1))
-                .withCallTimeout(probeDeadline.left());
+                .withCallTimeout(timeout);
         NodePaths.LocalClusterNode localClusterNode = nodePaths.practice();
         try (Cluster cluster = localClusterNode == null
                 ? Cluster.connect(options)
@@ -38,8 +52,7 @@ final class CorosyncQuery {
             return Optional.of(query.ask(cluster));
         } catch (AccessDeniedException denied) {
             throw new IOException("querying corosync requires root", denied);
-        } catch (ClusterTimeoutException late) {
-            throw new ProbeDeadline.DeadlineExceededException();
+
         } catch (ClusterUnavailableException none) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.probe;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ final class CorosyncStatisticsProbe {
                         entry.getKey().endsWith(".queued") && entry.getValue().asLong() > 0)
                 .map(entry -> entry.getKey().replace("queued", ""))
                 .toList();
-        Thread.sleep(behind.isEmpty() ? 0 : WATCHING_MS);
+        ProbeDeadline.of(Duration.ofMillis(behind.isEmpty() ? 0 : WATCHING_MS)).elapse();
         List<RingFacts.Client> clients = new ArrayList<>();
         for (String prefix : behind) {
             CmapValue name = all.get(prefix + "procname");

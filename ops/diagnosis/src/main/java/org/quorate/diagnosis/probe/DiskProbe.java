@@ -31,7 +31,7 @@ final class DiskProbe {
     private record Tried(long beganNanos, long syncMs, String error, ProbeDeadline holds) {
         static Tried stillWaiting(long beganNanos) {
             return new Tried(
-                    beganNanos, (System.nanoTime() - beganNanos) / 1_000_000, "", ProbeDeadline.of(Duration.ZERO));
+                    beganNanos, (System.nanoTime() - beganNanos) / 1_000_000, "", ProbeDeadline.fixed(Duration.ZERO));
         }
     }
 
@@ -106,19 +106,23 @@ final class DiskProbe {
             // Use the time that dd reports, because starting dd can be slow on a busy machine.
             Matcher took = TOOK.matcher(output);
             long syncMs = took.find() ? Math.round(1000 * Double.parseDouble(took.group(1))) : -1;
+            if (syncMs >= QUICK_MS && syncMs < QUICK_MS * ProbeClock.SYSTEM.slowdown()) {
+                // The waits of dd for a CPU can explain this time, so it says nothing about the disk.
+                syncMs = -1;
+            }
             Matcher failed = FAILED.matcher(output);
             String error = failed.find() ? "writing a file there fails: " + failed.group(1) : protectedFile(directory);
             result = new Tried(
                     beganNanos,
                     syncMs,
                     error,
-                    ProbeDeadline.of(syncMs < QUICK_MS && error.isEmpty() ? PAUSE : Duration.ZERO));
+                    ProbeDeadline.fixed(syncMs < QUICK_MS && error.isEmpty() ? PAUSE : Duration.ZERO));
         } catch (ProbeDeadline.DeadlineExceededException hangs) {
             // A program that was only short of CPU time does not sleep on after SIGKILL. Asking the file system how far
             // it has come could hang this thread too.
             result = ProbeSubprocess.isStuckOn(probe.toString())
                     ? Tried.stillWaiting(beganNanos)
-                    : new Tried(beganNanos, -1, "", ProbeDeadline.of(Duration.ZERO));
+                    : new Tried(beganNanos, -1, "", ProbeDeadline.fixed(Duration.ZERO));
         }
         tried.put(directory, result);
         return result;

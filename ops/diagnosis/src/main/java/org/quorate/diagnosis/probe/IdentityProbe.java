@@ -70,6 +70,7 @@ final class IdentityProbe {
 
     /** A name that /etc/hosts lacks, and for which DNS does not answer in time, counts as one that does not resolve. */
     private static List<String> resolve(String name, boolean isInHosts, ProbeDeadline deadline) throws IOException {
+        boolean isConclusive = deadline.isConclusive();
         try {
             return deadline
                     .await(ProbeDeadline.begin(
@@ -80,7 +81,7 @@ final class IdentityProbe {
                     .limit(MAX_ADDRESSES)
                     .toList();
         } catch (ProbeDeadline.DeadlineExceededException late) {
-            if (isInHosts) {
+            if (isInHosts || !isConclusive) {
                 throw late;
             }
             return List.of();

@@ -61,8 +61,8 @@ final class NetworkProbe {
         String probeFailure = "";
         try {
             owners = AddressOwnerProbe.read(paths, devices, deadline.less(2 * RESERVE_MS));
-        } catch (PosixException refused) {
-            probeFailure = String.valueOf(refused.getMessage());
+        } catch (PosixException | ProbeDeadline.DeadlineExceededException failed) {
+            probeFailure = String.valueOf(failed.getMessage());
         }
         boolean looksCloser = mayBeFaulty.getAsBoolean();
         List<Long> ports = settings.links().stream().map(settings::port).toList();

@@ -1,6 +1,8 @@
 package org.quorate.diagnosis.probe;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
@@ -16,12 +18,20 @@ public final class NodeFactsCollector {
     /** The time for which a result is reused. */
     public static final Duration FRESH = Duration.ofSeconds(1);
 
+    /** The time for which a scrape waits on an overloaded machine. Prometheus gives up after 10 s by default. */
+    public static final Duration SCRAPE_LIMIT = Duration.ofSeconds(7);
+
+    /** The time for assembling the facts after the last probe. */
+    private static final Duration ASSEMBLY = Duration.ofSeconds(1);
+
+    private record Run(StagedProbeRunner runner, ProbeDeadline deadline, Future<NodeFacts> facts) {}
+
     private final NodePaths nodePaths;
     private final ProbeExecutor probeExecutor = new ProbeExecutor();
     private final DiskProbe diskProbe = new DiskProbe();
     private final ServiceProbe serviceProbe = new ServiceProbe();
-    private @Nullable NodeFacts last;
-    private ProbeDeadline lastIsFresh = ProbeDeadline.of(Duration.ZERO);
+    private @Nullable Run last;
+    private volatile ProbeDeadline lastIsFresh = ProbeDeadline.fixed(Duration.ZERO);
 
     public NodeFactsCollector(NodePaths nodePaths) {
         this.nodePaths = nodePaths;
@@ -38,17 +48,50 @@ public final class NodeFactsCollector {
         return nodePaths;
     }
 
-    /** Collects the facts. A probe that does not finish within the budget is reported as unknown. */
+    /** Returns the number of probes that are under way or hang. */
+    public long pendingProbes() {
+        return probeExecutor.pending();
+    }
+
+    /**
+     * Collects the facts. A probe that does not finish within the budget is reported as unknown. An overload stretches
+     * the budget, up to {@link Patience#DEFAULT_LIMIT}.
+     */
     public NodeFacts gather(Duration budget) {
-        return gather(budget, new ConfigFileProbe(nodePaths));
+        return gather(budget, Patience.DEFAULT_LIMIT);
+    }
+
+    /**
+     * Does the same, but returns what is known so far when a limit in real time is reached. The probes go on, so that an
+     * impatient caller cannot spoil the result for others.
+     */
+    public NodeFacts gather(Duration budget, Duration limit) {
+        return gather(budget, limit, new ConfigFileProbe(nodePaths));
     }
 
     /** Does the same for a caller that also needs corosync.conf, so that the file is parsed once. */
-    public synchronized NodeFacts gather(Duration budget, ConfigFileProbe conf) {
-        if (last == null || lastIsFresh.isOver()) {
-            last = new StagedProbeRunner(nodePaths, probeExecutor, diskProbe, serviceProbe, ProbeDeadline.of(budget))
-                    .run(conf);
-            lastIsFresh = ProbeDeadline.of(FRESH);
+    public NodeFacts gather(Duration budget, Duration limit, ConfigFileProbe conf) {
+        Run run = joinOrStart(budget, conf);
+        try {
+            return ProbeDeadline.of(run.deadline.left().plus(ASSEMBLY), limit).await(run.facts);
+        } catch (IOException failed) {
+            String reason = String.valueOf(failed.getMessage());
+            return reason.equals(NodeFacts.STARVED)
+                    ? run.runner.soFar()
+                    : NodeFacts.unknown(nodePaths.nodeName(), System.currentTimeMillis(), reason);
+        }
+    }
+
+    private synchronized Run joinOrStart(Duration budget, ConfigFileProbe conf) {
+        if (last == null || (last.facts.isDone() && lastIsFresh.isOver())) {
+            ProbeDeadline deadline = ProbeDeadline.of(budget);
+            StagedProbeRunner runner =
+                    new StagedProbeRunner(nodePaths, probeExecutor, diskProbe, serviceProbe, deadline);
+            last = new Run(runner, deadline, ProbeDeadline.begin("probes", () -> {
+                NodeFacts facts = runner.run(conf);
+                lastIsFresh = ProbeDeadline.fixed(FRESH);
+                return facts;
+            }));
         }
         return last;
     }

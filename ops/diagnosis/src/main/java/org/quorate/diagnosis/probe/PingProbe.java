@@ -26,6 +26,9 @@ final class PingProbe {
     /** The packet sizes that are tried in addition to the interface's MTU. */
     private static final List<Integer> SIZES = List.of(9000, 1500, 1492, 1450, 1420, 1400, 1300, 1280, 576);
 
+    /** With fewer rounds, a size that was never sent would look like one that does not pass. */
+    private static final int MIN_ROUNDS = SIZES.size() + 1;
+
     private static final int TRIES_OF_A_SIZE = 3;
     private static final int MAX_PACKET_BYTES = 65_000;
 
@@ -66,9 +69,15 @@ final class PingProbe {
         }
     }
 
-    private void exchange(ProbeDeadline probeDeadline) throws InterruptedException {
+    private void exchange(ProbeDeadline probeDeadline) throws IOException, InterruptedException {
         ProbeDeadline sending = probeDeadline.less(PATIENCE_MS + 100);
-        for (int round = 0; round < ROUNDS && !ways.isEmpty() && !sending.isOver(); round++) {
+        for (int round = 0; round < ROUNDS && !ways.isEmpty(); round++) {
+            if (sending.isOver()) {
+                if (round < MIN_ROUNDS) {
+                    throw sending.exceeded();
+                }
+                break;
+            }
             for (NetworkPath networkPath : ways) {
                 send(networkPath, 0);
                 List<Integer> sizes = sizes(networkPath);
@@ -79,7 +88,10 @@ final class PingProbe {
             receive();
         }
         ProbeDeadline waiting = ProbeDeadline.of(Duration.ofMillis(PATIENCE_MS));
-        while (roundTrips.size() < requests.size() && !waiting.isOver()) {
+        boolean isLastReading = false;
+        while (roundTrips.size() < requests.size() && !isLastReading) {
+            // A reply that arrived while this thread had no CPU is not lost.
+            isLastReading = waiting.isOver();
             receive();
         }
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,13 +28,18 @@ public final class PmxcfsProbe {
     private static final String SEPARATOR = "\0";
     private static final int PARTS = 10;
     private static final int MAX_HIDDEN = 5;
+    private static final Duration SILENCE = Duration.ofMillis(1100);
+
+    /** Tests whether the mount answers. It applies the timeout itself, because a new JVM is slow to start a process. */
+    private static final String FIRST_ACCESS = """
+        timeout 1.2 cat "$0/.members" >/dev/null || { [ $? = 124 ] && echo silent; exit; }
+        """;
+
     /**
-     * The script that reads the mount. It applies the timeout itself, because starting a process can take long on a
-     * busy machine. The mode of the link {@code local} shows whether the node has quorum. Files that are missing or
-     * unreadable for this user are skipped.
+     * The script that reads the mount. The mode of the link {@code local} shows whether the node has quorum. Files that
+     * are missing or unreadable for this user are skipped.
      */
     private static final String SCRIPT = """
-            timeout 1.2 cat "$0/.members" >/dev/null || { [ $? = 124 ] && echo silent; exit; }
             cd "$0" && stat -c %A local && printf '\\0' && cat .members || exit
             printf '\\0'; tr '\\0' ' ' <corosync.conf
             printf '\\0'; find nodes -mindepth 1 -maxdepth 1 ! -name '.*' -printf '%f/'
@@ -75,11 +81,27 @@ public final class PmxcfsProbe {
     }
 
     static Reading inspect(NodePaths nodePaths, ProbeDeadline probeDeadline) throws IOException {
-        String told = ProbeSubprocess.output(
-                probeDeadline.less(100), "sh", "-c", SCRIPT, nodePaths.mount().toString());
-        return told.equals("silent\n")
-                ? closed(nodePaths, PmxcfsFacts.State.SILENT)
-                : open(nodePaths, told.split(SEPARATOR, PARTS), probeDeadline);
+        String mount = nodePaths.mount().toString();
+        ProbeDeadline silence = probeDeadline.after(SILENCE);
+        String told = ProbeSubprocess.output(probeDeadline.less(100), "sh", "-c", FIRST_ACCESS + SCRIPT, mount);
+        if (told.equals("silent\n")) {
+            // The script's timeout runs in real time, in which an overloaded machine may not have run pmxcfs at all.
+            if (silence.isOver() || !answers(mount, silence)) {
+                return closed(nodePaths, PmxcfsFacts.State.SILENT);
+            }
+            told = ProbeSubprocess.output(probeDeadline.less(100), "sh", "-c", SCRIPT, mount);
+        }
+        return open(nodePaths, told.split(SEPARATOR, PARTS), probeDeadline);
+    }
+
+    private static boolean answers(String mount, ProbeDeadline deadline) throws IOException {
+        try {
+            // The shell must not replace itself, because only its children are remembered if they hang.
+            String _ = ProbeSubprocess.output(deadline, "sh", "-c", "cat \"$0/.members\"; exit", mount);
+            return true;
+        } catch (ProbeDeadline.DeadlineExceededException silent) {
+            return false;
+        }
     }
 
     /**

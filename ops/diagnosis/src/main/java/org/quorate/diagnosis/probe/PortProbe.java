@@ -1,6 +1,7 @@
 package org.quorate.diagnosis.probe;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -27,9 +28,9 @@ final class PortProbe {
 
     private @Nullable Target target;
     private @Nullable Future<PortFacts> running;
-    private ProbeDeadline isRunningCurrent = ProbeDeadline.of(Duration.ZERO);
+    private ProbeDeadline isRunningCurrent = ProbeDeadline.fixed(Duration.ZERO);
     private @Nullable PortFacts last;
-    private ProbeDeadline holds = ProbeDeadline.of(Duration.ZERO);
+    private ProbeDeadline holds = ProbeDeadline.fixed(Duration.ZERO);
 
     /**
      * Returns the result. If the handshake is not over by the deadline, it is a recent one, or {@link PortFacts#PENDING}.
@@ -49,12 +50,12 @@ final class PortProbe {
             return last;
         }
         if (running == null || (running.isDone() && isRunningCurrent.isOver())) {
-            isRunningCurrent = ProbeDeadline.of(LONG_PATIENCE.plus(PAUSE));
+            isRunningCurrent = ProbeDeadline.fixed(LONG_PATIENCE.plus(PAUSE));
             running = ProbeDeadline.begin("handshake", () -> shakeHands(wanted, isPatient ? LONG_PATIENCE : PATIENCE));
         }
         try {
             last = deadline.await(running);
-            holds = ProbeDeadline.of(PAUSE);
+            holds = ProbeDeadline.fixed(PAUSE);
         } catch (ProbeDeadline.DeadlineExceededException late) {
             // An old success proves nothing about a port that is silent now.
             return last != null
@@ -70,7 +71,7 @@ final class PortProbe {
 
     private static PortFacts shakeHands(Target target, Duration patience) {
         try {
-            X509Certificate certificate = ApiClient.certificateAt(target.address, target.port, patience, patience);
+            X509Certificate certificate = certificate(target, ProbeDeadline.of(patience));
             return new PortFacts(
                     target.address,
                     target.port,
@@ -86,6 +87,19 @@ final class PortProbe {
                     holder(target),
                     "",
                     0);
+        }
+    }
+
+    /** The timeout of a socket is fixed, so the handshake is repeated if a rising load has moved the deadline. */
+    private static X509Certificate certificate(Target target, ProbeDeadline deadline) throws IOException {
+        while (true) {
+            try {
+                return ApiClient.certificateAt(target.address, target.port, deadline.expected(), deadline.expected());
+            } catch (SocketTimeoutException late) {
+                if (deadline.less(PATIENCE.toMillis() / 10).isOver()) {
+                    throw late;
+                }
+            }
         }
     }
 

@@ -1,21 +1,24 @@
 package org.quorate.diagnosis.probe;
 
 import java.io.IOException;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
+import org.quorate.diagnosis.fact.NodeFacts;
 
 /**
  * Runs probes in parallel. A probe that hangs is not started again until it has returned, so that threads do not pile
  * up.
  */
 final class ProbeExecutor {
-    private final Map<String, Future<?>> running = new HashMap<>();
+    private final Map<String, Future<?>> running = new ConcurrentHashMap<>();
     private final Map<String, String> unknown = new TreeMap<>();
 
     /** A probe that has been started. */
@@ -56,6 +59,15 @@ final class ProbeExecutor {
             return answer.state() == Future.State.SUCCESS ? answer.resultNow() : otherwise;
         }
 
+        /** Returns the result if the probe has already succeeded, and then removes the probe's key from {@code missing}. */
+        Optional<T> takeIfDone(Map<String, String> missing) {
+            if (answer.state() != Future.State.SUCCESS) {
+                return Optional.empty();
+            }
+            missing.remove(what);
+            return Optional.of(answer.resultNow());
+        }
+
         T or(T otherwise, ProbeDeadline probeDeadline) {
             return Objects.requireNonNullElse(orNull(probeDeadline), otherwise);
         }
@@ -80,6 +92,18 @@ final class ProbeExecutor {
     /** Records something as unknown, unless a reason is already recorded for it. */
     void note(String what, String reason) {
         unknown.putIfAbsent(what, reason);
+    }
+
+    /** Records the dependent probes as unknown if their input has been recorded as late. */
+    void noteIfLate(String input, String... dependents) {
+        if (NodeFacts.LATE.equals(unknown.get(input))) {
+            List.of(dependents).forEach(what -> note(what, NodeFacts.LATE));
+        }
+    }
+
+    /** Returns the number of probes that have not returned. Any thread may call it. */
+    long pending() {
+        return running.values().stream().filter(answer -> !answer.isDone()).count();
     }
 
     /** Returns and clears everything that has been recorded as unknown since the last call. */

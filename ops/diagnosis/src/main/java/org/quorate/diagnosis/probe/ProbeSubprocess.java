@@ -89,10 +89,10 @@ public final class ProbeSubprocess {
                 .toList());
         builder.environment().put("LC_ALL", "C");
         try {
-            return Subprocess.run(builder, input, probeDeadline.left());
+            return Subprocess.run(builder, input, probeDeadline.left(), probeDeadline::nextWaitNanos);
         } catch (Subprocess.TimedOutException late) {
             GIVEN_UP.put(builder.command().getLast(), late.descendants());
-            throw new ProbeDeadline.DeadlineExceededException();
+            throw probeDeadline.exceeded();
         }
     }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.quorate.diagnosis.fact.CpuAndMemoryFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.host.ProcStat;
@@ -15,7 +14,7 @@ import org.quorate.host.ServiceProblem;
 import org.quorate.host.ServiceProblemFile;
 import org.quorate.posix.process.UnixAccounts;
 
-/** Reads the state of a node's processes, and of the machine that they run on. */
+/** Reads the state of a node's processes. */
 final class ProcessProbe {
     private static final Path PROC = Path.of("/proc");
     private static final int SETUID = 04000;
@@ -102,15 +101,5 @@ final class ProcessProbe {
                 .filter(problem -> problem.pid() == pid && problem.code().equals(ServiceProblem.DISK_STALLED))
                 .map(ServiceProblem::text)
                 .orElse("");
-    }
-
-    static CpuAndMemoryFacts machine() {
-        Path frequency = Path.of("/sys/devices/system/cpu/cpu0/cpufreq");
-        return new CpuAndMemoryFacts(
-                Runtime.getRuntime().availableProcessors(),
-                Double.parseDouble(ProcAndSysFiles.text(PROC.resolve("loadavg")).split(" ")[0]),
-                ProcAndSysFiles.text(frequency.resolve("scaling_governor")),
-                ProcAndSysFiles.text(frequency.resolve("scaling_driver")),
-                ProcAndSysFiles.number(ProcAndSysFiles.text(PROC.resolve("meminfo")), "MemAvailable"));
     }
 }

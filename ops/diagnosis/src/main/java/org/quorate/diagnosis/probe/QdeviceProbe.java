@@ -99,6 +99,9 @@ final class QdeviceProbe {
             return new QnetdConnectionFacts(
                     host, port, IpAddress.parse(host) == null ? "" : host, session, null, store, List.of());
         }
+        if (!deadline.less(FIREWALL_MS).isConclusive()) {
+            throw new ProbeDeadline.DeadlineExceededException();
+        }
         InetAddress address;
         try {
             address = QnetdConnectionProbe.resolve(

@@ -34,6 +34,7 @@ record QdeviceStatusQuery(QdeviceFacts.Daemon daemon, String text) {
      */
     static QdeviceStatusQuery ask(Path socket, String program, String command, ProbeDeadline deadline)
             throws IOException {
+        boolean isConclusive = deadline.isConclusive();
         // Closing the channel ends the thread that waits for a daemon that hangs.
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             String answer = deadline.await(ProbeDeadline.begin(program, () -> {
@@ -45,6 +46,9 @@ record QdeviceStatusQuery(QdeviceFacts.Daemon daemon, String text) {
                     ? new QdeviceStatusQuery(QdeviceFacts.Daemon.ANSWERS, answer.substring("OK\n".length()))
                     : new QdeviceStatusQuery(QdeviceFacts.Daemon.SILENT, "");
         } catch (ProbeDeadline.DeadlineExceededException late) {
+            if (!isConclusive) {
+                throw late;
+            }
             return new QdeviceStatusQuery(QdeviceFacts.Daemon.SILENT, "");
         } catch (IOException noDaemon) {
             if (!Files.isWritable(socket) && !Files.notExists(socket)) {

@@ -126,18 +126,17 @@ final class QnetdConnectionProbe {
     private QnetdProbeResult greet(Socket socket, String cluster) throws IOException {
         int waitMs = deadline.leftMs();
         try {
-            socket.setSoTimeout(waitMs);
+
             socket.getOutputStream()
                     .write(TlvOptions.numbered(1).withClusterName(cluster).as(QnetMessageType.PREINIT));
-            byte[] header = socket.getInputStream().readNBytes(QnetMessageFraming.HEADER_BYTES);
+            byte[] header = read(socket, QnetMessageFraming.HEADER_BYTES);
             if (header.length == 0) {
                 return result(QnetdProbeResult.Outcome.CLOSED, "the server closed the connection");
             }
             if (header.length == QnetMessageFraming.HEADER_BYTES
                     && QnetMessageFraming.kind(header) == QnetMessageType.PREINIT_REPLY.code()
                     && QnetMessageFraming.length(header) <= MAX_REPLY_BYTES) {
-                byte[] body =
-                        socket.getInputStream().readNBytes((int) QnetMessageFraming.length(header) - header.length);
+                byte[] body = read(socket, (int) QnetMessageFraming.length(header) - header.length);
                 TlvOptions reply = TlvOptions.of(QnetMessageFraming.message(QnetMessageFraming.kind(header), body));
                 if (reply.defect() == null && reply.has(TlvOptionType.TLS, TlvOptionType.CLIENT_CERTIFICATE_REQUIRED)) {
                     tls = reply.constant(TlvOptionType.TLS, TlsMode.class).toString();
@@ -148,11 +147,17 @@ final class QnetdConnectionProbe {
             return result(
                     QnetdProbeResult.Outcome.NOT_QNETD,
                     "its answer begins with '" + new String(header, UTF_8).replaceAll("[^ -~]", "?") + "'");
-        } catch (SocketTimeoutException late) {
+        } catch (ProbeDeadline.DeadlineExceededException late) {
             return timedOut(QnetdProbeResult.Outcome.SILENT, waitMs);
         } catch (IOException reset) {
             return result(QnetdProbeResult.Outcome.CLOSED, reset.getMessage());
         }
+    }
+
+    /** The server may be starved along with this machine, so a socket's fixed timeout would not do. */
+    private byte[] read(Socket socket, int length) throws IOException {
+        return deadline.await(ProbeDeadline.begin(
+                "qnetd's reply", () -> socket.getInputStream().readNBytes(length)));
     }
 
     private QnetdProbeResult shakeHands(Socket socket, List<X509Certificate> authorities) throws IOException {

@@ -43,7 +43,7 @@ final class ServiceProbe {
     private final PortProbe port = new PortProbe();
     private final PortProbe proxyPort = new PortProbe();
     private Future<Map<String, UnitLog>> recentErrors = CompletableFuture.completedFuture(Map.of());
-    private ProbeDeadline errorsHold = ProbeDeadline.of(Duration.ZERO);
+    private ProbeDeadline errorsHold = ProbeDeadline.fixed(Duration.ZERO);
 
     /** The executor never runs this twice at a time. */
     ServiceFacts read(
@@ -61,7 +61,7 @@ final class ServiceProbe {
                 .map(SystemdUnitProbe.Shown::name)
                 .toList();
         if (errorsHold.isOver() && recentErrors.isDone() && !active.isEmpty()) {
-            errorsHold = ProbeDeadline.of(PAUSE);
+            errorsHold = ProbeDeadline.fixed(PAUSE);
             recentErrors = ProbeDeadline.begin("journal", () -> UnitJournalProbe.readErrors(active, deadline));
         }
         Future<Optional<PortFacts>> own = ProbeDeadline.begin("port", () -> ownPort(units, paths, deadline.less(50)));
@@ -84,8 +84,12 @@ final class ServiceProbe {
                 });
         return new ServiceFacts(
                 details,
-                await(own, deadline).flatMap(found -> found).orElse(null),
-                await(proxy, deadline).flatMap(found -> found).orElse(null),
+                await(own, deadline)
+                        .orElseGet(() -> pending(units, SystemdUnitFacts.API, ApiSettings.localPort()))
+                        .orElse(null),
+                await(proxy, deadline)
+                        .orElseGet(() -> pending(units, PROXY, ApiSettings.STANDARD_PORT))
+                        .orElse(null),
                 disks,
                 missing,
                 UnitResourceProbe.machinePressure());
@@ -97,6 +101,13 @@ final class ServiceProbe {
         } catch (IOException unavailable) {
             return Optional.empty();
         }
+    }
+
+    /** Stands in for a late result, because a port without facts counts as switched off. */
+    private static Optional<PortFacts> pending(List<SystemdUnitProbe.Shown> units, String name, int port) {
+        return find(units, name)
+                .filter(unit -> unit.facts().isActive())
+                .map(_ -> new PortFacts(LOOPBACK, port, PortFacts.PENDING, "", "", 0));
     }
 
     private static boolean isUnwell(SystemdUnitProbe.Shown unit) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.Acknowledgement;
 import org.quorate.diagnosis.fact.ConfigFileFacts;
 import org.quorate.diagnosis.fact.CorosyncSettings;
+import org.quorate.diagnosis.fact.CpuAndMemoryFacts;
 import org.quorate.diagnosis.fact.DiskFacts;
 import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.IdentityFacts;
@@ -20,12 +22,14 @@ import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NetworkFacts;
 import org.quorate.diagnosis.fact.NetworkFacts.Traffic;
 import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.NodeFactsBuilder;
 import org.quorate.diagnosis.fact.PingResult;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.QdeviceFacts;
 import org.quorate.diagnosis.fact.QnetdFacts;
 import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.RunQueueFacts;
 import org.quorate.diagnosis.fact.ServiceFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.history.CodedLogLine;
@@ -57,6 +61,7 @@ final class StagedProbeRunner {
             PendingProbe<List<InterfaceFacts>> adapters,
             PendingProbe<List<ProcessFacts>> programs,
             PendingProbe<List<Acknowledgement>> acknowledged,
+            PendingProbe<List<RunQueueFacts.Program>> busiest,
             PendingProbe<String> pveCluster) {}
 
     /** What corosync.conf and the process list say, and the probes that need it. */
@@ -115,6 +120,9 @@ final class StagedProbeRunner {
     private final ProbeDeadline whole;
     private final ProbeDeadline early;
     private final boolean isMachine;
+    private final long lagAtStartMs = ProbeClock.SYSTEM.lagMs();
+    private volatile @Nullable FirstStage startedFirst;
+    private volatile @Nullable SecondStage startedSecond;
 
     /** Whether all nodes and links were up at the first look. It is not complete while corosync has not answered. */
     private final CompletableFuture<Boolean> isRingSound = new CompletableFuture<>();
@@ -137,8 +145,56 @@ final class StagedProbeRunner {
     /** Runs the probes and returns within the budget. A probe that has not finished by then is listed as unknown. */
     NodeFacts run(ConfigFileProbe conf) {
         FirstStage first = startFirstStage(conf);
+        startedFirst = first;
         SecondStage second = startSecondStage(first);
+        startedSecond = second;
         return collect(first, second, startThirdStage(first, second));
+    }
+
+    /** Returns the most important facts as far as they are known by now, and lists all others as unknown. Any thread may call it. */
+    NodeFacts soFar() {
+        Map<String, String> unknown = new TreeMap<>();
+        NodeFacts.ALL_PARTS.forEach(part -> unknown.put(part, NodeFacts.STARVED));
+        NodeFactsBuilder facts = NodeFacts.builder(nodePaths.nodeName(), System.currentTimeMillis())
+                .version(ProductVersion.current());
+        FirstStage first = startedFirst;
+        if (first != null) {
+            first.conf()
+                    .takeIfDone(unknown)
+                    .flatMap(read -> read)
+                    .ifPresent(read -> facts.conf(read.conf()).nodeId(read.localId()));
+            first.programs().takeIfDone(unknown).ifPresent(facts::programs);
+            first.units().takeIfDone(unknown).map(SystemdUnitProbe::facts).ifPresent(facts::units);
+            first.acknowledged().takeIfDone(unknown).ifPresent(facts::acknowledged);
+            first.tree().takeIfDone(unknown).flatMap(read -> read).ifPresent(read -> facts.tree(read.facts()));
+            first.ring().ifDone(Optional.empty()).ifPresent(read -> {
+                facts.ring(read.ring()).nodeId(read.localId());
+                unknown.remove(NodeFacts.RING);
+            });
+        }
+        SecondStage second = startedSecond;
+        if (second != null) {
+            second.haFiles().ifDone(Optional.empty()).ifPresent(read -> {
+                facts.ha(new HaFacts(read.state(), read.watchdogProblem(), List.of(), read.devices()));
+                unknown.remove(NodeFacts.HA_FILES);
+            });
+        }
+        return facts.machine(machine(first == null ? List.of() : first.busiest().ifDone(List.of())))
+                .unknown(unknown)
+                .build();
+    }
+
+    private @Nullable CpuAndMemoryFacts machine(List<RunQueueFacts.Program> busiest) {
+        return isMachine ? CpuProbe.machine(Math.max(0, ProbeClock.SYSTEM.lagMs() - lagAtStartMs), busiest) : null;
+    }
+
+    /** A probe that was skipped, or looked in the wrong place, because its input was late has not found "nothing". */
+    private void noteDependentProbes() {
+        probeExecutor.noteIfLate(
+                NodeFacts.CONF, NodeFacts.PINGS, NodeFacts.ROUTES, NodeFacts.DEVICE, NodeFacts.HISTORY);
+        probeExecutor.noteIfLate(NodeFacts.PROGRAMS, NodeFacts.HISTORY, NodeFacts.FILES_HISTORY);
+        probeExecutor.noteIfLate(NodeFacts.UNITS, NodeFacts.SERVICES);
+        probeExecutor.noteIfLate(NodeFacts.TREE, NodeFacts.HA_FILES);
     }
 
     private FirstStage startFirstStage(ConfigFileProbe conf) {
@@ -153,10 +209,11 @@ final class StagedProbeRunner {
                 probeExecutor.ask(NodeFacts.CONF, conf::read),
                 probeExecutor.ask(NodeFacts.TREE, () -> PmxcfsProbe.read(nodePaths, whole)),
                 probeExecutor.askIf(isMachine, NodeFacts.UNITS, () -> SystemdUnitProbe.read(whole), List.of()),
-                probeExecutor.askIf(isMachine, "the interfaces", InterfaceProbe::read, List.of()),
+                probeExecutor.askIf(isMachine, NodeFacts.INTERFACES, InterfaceProbe::read, List.of()),
                 probeExecutor.ask(NodeFacts.PROGRAMS, () -> ProcessProbe.read(nodePaths)),
-                probeExecutor.ask("the acknowledgements", AcknowledgementFile.of(nodePaths)::read),
-                probeExecutor.askIf(isMachine, "the version of pve-cluster", ProxmoxVersion::ofPveCluster, ""));
+                probeExecutor.ask(NodeFacts.ACKNOWLEDGEMENTS, AcknowledgementFile.of(nodePaths)::read),
+                probeExecutor.askIf(isMachine, "the busiest programs", CpuProbe::busiest, List.of()),
+                probeExecutor.askIf(isMachine, NodeFacts.PVE_CLUSTER, ProxmoxVersion::ofPveCluster, ""));
     }
 
     private Optional<RingProbe.Reading> readRing() throws IOException, InterruptedException {
@@ -194,12 +251,12 @@ final class StagedProbeRunner {
                 setup,
                 probeExecutor.askIf(
                         isMachine && read.isPresent(),
-                        "loss, latency and MTU",
+                        NodeFacts.PINGS,
                         () -> PingProbe.read(setup.ways(), early),
                         List.of()),
                 probeExecutor.askIf(
                         isMachine && read.isPresent(),
-                        "the routes",
+                        NodeFacts.ROUTES,
                         () -> Optional.of(
                                 NetworkProbe.read(setup.ways(), setup.written(), setup.programs(), mayBeFaulty, whole)),
                         Optional.empty()),
@@ -233,7 +290,7 @@ final class StagedProbeRunner {
                 probeExecutor.ask(
                         NodeFacts.DEVICE_HISTORY, () -> ServiceLogProbe.device(nodePaths, setup.written(), whole)),
                 probeExecutor.ask(
-                        "the disks",
+                        NodeFacts.DISKS,
                         () -> diskProbe.read(
                                 List.of(nodePaths.stateDirectory(setup.written()), nodePaths.filesDirectory()), whole)),
                 probeExecutor.askIf(
@@ -244,7 +301,7 @@ final class StagedProbeRunner {
                         Optional.empty()),
                 probeExecutor.askIf(
                         isMachine,
-                        "the host name",
+                        NodeFacts.IDENTITY,
                         () -> Optional.of(IdentityProbe.read(nodePaths, setup.written(), setup.listedId(), early)),
                         Optional.empty()),
                 probeExecutor.ask(NodeFacts.HA_FILES, () -> readHaFiles(first)),
@@ -273,7 +330,7 @@ final class StagedProbeRunner {
                 adapters,
                 probeExecutor.askIf(
                         isBad,
-                        "the firewall",
+                        NodeFacts.FIREWALL,
                         () -> FirewallProbe.read(
                                 setup.ways(),
                                 second.network().ifDone(Optional.empty()).orElse(NetworkFacts.NONE),
@@ -301,6 +358,7 @@ final class StagedProbeRunner {
         Optional<PmxcfsProbe.Reading> tree = first.tree().or(Optional.empty(), whole);
         FirewallProbe.Reading rules = third.rules().or(FirewallProbe.Reading.NONE, whole);
         List<SystemdUnitFacts> units = SystemdUnitProbe.facts(first.units().or(List.of(), whole));
+        noteDependentProbes();
         return NodeFacts.builder(nodePaths.nodeName(), System.currentTimeMillis())
                 .nodeId(third.ring().map(RingProbe.Reading::localId).orElse(setup.listedId()))
                 .version(ProductVersion.current())
@@ -318,7 +376,7 @@ final class StagedProbeRunner {
                 .echoes(third.echoes())
                 .rules(rules.drops())
                 .disks(second.disks().or(List.of(), whole))
-                .machine(isMachine ? ProcessProbe.machine() : null)
+                .machine(machine(first.busiest().peek(List.of(), whole)))
                 .tree(tree.map(PmxcfsProbe.Reading::facts)
                         .filter(facts -> setup.conf() != null || !isSwitchedOff(facts, units))
                         .orElse(null))

@@ -6,6 +6,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -22,6 +23,7 @@ import java.util.function.Function;
 import jdk.net.ExtendedSocketOptions;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.probe.FactsJson;
+import org.quorate.diagnosis.probe.Patience;
 import org.quorate.diagnosis.probe.ProbeDeadline;
 import org.quorate.host.ChannelRetry;
 import org.quorate.host.ProductVersion;
@@ -36,6 +38,10 @@ import org.quorate.host.ProductVersion;
  * <p>A new process also needs over a second of CPU time to parse those facts and run the checks. So the caller can add 2 to
  * the first byte, and append its version and a {@link ReportRequest}. The server then greets with {@code R}, and sends the
  * {@link RenderedReport}. A server of another version has other checks, and greets with a newline to decline.
+ *
+ * <p>A caller that waits for overloaded machines adds 4 to the first byte, and ends with its limit in ms as four bytes.
+ * While the server collects, it then sends {@code P} and the awaited nodes again and again, and greets only afterwards.
+ * An older server ignores both.
  */
 public final class DoctorSocketServer {
     /** The socket on which the machine's service listens. */
@@ -43,6 +49,8 @@ public final class DoctorSocketServer {
 
     static final int ASKS_OTHERS = 1;
     static final int WANTS_REPORT = 2;
+    static final int WAITS = 4;
+    static final int PROGRESS = 'P';
     static final int FACTS_GREETING = '\n';
     static final int REPORT_GREETING = 'R';
 
@@ -50,6 +58,9 @@ public final class DoctorSocketServer {
     private static final int MOST_AT_ONCE = 4;
 
     private static final int MAX_BUDGET_MS = 10_000;
+
+    /** A caller is disconnected after this time without progress. */
+    private static final Duration STALL = Duration.ofMillis(2 * MAX_BUDGET_MS);
 
     private final Function<RealClusterFactsCollector.Reach, ClusterFactsCollector> surveys;
     private final RenderedReport.Renderer renderer;
@@ -112,8 +123,8 @@ public final class DoctorSocketServer {
     private void serve(SocketChannel caller, boolean isRoot) {
         try (caller) {
             // The timeout closes the channel, which ends a read or write that is waiting for a stopped caller.
-            int _ = ProbeDeadline.of(Duration.ofMillis(2 * MAX_BUDGET_MS))
-                    .await(ProbeDeadline.begin("survey", () -> answer(caller, isRoot)));
+            ProbeDeadline stall = ProbeDeadline.of(STALL, Patience.MAX_LIMIT.plus(STALL));
+            int _ = stall.await(ProbeDeadline.begin("survey", () -> answer(caller, isRoot, stall)));
         } catch (IOException callerIsGone) {
             // The caller then collects the facts itself.
         } finally {
@@ -122,22 +133,34 @@ public final class DoctorSocketServer {
     }
 
     /** Answers one request, and returns the number of bytes sent. */
-    private int answer(SocketChannel caller, boolean isRoot) throws IOException {
+    private int answer(SocketChannel caller, boolean isRoot, ProbeDeadline stall) throws IOException {
         DataInputStream in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(caller)));
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(caller)));
         int flags = in.readUnsignedByte();
         Duration budget = Duration.ofMillis(Math.clamp(in.readInt(), 1000, MAX_BUDGET_MS));
         ClusterFactsCollector collector =
                 surveys.apply(RealClusterFactsCollector.Reach.of((flags & ASKS_OTHERS) != 0, isRoot));
-        if ((flags & WANTS_REPORT) == 0) {
+        boolean wantsReport = (flags & WANTS_REPORT) != 0;
+        if (wantsReport && !in.readUTF().equals(ProductVersion.current())) {
             greet(out, FACTS_GREETING);
-            out.write(FactsJson.MAPPER.writeValueAsBytes(collector.take(budget)));
-        } else if (in.readUTF().equals(ProductVersion.current())) {
-            ReportRequest request = ReportRequest.readFrom(in);
-            greet(out, REPORT_GREETING);
-            renderer.render(collector.take(budget), request).writeTo(out);
+            return out.size();
+        }
+        ReportRequest request = wantsReport ? ReportRequest.readFrom(in) : null;
+        int greeting = wantsReport ? REPORT_GREETING : FACTS_GREETING;
+        ClusterFacts cluster;
+        if ((flags & WAITS) == 0) {
+            greet(out, greeting);
+            cluster = collector.take(budget, Patience.silent(budget));
         } else {
-            greet(out, FACTS_GREETING);
+            Duration limit = Duration.ofMillis(Math.clamp(in.readInt(), 0, Patience.MAX_LIMIT.toMillis()));
+            sendProgress(out, "", stall);
+            cluster = collector.take(budget, new Patience(limit, awaited -> sendProgress(out, awaited, stall)));
+            greet(out, greeting);
+        }
+        if (request == null) {
+            out.write(FactsJson.MAPPER.writeValueAsBytes(cluster));
+        } else {
+            renderer.render(cluster, request).writeTo(out);
         }
         out.flush();
         return out.size();
@@ -146,5 +169,17 @@ public final class DoctorSocketServer {
     private static void greet(OutputStream out, int greeting) throws IOException {
         out.write(greeting);
         out.flush();
+    }
+
+    /** The exception ends the wait on behalf of a caller that has left. */
+    private static void sendProgress(DataOutputStream out, String awaited, ProbeDeadline stall) {
+        try {
+            out.write(PROGRESS);
+            out.writeUTF(awaited);
+            out.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        stall.extend(STALL);
     }
 }

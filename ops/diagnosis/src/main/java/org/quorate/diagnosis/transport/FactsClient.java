@@ -85,7 +85,7 @@ final class FactsClient {
             return new NodeQueryResult(
                     node.id(),
                     node.name(),
-                    FactsJson.read(answer.path("facts")),
+                    StarvedTimeouts.read(answer.path("facts")),
                     address,
                     "",
                     FactsResponse.skewMs(answer, sentMs, receivedMs),

@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.probe.FactsJson;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
+import org.quorate.diagnosis.probe.Patience;
+import org.quorate.diagnosis.probe.ProbeDeadline;
 
 /**
  * The response to another node's query: this node's facts, with a timestamp from before and one from after their
@@ -26,15 +28,21 @@ public final class FactsResponse {
     /** The request header with the time in ms for which the asking node lets this one probe. Older releases send none, and ignore it. */
     public static final String BUDGET_HEADER = "Quorate-Budget";
 
+    /** The request header with the time in ms up to which an overload may stretch the budget. */
+    public static final String LIMIT_HEADER = "Quorate-Timeout";
+
+    /** The limit for an older release, which does not wait for an overloaded node. */
+    private static final Duration LEAST_LIMIT = NodeFactsCollector.LONGEST_BUDGET.plusMillis(200);
+
     /** The part of a query's time that is reserved for the handshake and the transfer on a busy machine. */
     private static final Duration TRANSPORT = Duration.ofSeconds(1);
 
-    private final Function<Duration, NodeFacts> facts;
+    private final BiFunction<Duration, Duration, NodeFacts> facts;
     private volatile @Nullable NodeFacts last;
     private byte[] lastJson = new byte[0];
 
-    /** @param facts collects the facts within a budget */
-    public FactsResponse(Function<Duration, NodeFacts> facts) {
+    /** @param facts collects the facts within a budget, which an overload may stretch up to a limit */
+    public FactsResponse(BiFunction<Duration, Duration, NodeFacts> facts) {
         this.facts = facts;
     }
 
@@ -50,10 +58,13 @@ public final class FactsResponse {
      * that do not read theirs cannot fill the heap.
      *
      * @param budgetHeader the value of {@link #BUDGET_HEADER}, or an empty string
+     * @param limitHeader the value of {@link #LIMIT_HEADER}, or an empty string
      */
-    public byte[][] enveloped(String budgetHeader) throws IOException {
+    public byte[][] enveloped(String budgetHeader, String limitHeader) throws IOException {
         long askedMs = System.currentTimeMillis();
-        byte[] json = json(facts.apply(budget(budgetHeader)));
+        byte[] json = json(facts.apply(
+                parse(budgetHeader, NodeFactsCollector.USUAL_BUDGET, NodeFactsCollector.LONGEST_BUDGET),
+                parse(limitHeader, LEAST_LIMIT, Patience.MAX_LIMIT)));
         return new byte[][] {
             ("{\"data\":{\"asked_ms\":" + askedMs + ",\"facts\":").getBytes(UTF_8),
             json,
@@ -66,12 +77,15 @@ public final class FactsResponse {
         return Long.toString(Math.max(0, left.minus(TRANSPORT).toMillis()));
     }
 
-    /** The header can only extend the usual budget, so that no caller can spoil the facts that others share. */
-    private static Duration budget(String header) {
+    /** Returns the value of {@link #LIMIT_HEADER} for a query with this deadline. */
+    static String limitHeader(ProbeDeadline deadline) {
+        return Long.toString(deadline.less(TRANSPORT.toMillis()).limit().toMillis());
+    }
+
+    /** A header can only extend the usual time, so that no caller can spoil the facts that others share. */
+    private static Duration parse(String header, Duration least, Duration most) {
         return Duration.ofMillis(Math.clamp(
-                header.matches("[0-9]{1,9}") ? Long.parseLong(header) : 0,
-                NodeFactsCollector.USUAL_BUDGET.toMillis(),
-                NodeFactsCollector.LONGEST_BUDGET.toMillis()));
+                header.matches("[0-9]{1,9}") ? Long.parseLong(header) : 0, least.toMillis(), most.toMillis()));
     }
 
     /** Returns the proof of a response, if this node has an authkey. */

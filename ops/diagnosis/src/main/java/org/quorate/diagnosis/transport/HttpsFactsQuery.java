@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +32,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.diagnosis.fact.CorosyncSettings;
-import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.probe.FactsJson;
 import org.quorate.diagnosis.probe.NodePaths;
@@ -102,11 +102,13 @@ final class HttpsFactsQuery {
         BlockingQueue<Outcome> outcomes = new LinkedBlockingQueue<>();
         List<Outcome> received = new ArrayList<>();
         start(ports.getFirst(), outcomes);
-        Outcome next = poll(outcomes, Collections.min(List.of(PORT_HEAD_START, deadline.left())));
+        Outcome next = poll(
+                outcomes,
+                ProbeDeadline.of(Collections.min(List.of(PORT_HEAD_START, deadline.left())), deadline.limit()));
         if (next == null || !isProven(next)) {
             ports.stream().skip(1).forEach(port -> start(port, outcomes));
         }
-        while (next != null || (next = poll(outcomes, deadline.left())) != null) {
+        while (next != null || (next = poll(outcomes, deadline)) != null) {
             if (next.answer != null && isProven(next)) {
                 REMEMBERED.put(node.name(), new Endpoint(next.answer.address(), next.port));
                 return next.answer;
@@ -124,18 +126,22 @@ final class HttpsFactsQuery {
             }
         }
         boolean hasFirst = !received.isEmpty() && received.getFirst().port == ports.getFirst();
-        throw new IOException(
-                "port " + ports.getFirst() + ": " + (hasFirst ? received.getFirst().failure : NodeFacts.LATE));
+        throw new IOException("port " + ports.getFirst() + ": "
+                + (hasFirst ? received.getFirst().failure : deadline.exceeded().getMessage()));
     }
 
     private static boolean isProven(Outcome outcome) {
         return outcome.answer != null && !outcome.answer.unproven();
     }
 
-    private static @Nullable Outcome poll(BlockingQueue<Outcome> outcomes, Duration time)
+    private static @Nullable Outcome poll(BlockingQueue<Outcome> outcomes, ProbeDeadline until)
             throws InterruptedIOException {
         try {
-            return outcomes.poll(time.toMillis(), TimeUnit.MILLISECONDS);
+            Outcome next;
+            do {
+                next = outcomes.poll(until.nextWaitNanos(), TimeUnit.NANOSECONDS);
+            } while (next == null && !until.isOver());
+            return next;
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
@@ -209,19 +215,8 @@ final class HttpsFactsQuery {
         long sentMs = System.currentTimeMillis();
         String challenge = UUID.randomUUID().toString();
         InetAddress server = InetAddress.ofLiteral(NameResolver.numeric(endpoint.address));
-        ApiClient.Response response = deadline.await(CLIENT)
-                .onPort(endpoint.port)
-                .send(
-                        server.getHostAddress(),
-                        "GET",
-                        FactsResponse.PATH,
-                        Map.of(),
-                        Map.of(
-                                FactsProof.CHALLENGE_HEADER,
-                                challenge,
-                                FactsResponse.BUDGET_HEADER,
-                                FactsResponse.budgetHeader(deadline.left())),
-                        new ApiClient.Limits(deadline.left(), deadline.left(), FactsJson.MAX_RESPONSE_BYTES));
+        ApiClient.Response response =
+                request(deadline.await(CLIENT).onPort(endpoint.port), server.getHostAddress(), challenge);
         if (response.status() != HttpURLConnection.HTTP_OK) {
             throw new IOException(
                     "HTTP status " + response.status() + ": the service is not quorate-api, or is an older release");
@@ -232,6 +227,37 @@ final class HttpsFactsQuery {
                         .isPresent()
                 || hasCertificate(response.fingerprint());
         return FactsClient.result(node, endpoint.address, response.body(), "/data", sentMs, isProven);
+    }
+
+    private ApiClient.Response request(ApiClient client, String host, String challenge) throws IOException {
+        CountDownLatch arrival = new CountDownLatch(1);
+        LoadQuery.accompany(
+                arrival,
+                deadline,
+                () -> client.send(
+                        host, "GET", LoadQuery.PATH, Map.of(), Map.of(), limits(LoadQuery.MAX_RESPONSE_BYTES)));
+        try {
+            return client.send(
+                    host,
+                    "GET",
+                    FactsResponse.PATH,
+                    Map.of(),
+                    Map.of(
+                            FactsProof.CHALLENGE_HEADER,
+                            challenge,
+                            FactsResponse.BUDGET_HEADER,
+                            FactsResponse.budgetHeader(deadline.left()),
+                            FactsResponse.LIMIT_HEADER,
+                            FactsResponse.limitHeader(deadline)),
+                    limits(FactsJson.MAX_RESPONSE_BYTES));
+        } finally {
+            arrival.countDown();
+        }
+    }
+
+    /** The timeouts of a request cannot follow the deadline, so they allow for its limit. Nobody waits that long. */
+    private ApiClient.Limits limits(int bodyBytes) {
+        return new ApiClient.Limits(deadline.limit(), deadline.limit(), bodyBytes);
     }
 
     private boolean hasCertificate(String fingerprint) {

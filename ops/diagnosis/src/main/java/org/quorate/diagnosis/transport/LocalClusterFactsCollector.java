@@ -14,10 +14,11 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
+import org.quorate.diagnosis.probe.Patience;
 import org.quorate.diagnosis.probe.ProbeDeadline;
 
 /** Collects the facts of a local cluster ({@code quorate up}), all of whose nodes run on this machine. */
-public final class LocalClusterFactsCollector implements ClusterFactsCollector {
+public final class LocalClusterFactsCollector implements ClusterFactsCollector.Waiting {
     private final SortedMap<Long, NodeFactsCollector> gatherers;
     private final long ownId;
     private final String option;
@@ -35,17 +36,19 @@ public final class LocalClusterFactsCollector implements ClusterFactsCollector {
     }
 
     @Override
-    public ClusterFacts take(Duration length) {
-        ProbeDeadline probeDeadline = ProbeDeadline.of(length);
+    public ClusterFacts take(Duration length, Patience patience) {
+        ProbeDeadline probeDeadline = patience.deadline(length);
         Map<Long, Future<NodeFacts>> asked = new TreeMap<>();
         gatherers.forEach((id, collector) -> asked.put(
                 id,
                 ProbeDeadline.begin(
                         "gathering",
-                        () -> collector.gather(probeDeadline.less(200).left()))));
+                        () -> collector.gather(
+                                probeDeadline.less(200).left(),
+                                probeDeadline.less(100).limit()))));
         List<NodeQueryResult> answers = new ArrayList<>();
-        asked.forEach((id, facts) ->
-                answers.add(new NodeQueryResult(id, "node" + id, await(id, facts, probeDeadline), "", "", 0)));
+        asked.forEach((id, facts) -> answers.add(
+                new NodeQueryResult(id, "node" + id, await(id, facts, probeDeadline, patience), "", "", 0)));
         NodeQueryResult own = answers.stream()
                 .filter(nodeQueryResult -> nodeQueryResult.id() == ownId)
                 .findFirst()
@@ -54,9 +57,9 @@ public final class LocalClusterFactsCollector implements ClusterFactsCollector {
                 new RespondingNode(ownId, own.name(), Objects.requireNonNull(own.facts())), answers, option);
     }
 
-    private static NodeFacts await(long id, Future<NodeFacts> facts, ProbeDeadline probeDeadline) {
+    private static NodeFacts await(long id, Future<NodeFacts> facts, ProbeDeadline probeDeadline, Patience patience) {
         try {
-            return probeDeadline.await(facts);
+            return probeDeadline.await(facts, () -> patience.progress().accept("node" + id));
         } catch (IOException e) {
             return NodeFacts.unknown("node" + id, System.currentTimeMillis(), String.valueOf(e.getMessage()));
         }

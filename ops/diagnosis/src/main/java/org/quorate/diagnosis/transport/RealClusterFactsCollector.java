@@ -17,17 +17,22 @@ import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.probe.ConfigFileProbe;
 import org.quorate.diagnosis.probe.FactsJson;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
 import org.quorate.diagnosis.probe.NodePaths;
+import org.quorate.diagnosis.probe.Patience;
 import org.quorate.diagnosis.probe.ProbeDeadline;
 import org.quorate.host.HostName;
 
 /** Collects the facts of the cluster that this machine belongs to. It is thread-safe. */
-public final class RealClusterFactsCollector implements ClusterFactsCollector {
+public final class RealClusterFactsCollector implements ClusterFactsCollector.Waiting {
     private final NodeFactsCollector nodeFactsCollector;
     private final Reach reach;
+
+    /** Each query has a deadline of its own, which only the signs of life of its node extend. */
+    private record PendingQuery(String name, ProbeDeadline deadline, Future<NodeQueryResult> answer) {}
 
     /** How the other nodes are queried. */
     public enum Reach {
@@ -47,18 +52,19 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector {
     }
 
     @Override
-    public ClusterFacts take(Duration length) {
-        ProbeDeadline probeDeadline = ProbeDeadline.of(length);
-        Map<Long, Future<NodeQueryResult>> asked = new HashMap<>();
+    public ClusterFacts take(Duration length, Patience patience) {
+        ProbeDeadline probeDeadline = patience.deadline(length);
+        Map<Long, PendingQuery> asked = new HashMap<>();
         ConfigFileProbe conf = new ConfigFileProbe(nodeFactsCollector.site());
         Future<NodeFacts> gathering = ProbeDeadline.begin("gathering", () -> ownFacts(conf, probeDeadline.less(100)));
         // Query the nodes in corosync.conf while the local facts are being collected. Nodes that only the running
         // corosync or /etc/pve knows are queried afterwards.
         CorosyncSettings written = written(conf, probeDeadline);
         ask(written.nodes(), written, asked, probeDeadline);
+        Runnable progress = () -> patience.progress().accept(awaited(gathering, asked));
         NodeFacts facts;
         try {
-            facts = probeDeadline.less(-500).await(gathering);
+            facts = probeDeadline.less(-500).await(gathering, progress);
         } catch (IOException e) {
             facts = NodeFacts.unknown(
                     nodeFactsCollector.site().nodeName(), System.currentTimeMillis(), String.valueOf(e.getMessage()));
@@ -74,7 +80,7 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector {
                 new ArrayList<>(List.of(new NodeQueryResult(own.id(), own.name(), facts, "", "", 0)));
         for (CorosyncSettings.ConfiguredNode node : listed) {
             if (node.id() != own.id()) {
-                answers.add(unlessForeign(await(node, asked.get(node.id()), probeDeadline), own));
+                answers.add(unlessForeign(await(node, asked.get(node.id()), progress), own));
             }
         }
         return new ClusterFacts(own, answers, null);
@@ -115,31 +121,46 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector {
         }
     }
 
+    private String awaited(Future<NodeFacts> own, Map<Long, PendingQuery> asked) {
+        List<String> names = new ArrayList<>();
+        if (!own.isDone()) {
+            names.add("this node (" + TextFormatting.count(nodeFactsCollector.pendingProbes(), "probe") + ')');
+        }
+        asked.values().stream().filter(query -> !query.answer.isDone()).forEach(query -> names.add(query.name));
+        return TextFormatting.all(names);
+    }
+
     private NodeFacts ownFacts(ConfigFileProbe conf, ProbeDeadline probeDeadline) {
         return nodeFactsCollector.gather(
-                Collections.min(List.of(probeDeadline.left(), NodeFactsCollector.LONGEST_BUDGET)), conf);
+                Collections.min(List.of(probeDeadline.left(), NodeFactsCollector.LONGEST_BUDGET)),
+                probeDeadline.less(-100).limit(),
+                conf);
     }
 
     private void ask(
             List<CorosyncSettings.ConfiguredNode> nodes,
             CorosyncSettings written,
-            Map<Long, Future<NodeQueryResult>> asked,
+            Map<Long, PendingQuery> asked,
             ProbeDeadline probeDeadline) {
         for (CorosyncSettings.ConfiguredNode node :
                 reach != Reach.THIS_NODE ? nodes : List.<CorosyncSettings.ConfiguredNode>of()) {
             if (!asked.containsKey(node.id())
                     && !isThisMachine(node)
                     && !node.addresses().isEmpty()) {
+                ProbeDeadline ofNode = probeDeadline.copy();
                 asked.put(
                         node.id(),
-                        ProbeDeadline.begin(
-                                "asking",
-                                () -> FactsClient.ask(
-                                        nodeFactsCollector.site(),
-                                        written,
-                                        node,
-                                        reach == Reach.HTTPS_AND_SSH,
-                                        probeDeadline.less(50))));
+                        new PendingQuery(
+                                node.name(),
+                                ofNode,
+                                ProbeDeadline.begin(
+                                        "asking",
+                                        () -> FactsClient.ask(
+                                                nodeFactsCollector.site(),
+                                                written,
+                                                node,
+                                                reach == Reach.HTTPS_AND_SSH,
+                                                ofNode.less(50)))));
             }
         }
     }
@@ -208,15 +229,13 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector {
     }
 
     private static NodeQueryResult await(
-            CorosyncSettings.ConfiguredNode node,
-            @Nullable Future<NodeQueryResult> asked,
-            ProbeDeadline probeDeadline) {
+            CorosyncSettings.ConfiguredNode node, @Nullable PendingQuery asked, Runnable progress) {
         String address = node.addresses().isEmpty()
                 ? node.name()
                 : node.addresses().firstEntry().getValue();
         try {
             return asked != null
-                    ? probeDeadline.await(asked)
+                    ? asked.deadline.await(asked.answer, progress)
                     : new NodeQueryResult(node.id(), node.name(), null, address, NodeQueryResult.NOT_QUERIED, 0);
         } catch (IOException e) {
             return new NodeQueryResult(node.id(), node.name(), null, address, String.valueOf(e.getMessage()), 0);

@@ -175,7 +175,7 @@ public final class FakeClusterFacts {
                 .adapters(adapters)
                 .echoes(echoes)
                 .disks(List.of(new DiskFacts("/var/lib/corosync", "/var", 50L << 30, 100L << 30, false, 3)))
-                .machine(new CpuAndMemoryFacts(4, 0.2, "performance", "acpi-cpufreq", 8_000_000))
+                .machine(new CpuAndMemoryFacts(4, 0.2, "performance", "acpi-cpufreq", 8_000_000, null))
                 .tree(new PmxcfsFacts(
                         "/etc/pve",
                         PmxcfsFacts.State.WRITABLE,

@@ -22,6 +22,7 @@ import org.quorate.diagnosis.DoctorReportRenderer;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.probe.FactsJson;
+import org.quorate.diagnosis.probe.Patience;
 import org.quorate.posix.process.UnixAccounts;
 
 class DoctorSocketClientTest {
@@ -105,7 +106,7 @@ class DoctorSocketClientTest {
         try (var _ =
                 answering(socket, new byte[] {DoctorSocketServer.REPORT_GREETING, 0, 0, 0, 0, 0, 11, 'A', 'l', 'l'})) {
             assertThat(new DoctorSocketClient(socket, true, _ -> own)
-                            .report(Duration.ofMinutes(1), REQUEST, IN_COMMAND))
+                            .report(Duration.ofMinutes(1), Patience.DEFAULT, REQUEST, IN_COMMAND))
                     .isEqualTo(IN_COMMAND.render(own, REQUEST));
         }
     }
@@ -113,7 +114,7 @@ class DoctorSocketClientTest {
     /** Asks several times, because the client correctly falls back if the server is slow to greet. */
     private List<RenderedReport> reports(Path socket, boolean asksOthers) {
         DoctorSocketClient client = new DoctorSocketClient(socket, asksOthers, _ -> own);
-        return Stream.generate(() -> client.report(Duration.ofMinutes(1), REQUEST, IN_COMMAND))
+        return Stream.generate(() -> client.report(Duration.ofMinutes(1), Patience.DEFAULT, REQUEST, IN_COMMAND))
                 .limit(5)
                 .toList();
     }
