@@ -47,6 +47,13 @@ final class ApiRoutes {
             AccessLevel.ANYBODY,
             ParameterSchema.NONE);
 
+    static final RequestDeclaration LOAD = new RequestDeclaration(
+            "GET " + LoadQuery.PATH,
+            RequestSummary.object(
+                    "Whether this node is so overloaded that its facts take longer; access is as for the facts"),
+            AccessLevel.ANYBODY,
+            ParameterSchema.NONE);
+
     /** Clients of Proxmox VE send further parameters, so this schema is not enforced. */
     private static final RequestDeclaration LOGIN = new RequestDeclaration(
             "POST /access/ticket",
@@ -98,7 +105,7 @@ final class ApiRoutes {
 
     /** Lists the requests of {@link #routes} without touching the machine. */
     static List<RequestDeclaration> declarations() {
-        List<RequestDeclaration> all = new ArrayList<>(List.of(FACTS, LOGIN));
+        List<RequestDeclaration> all = new ArrayList<>(List.of(FACTS, LOAD, LOGIN));
         RequestSummary action = RequestSummary.value("Act", "Plan this action of the dashboard, or perform it");
         new DashboardActionHandler(() -> NodeFacts.unknown("", 0, "not collected"), _ -> {})
                 .requests()
@@ -112,7 +119,7 @@ final class ApiRoutes {
     List<Route> routes() {
         List<Route> routes = new ArrayList<>();
         routes.add(route(FACTS.request(), PathTemplate::exactly, (exchange, _) -> facts(exchange)));
-        routes.add(route("GET " + LoadQuery.PATH, PathTemplate::exactly, (exchange, _) -> load(exchange)));
+        routes.add(route(LOAD.request(), PathTemplate::exactly, (exchange, _) -> load(exchange)));
         routes.add(route(
                 LOGIN.request(),
                 PathTemplate::exactly,

@@ -64,7 +64,7 @@ public final class OpenApiDocument {
 
     private static String tag(RequestDeclaration request) {
         String path = request.path();
-        if (request.equals(ApiRoutes.FACTS)) {
+        if (request.equals(ApiRoutes.FACTS) || request.equals(ApiRoutes.LOAD)) {
             return "monitoring";
         }
         if (path.startsWith(DashboardActionHandler.PATH)) {

@@ -144,13 +144,31 @@ public final class Doctor {
                 if (ServiceFacts.of(nodeQueryResult.facts()).hasPendingHandshake()) {
                     lines.add("the HTTPS port of " + node + ": " + PortFacts.PENDING + "; ask again in ten seconds");
                 }
-                nodeQueryResult
-                        .facts()
-                        .unknown()
-                        .forEach((what, why) -> lines.add(label(what) + " of " + node + ": " + why));
+                lines.addAll(unknownParts(node, nodeQueryResult.facts()));
             }
         }
         lines.replaceAll(TextFormatting::printable);
+        return lines;
+    }
+
+    /** A collection that was cut short lacks many parts for one reason, so these share a line. */
+    private static List<String> unknownParts(String node, NodeFacts facts) {
+        Map<String, String> parts = facts.unknown();
+        if (parts.keySet().containsAll(NodeFacts.ALL_PARTS)) {
+            return List.of("the state of " + node + ": " + parts.get(NodeFacts.RING));
+        }
+        List<String> lines = new ArrayList<>();
+        List<String> starved = new ArrayList<>();
+        parts.forEach((what, why) -> {
+            if (why.equals(NodeFacts.STARVED)) {
+                starved.add(label(what));
+            } else {
+                lines.add(label(what) + " of " + node + ": " + why);
+            }
+        });
+        if (!starved.isEmpty()) {
+            lines.add(String.join(", ", starved) + " of " + node + ": " + NodeFacts.STARVED);
+        }
         return lines;
     }
 

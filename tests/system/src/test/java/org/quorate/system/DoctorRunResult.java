@@ -27,9 +27,16 @@ record DoctorRunResult(JsonNode report, @Nullable Path archive) {
     /** These findings describe what earlier drills did, and stay for a while. */
     private static final List<String> OF_THE_PAST = List.of("QR-NODE-009", "QR-NODE-012", "QR-LINK-013", "QR-JOIN-010");
 
-    /** These findings are true if the host of the test is busy: a slow disk, late pings, swapping, a slow CPU. */
+    /** These findings are true if the host of the test is busy: a slow disk, late pings, swapping, a slow or overloaded CPU. */
     private static final List<String> OF_THE_HOST = List.of(
-            "QR-DISK-003", "QR-LINK-006", "QR-LINK-007", "QR-LINK-008", "QR-NODE-005", "QR-NODE-006", "QR-DISK-006");
+            "QR-DISK-003",
+            "QR-LINK-006",
+            "QR-LINK-007",
+            "QR-LINK-008",
+            "QR-NODE-005",
+            "QR-NODE-006",
+            "QR-DISK-006",
+            "QR-NODE-014");
 
     private static final List<String> OF_A_TIMEOUT = List.of("QR-NODE-004", "QR-FS-001");
 
@@ -43,7 +50,7 @@ record DoctorRunResult(JsonNode report, @Nullable Path archive) {
 
     private static DoctorRunResult byCommand(BootedMachine machine) throws JsonProcessingException {
         ExternalCommand.Outcome outcome = machine.run("quorate doctor --json");
-        assertThat(outcome.stderr()).isEmpty();
+        assertThat(outcome.stderr().lines()).allMatch(line -> line.startsWith("quorate: waiting for "));
         JsonNode report = FactsJson.MAPPER.readTree(outcome.stdout());
         assertThat(outcome.exit())
                 .as("%s", outcome)

@@ -9,6 +9,8 @@ import org.quorate.client.ClusterTimeoutException;
 import org.quorate.client.ClusterUnavailableException;
 import org.quorate.client.ConnectOptions;
 import org.quorate.client.ReconnectPolicy;
+import org.quorate.posix.Errno;
+import org.quorate.posix.PosixException;
 
 /**
  * Queries a node's daemon through corosync's IPC services, so the daemon may be Quorate or corosync. Each key takes one
@@ -30,7 +32,7 @@ final class CorosyncQuery {
         while (true) {
             try {
                 return askOnce(nodePaths, probeDeadline.expected(), query);
-            } catch (ClusterTimeoutException late) {
+            } catch (ClusterTimeoutException | ProbeDeadline.DeadlineExceededException late) {
                 // The timeout of a connection is fixed, whereas the deadline moves if the load rises.
                 if (probeDeadline.isOver()) {
                     throw probeDeadline.exceeded();
@@ -54,6 +56,9 @@ final class CorosyncQuery {
             throw new IOException("querying corosync requires root", denied);
 
         } catch (ClusterUnavailableException none) {
+            if (none.getCause() instanceof PosixException cause && cause.errno() == Errno.ETIMEDOUT) {
+                throw new ProbeDeadline.DeadlineExceededException();
+            }
             return Optional.empty();
         }
     }

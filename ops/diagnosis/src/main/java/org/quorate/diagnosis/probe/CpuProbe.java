@@ -1,6 +1,5 @@
 package org.quorate.diagnosis.probe;
 
-import org.quorate.host.ProcStat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.diagnosis.fact.CpuAndMemoryFacts;
 import org.quorate.diagnosis.fact.RunQueueFacts;
+import org.quorate.host.ProcStat;
 
 /** Reads how busy the machine's CPUs are, and which programs keep them busy. */
 final class CpuProbe {

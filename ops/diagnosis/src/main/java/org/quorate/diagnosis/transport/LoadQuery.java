@@ -1,6 +1,5 @@
 package org.quorate.diagnosis.transport;
 
-import org.quorate.host.ApiClient;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -11,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.quorate.diagnosis.probe.FactsJson;
 import org.quorate.diagnosis.probe.ProbeClock;
 import org.quorate.diagnosis.probe.ProbeDeadline;
+import org.quorate.host.ApiClient;
 
 /**
  * Asks a node whose facts are overdue whether it is overloaded, and extends the query's deadline for as long as it says

@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.diagnosis.fact.MountFacts;
+import org.quorate.diagnosis.fact.PmxcfsFacts;
 
 class PmxcfsProbeTest {
 
@@ -67,5 +69,21 @@ class PmxcfsProbeTest {
                 .allMatch(line -> PmxcfsProbe.isLocalMode(line.replace(' ', '\0')));
         assertThat(List.of("pmxcfs -f", "java -Xlog:all", "pmxcfs -l --mount /mnt"))
                 .noneMatch(line -> PmxcfsProbe.isLocalMode(line.replace(' ', '\0')));
+    }
+
+    @Test
+    void aSlowMountIsSilentOnlyIfTheMachineHadTimeForIt(@TempDir Path mount) throws IOException {
+        Files.createSymbolicLink(mount.resolve("local"), Path.of("nodes/pve1"));
+        NodePaths paths = new NodePaths(mount, mount, mount.resolve("config.db"), null);
+        Duration minute = Duration.ofMinutes(1);
+        ProbeDeadline idle = ProbeDeadline.of(new ProbeClock(System::nanoTime, () -> 1), minute, minute);
+        String _ = ProbeSubprocess.output(idle, "mkfifo", mount + "/.members");
+        assertThat(PmxcfsProbe.inspect(paths, idle).facts().state()).isEqualTo(PmxcfsFacts.State.SILENT);
+
+        String answerLate = "cd \"$0\"; exec 3>.members; sleep 1.5; echo {} >new; mv new .members";
+        Future<String> _ = ProbeDeadline.begin(
+                "pmxcfs", () -> ProbeSubprocess.output(idle, "sh", "-c", answerLate, mount.toString()));
+        ProbeDeadline loaded = ProbeDeadline.of(new ProbeClock(System::nanoTime, () -> 30), minute, minute);
+        assertThat(PmxcfsProbe.inspect(paths, loaded).facts().state()).isEqualTo(PmxcfsFacts.State.WRITABLE);
     }
 }

@@ -65,4 +65,13 @@ class ProbeExecutorTest {
         assertThat(settings.nodes())
                 .containsExactly(new CorosyncSettings.ConfiguredNode(7, "a", 1, new TreeMap<>(Map.of(0, "a"))));
     }
+
+    @Test
+    void whatDependsOnALateProbeIsUnknownToo() {
+        ProbeExecutor probeExecutor = new ProbeExecutor();
+        probeExecutor.note(NodeFacts.TREE, NodeFacts.LATE);
+        probeExecutor.noteIfLate(NodeFacts.TREE, NodeFacts.HA_FILES);
+        probeExecutor.noteIfLate(NodeFacts.CONF, NodeFacts.PINGS);
+        assertThat(probeExecutor.takeUnknown()).containsOnlyKeys(NodeFacts.TREE, NodeFacts.HA_FILES);
+    }
 }

@@ -2,6 +2,7 @@ package org.quorate.diagnosis.transport;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -13,7 +14,10 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -23,6 +27,7 @@ import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.probe.FactsJson;
 import org.quorate.diagnosis.probe.Patience;
+import org.quorate.diagnosis.probe.ProbeDeadline;
 import org.quorate.posix.process.UnixAccounts;
 
 class DoctorSocketClientTest {
@@ -108,6 +113,39 @@ class DoctorSocketClientTest {
             assertThat(new DoctorSocketClient(socket, true, _ -> own)
                             .report(Duration.ofMinutes(1), Patience.DEFAULT, REQUEST, IN_COMMAND))
                     .isEqualTo(IN_COMMAND.render(own, REQUEST));
+        }
+    }
+
+    @Test
+    void theCommandWaitsBeyondItsBudgetWhileTheServiceReportsProgress(@TempDir Path directory) throws IOException {
+        Path socket = directory.resolve("s");
+        ClusterFactsCollector.Waiting slow = (_, patience) -> {
+            assertThatThrownBy(() -> ProbeDeadline.fixed(Duration.ofSeconds(3))
+                            .await(
+                                    new CompletableFuture<>(),
+                                    () -> patience.progress().accept("pvhp2")))
+                    .isInstanceOf(IOException.class);
+            return served;
+        };
+        List<String> awaited = Collections.synchronizedList(new ArrayList<>());
+        try (var _ = new DoctorSocketServer(_ -> slow, IN_COMMAND, () -> true, Assertions::fail).listen(socket)) {
+            DoctorSocketClient client = new DoctorSocketClient(socket, true, _ -> own);
+            assertThat(Stream.generate(
+                                    () -> client.take(Duration.ZERO, new Patience(Duration.ofMinutes(1), awaited::add)))
+                            .limit(3)
+                            .anyMatch(served::equals))
+                    .isTrue();
+            assertThat(awaited).contains("pvhp2");
+        }
+    }
+
+    @Test
+    void anOlderCommandGetsNoProgress(@TempDir Path directory) throws IOException {
+        Path socket = directory.resolve("s");
+        try (var _ = new DoctorSocketServer(_ -> _ -> served, IN_COMMAND, () -> true, Assertions::fail).listen(socket);
+                SocketChannel server = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+            server.write(ByteBuffer.wrap(new byte[5]));
+            assertThat(Channels.newInputStream(server)).hasContent('\n' + FactsJson.MAPPER.writeValueAsString(served));
         }
     }
 
