@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.probe;
 
+import java.nio.file.AccessDeniedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -191,7 +192,7 @@ final class ServiceProbe {
         try {
             settings = ApiSettings.read(ApiSettings.FILE);
         } catch (IOException invalid) {
-            return Files.isReadable(ApiSettings.FILE)
+            return !(invalid.getCause() instanceof AccessDeniedException)
                     ? Optional.of(new PortFacts(
                             LOOPBACK, ApiSettings.localPort(), String.valueOf(invalid.getMessage()), "", "", 0))
                     : Optional.empty();
