@@ -50,13 +50,14 @@ class DoctorOverloadTest extends HaMachinesTestBase {
         JsonNode hurried = doctor(two, " --timeout 5");
         softly.assertThat(codes(hurried)).as("%s", hurried).isSubsetOf(truths);
         softly.assertThat(hurried.path("status").asText()).isIn("unknown", "warning");
-        theOtherReadersAnswer();
 
         three.unplug(1);
+        one.await("corosync-cfgtool -s | grep disconnected");
         JsonNode faulty = doctor(one, "");
         softly.assertThat(codes(faulty)).as("%s", faulty).startsWith(NO_CARRIER).contains(OVERLOAD);
         truths.add(NO_CARRIER);
         softly.assertThat(codes(faulty)).as("%s", faulty).isSubsetOf(truths);
+        theOtherReadersAnswer();
         one.output("systemctl stop 'busy@*'");
         softly.assertThat(instances()).isEqualTo(instances);
         softly.assertAll();

@@ -269,7 +269,8 @@ public final class NodeVerification {
             fails(
                     Severity.WARNING,
                     "the HTTPS port of " + node + " does not answer " + cluster.own(),
-                    failure + "; the node has answered over ssh, so check the firewall," + " 'listen' in /etc/quorate/api.conf and LISTEN_IP in /etc/default/pveproxy",
+                    failure + "; the node has answered over ssh, so check the firewall,"
+                            + " 'listen' in /etc/quorate/api.conf and LISTEN_IP in /etc/default/pveproxy",
                     SystemdUnitFacts.API,
                     AffectedComponent.port(id));
         }
