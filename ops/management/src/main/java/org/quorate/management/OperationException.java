@@ -56,6 +56,8 @@ public final class OperationException extends IOException {
     public enum Code {
         OTHER,
         HA_SERVICES,
+        HA_SERVICE_IN_ERROR,
+        HA_RULE_EXCEEDS_NODES,
         NODE_EXISTS,
         NODE_ID_UNUSABLE,
         LINK_ADDRESSES_UNUSABLE
@@ -78,7 +80,7 @@ public final class OperationException extends IOException {
         this(Kind.FAILED, code, message, Map.of());
     }
 
-    private OperationException(Kind kind, Code code, String message, Map<String, String> errors) {
+    public OperationException(Kind kind, Code code, String message, Map<String, String> errors) {
         super(message);
         this.code = code;
         this.kind = kind;

@@ -14,6 +14,7 @@ import org.quorate.ha.config.Rule;
 /** Finds the rules that cannot be satisfied together (spec 75 §6.2). All checks see all rules, so a bad rule takes others along. */
 public final class RuleChecks {
     public static final String AVOIDS_ALL_NODES = "a negative rule cannot name all nodes";
+    public static final String EXCEEDS_NODES = "rule defines more resources than available nodes";
 
     private final SortedMap<String, List<String>> findings = new TreeMap<>();
     private final Map<String, List<Rule.NodeAffinity>> nodeRulesBySid = new TreeMap<>();
@@ -87,7 +88,7 @@ public final class RuleChecks {
                 negatives.stream()
                         .filter(rule -> rule.resources().size() > nodeCount)
                         .toList(),
-                "rule defines more resources than available nodes");
+                EXCEEDS_NODES);
     }
 
     private void checkAvoidedNodes(Set<String> nodes) {

@@ -83,21 +83,21 @@ public final class HaCommandLine {
                 && (verb == HaSubcommand.RULES_ADD || verb == HaSubcommand.RULES_SET);
         console.warn((isInvalidRule ? verb.request().invalidRulePrefix() : "") + error.text());
         if (isInteractive) {
-            hint(call.parameters().getOrDefault("sid", ""), error.text())
+            hint(call.parameters().getOrDefault("sid", ""), error.code())
                     .ifPresent(hint -> console.warn("hint: " + hint));
         }
     }
 
     /** Explains the errors whose text must be Proxmox's, but does not say what to do. */
-    private static Optional<String> hint(String sid, String error) {
+    private static Optional<String> hint(String sid, OperationException.Code code) {
         if (sid.matches("systemd:[^.]+")) {
             return Optional.of("a unit needs its full name, such as " + sid + ".service");
         }
-        if (error.contains("in error state")) {
+        if (code == OperationException.Code.HA_SERVICE_IN_ERROR) {
             return Optional.of(
                     "run 'ha-manager set " + sid + " --state disabled', fix the cause, and set the state to started");
         }
-        return error.contains("more resources than available nodes")
+        return code == OperationException.Code.HA_RULE_EXCEEDS_NODES
                 ? Optional.of(
                         "only the nodes that 'ha-manager status' lists count, and it lists none before a master has run")
                 : Optional.empty();

@@ -209,6 +209,21 @@ final class HaCommandLineTest {
     }
 
     @Test
+    void theCodeOfARefusalSelectsItsHint() throws IOException {
+        cluster.runWebAndDatabase();
+        cluster.run("add systemd:a.service");
+        cluster.run("add systemd:b.service");
+        cluster.changeEntry(WEB, entry -> entry.state = ServiceState.ERROR);
+        cluster.isTerminal = true;
+
+        assertThat(refusal("set " + WEB + " --state started")).contains("hint: run 'ha-manager set");
+        assertThat(refusal(
+                        "rules add resource-affinity apart --affinity negative --resources systemd:a.service,systemd:b.service,"
+                                + DB + ',' + WEB))
+                .contains("hint: only the nodes");
+    }
+
+    @Test
     void aMoveIsNotBlockedByAPartnerThatLeaves() throws IOException {
         cluster.runWebAndDatabase();
         cluster.run("rules add resource-affinity apart --affinity negative --resources " + DB + ',' + WEB);

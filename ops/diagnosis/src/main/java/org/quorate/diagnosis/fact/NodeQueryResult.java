@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure why there are no facts, or why they had to be fetched over ssh
  * @param skewMs the minimum amount by which its clock is ahead of the local clock; negative if it is behind
  * @param unproven whether the facts may come from an impostor, because the answer was not authenticated
+ * @param sshFailed whether a query over ssh was tried in vain
  */
 public record NodeQueryResult(
         long id,
@@ -18,7 +19,8 @@ public record NodeQueryResult(
         String address,
         String failure,
         long skewMs,
-        boolean unproven) {
+        boolean unproven,
+        boolean sshFailed) {
 
     /** The beginning of the failure for a machine of another cluster. The name of that cluster follows. */
     public static final String OF_CLUSTER = "it belongs to the cluster ";
@@ -29,6 +31,22 @@ public record NodeQueryResult(
     /** The failure of a node that was left out on purpose. */
     public static final String NOT_QUERIED = "not queried";
 
+    public NodeQueryResult {
+        sshFailed |= LegacyFaultCodes.hasSshFailed(failure);
+    }
+
+    /** Creates the result of a query in which ssh has not failed. */
+    public NodeQueryResult(
+            long id,
+            String name,
+            @Nullable NodeFacts facts,
+            String address,
+            String failure,
+            long skewMs,
+            boolean unproven) {
+        this(id, name, facts, address, failure, skewMs, unproven, false);
+    }
+
     /** Creates a result whose facts, if it has any, are known to come from that node. */
     public NodeQueryResult(
             long id, String name, @Nullable NodeFacts facts, String address, String failure, long skewMs) {
@@ -38,5 +56,10 @@ public record NodeQueryResult(
     /** Returns whether the facts were discarded, because the machine that answered is a node of another cluster. */
     public boolean isForeign() {
         return facts == null && (failure.startsWith(OF_CLUSTER) || failure.equals(CLAIMS_OTHER_CLUSTER));
+    }
+
+    /** Returns this failure, after a query over ssh has failed too. */
+    public NodeQueryResult afterFailedSsh(String why) {
+        return new NodeQueryResult(id, name, facts, address, failure + "; ssh: " + why, skewMs, unproven, true);
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.diagnosis.fact;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The result of a TLS handshake that a node has made with its own HTTPS port.
  *
@@ -8,13 +10,40 @@ package org.quorate.diagnosis.fact;
  *     something is wrong, and is empty if it is the service itself.
  * @param issuer the issuer of the certificate; empty after a failure
  * @param notAfterMs when the certificate expires, in ms since the epoch; 0 after a failure
+ * @param fault the kind of the failure; {@code null} without one
  */
-public record PortFacts(String address, int port, String failure, String holder, String issuer, long notAfterMs) {
+public record PortFacts(
+        String address,
+        int port,
+        String failure,
+        String holder,
+        String issuer,
+        long notAfterMs,
+        @Nullable Fault fault) {
     /** The failure of a handshake that is still under way. */
     public static final String PENDING = "the handshake has not finished yet";
 
+    /** The step at which the test of a port has ended. */
+    public enum Fault {
+        /** The service's settings cannot be read. */
+        SETTINGS,
+        PENDING,
+        HANDSHAKE
+    }
+
+    public PortFacts {
+        if (fault == null && !failure.isEmpty()) {
+            fault = LegacyFaultCodes.ofPort(failure);
+        }
+    }
+
+    /** Describes a port that has not completed a handshake. */
+    public static PortFacts failed(String address, int port, Fault fault, String failure, String holder) {
+        return new PortFacts(address, port, failure, holder, "", 0, fault);
+    }
+
     public boolean isPending() {
-        return failure.equals(PENDING);
+        return fault == Fault.PENDING;
     }
 
     public boolean works() {

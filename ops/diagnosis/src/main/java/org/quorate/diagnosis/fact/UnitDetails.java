@@ -42,7 +42,11 @@ public record UnitDetails(
      * @param code one of those of {@code ServiceProblem}, or that of a newer release
      * @param hasExited whether the process that published it is gone
      */
-    public record Problem(String code, String text, long ageMs, boolean hasExited) {}
+    public record Problem(String code, String text, long ageMs, boolean hasExited) {
+        public Problem {
+            code = LegacyFaultCodes.ofProblem(code, text);
+        }
+    }
 
     /** Returns the published problem and the errors, without repetitions. */
     public List<String> lastWords() {

@@ -61,10 +61,11 @@ public final class QdeviceMessages {
 
     /** Returns whether the QDevice's last error says that another CA has signed qnetd's certificate. */
     public static boolean distrustsQnetd(RespondingNode node) {
-        return ServiceFacts.of(node.facts()).lastWords(SystemdUnitFacts.DEVICE).stream()
-                .limit(1)
-                .anyMatch(line -> line.contains("issued by another CA")
-                        || line.contains("Server certificate verification failure. ("));
+        return problem(node, SystemdUnitFacts.DEVICE, QdeviceProblemCodes.QNETD_UNTRUSTED)
+                        .isPresent()
+                || ServiceFacts.of(node.facts()).lastWords(SystemdUnitFacts.DEVICE).stream()
+                        .limit(1)
+                        .anyMatch(line -> line.contains("Server certificate verification failure. ("));
     }
 
     /** Returns whether systemd has had to restart the unit since it was last started on request. */

@@ -61,9 +61,9 @@ final class PortProbe {
             return last != null
                             && (!last.works() || !holds.less(-PAUSE.toMillis()).isOver())
                     ? last
-                    : new PortFacts(address, port, PortFacts.PENDING, "", "", 0);
+                    : PortFacts.failed(address, port, PortFacts.Fault.PENDING, PortFacts.PENDING, "");
         } catch (IOException broken) {
-            last = new PortFacts(address, port, String.valueOf(broken.getMessage()), "", "", 0);
+            last = PortFacts.failed(address, port, PortFacts.Fault.HANDSHAKE, String.valueOf(broken.getMessage()), "");
         }
         running = null;
         return last;
@@ -78,15 +78,15 @@ final class PortProbe {
                     "",
                     target.isSuspect ? holder(target) : "",
                     certificate.getIssuerX500Principal().getName(),
-                    certificate.getNotAfter().toInstant().toEpochMilli());
+                    certificate.getNotAfter().toInstant().toEpochMilli(),
+                    null);
         } catch (IOException e) {
-            return new PortFacts(
+            return PortFacts.failed(
                     target.address,
                     target.port,
+                    PortFacts.Fault.HANDSHAKE,
                     Objects.requireNonNullElse(e.getMessage(), e.toString()),
-                    holder(target),
-                    "",
-                    0);
+                    holder(target));
         }
     }
 

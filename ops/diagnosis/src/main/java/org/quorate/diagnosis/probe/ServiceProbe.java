@@ -108,7 +108,7 @@ final class ServiceProbe {
     private static Optional<PortFacts> pending(List<SystemdUnitProbe.Shown> units, String name, int port) {
         return find(units, name)
                 .filter(unit -> unit.facts().isActive())
-                .map(_ -> new PortFacts(LOOPBACK, port, PortFacts.PENDING, "", "", 0));
+                .map(_ -> PortFacts.failed(LOOPBACK, port, PortFacts.Fault.SETTINGS, PortFacts.PENDING, ""));
     }
 
     private static boolean isUnwell(SystemdUnitProbe.Shown unit) {
@@ -193,8 +193,12 @@ final class ServiceProbe {
             settings = ApiSettings.read(ApiSettings.FILE);
         } catch (IOException invalid) {
             return !(invalid.getCause() instanceof AccessDeniedException)
-                    ? Optional.of(new PortFacts(
-                            LOOPBACK, ApiSettings.localPort(), String.valueOf(invalid.getMessage()), "", "", 0))
+                    ? Optional.of(PortFacts.failed(
+                            LOOPBACK,
+                            ApiSettings.localPort(),
+                            PortFacts.Fault.SETTINGS,
+                            String.valueOf(invalid.getMessage()),
+                            ""))
                     : Optional.empty();
         }
         if (!settings.enabled()) {

@@ -56,7 +56,7 @@ final class TrustProbe {
         if (files.containsKey(TrustFacts.CUSTOM)) {
             certificates.add(examine(files, TrustFacts.CUSTOM, "local/pveproxy-ssl.key", null));
         }
-        return new TrustFacts(certificates, sshFaults(files, mount, root));
+        return withSshFaults(new TrustFacts(certificates), files, mount, root);
     }
 
     /**
@@ -84,7 +84,9 @@ final class TrustProbe {
         if (ssh.status() == 0) {
             Matcher port = CLIENT_PORT.matcher(new String(ssh.output(), UTF_8));
             return port.find() && isDeaf(root, Integer.parseInt(port.group(1)))
-                    ? with(TrustFacts.SSHD_NOT_LISTENING + port.group(1) + ", to which ssh connects", trust)
+                    ? trust.with(
+                            TrustFacts.SshFault.NOT_LISTENING,
+                            "sshd does not listen on port " + port.group(1) + ", to which ssh connects")
                     : trust;
         }
         // Warnings about deprecated options do not stop ssh.
@@ -93,7 +95,8 @@ final class TrustProbe {
                 .filter(line -> !line.contains("Deprecated option") && !line.contains("Unsupported option"))
                 .findFirst()
                 .orElse("it exits with status " + ssh.status());
-        return with(TrustFacts.CLIENT_FAULT + UnitLog.quote(error), trust);
+        return trust.with(
+                TrustFacts.SshFault.CLIENT_CONFIGURATION, "ssh cannot read its configuration: " + UnitLog.quote(error));
     }
 
     /** Returns whether sshd is installed, but nothing listens on the client's port, nor on the default, which a Host block may select. */
@@ -108,31 +111,35 @@ final class TrustProbe {
                 && !listener.matcher(sockets).find();
     }
 
-    private static TrustFacts with(String fault, TrustFacts trust) {
-        return new TrustFacts(
-                trust.certificates(),
-                Stream.concat(Stream.of(fault), trust.sshFaults().stream()).toList());
-    }
-
     private static TrustFacts.Certificate examine(
             Map<String, String> files, String file, String keyFile, @Nullable X509Certificate authority) {
         X509Certificate certificate = parse(files.getOrDefault(file, ""));
         if (certificate == null) {
             return new TrustFacts.Certificate(
-                    file, files.containsKey(file) ? "is damaged" : "is missing", 0, 0, !file.equals(TrustFacts.CUSTOM));
+                    file,
+                    files.containsKey(file) ? "is damaged" : "is missing",
+                    TrustFacts.CertificateFault.UNUSABLE,
+                    0,
+                    0,
+                    !file.equals(TrustFacts.CUSTOM));
         }
         boolean ofCluster = !file.equals(TrustFacts.CUSTOM) && isOfCluster(certificate);
         String fault = "";
+        TrustFacts.CertificateFault code = null;
         if (!files.containsKey(keyFile)) {
             fault = "has lost its key, " + keyFile;
+            code = TrustFacts.CertificateFault.UNUSABLE;
         } else if (!fits(certificate, files.getOrDefault(keyFile, ""))) {
             fault = "does not match its key, " + keyFile;
+            code = TrustFacts.CertificateFault.UNUSABLE;
         } else if (authority != null && (ofCluster || isOfCluster(authority)) && !isSignedBy(certificate, authority)) {
             fault = "was not issued by the cluster's present CA";
+            code = TrustFacts.CertificateFault.FOREIGN_CA;
         }
         return new TrustFacts.Certificate(
                 file,
                 fault,
+                code,
                 certificate.getNotBefore().toInstant().toEpochMilli(),
                 certificate.getNotAfter().toInstant().toEpochMilli(),
                 ofCluster);
@@ -197,38 +204,48 @@ final class TrustProbe {
                         .results()
                         .limit(1)
                         .anyMatch(value -> value.group(1).equalsIgnoreCase("no")))
-                .map(key -> TrustFacts.SSHD_FAULT + key + " no, so root on the other nodes cannot log in")
+                .map(key -> "sshd has " + key + " no, so root on the other nodes cannot log in")
                 .toList();
     }
 
-    private static List<String> sshFaults(Map<String, String> files, Path mount, Path root) {
+    private static TrustFacts withSshFaults(TrustFacts certificates, Map<String, String> files, Path mount, Path root) {
         List<String> hostKeys = IdentityProbe.sshHostKeys(root);
         if (hostKeys.isEmpty()) {
-            return List.of();
+            return certificates;
         }
-        List<String> faults = new ArrayList<>();
+        TrustFacts trust = certificates;
         if (!ProcAndSysFiles.target(root.resolve("root/.ssh/authorized_keys"))
                 .endsWith(mount.resolve(SHARED_KEYS).toString())) {
-            faults.add("/root/.ssh/authorized_keys is not a link to " + mount.resolve(SHARED_KEYS)
-                    + ", so it does not follow the cluster's list");
+            trust = trust.with(
+                    TrustFacts.SshFault.KEYS_NOT_SHARED,
+                    "/root/.ssh/authorized_keys is not a link to " + mount.resolve(SHARED_KEYS)
+                            + ", so it does not follow the cluster's list");
         }
-        faults.addAll(sshdFaults(root.resolve("etc/ssh")));
+        for (String fault : sshdFaults(root.resolve("etc/ssh"))) {
+            trust = trust.with(TrustFacts.SshFault.ROOT_REFUSED, fault);
+        }
         String ownKey = IdentityProbe.sshKey(root.resolve("root/.ssh/id_rsa.pub"));
         String authorized = files.getOrDefault(SHARED_KEYS, "");
         if (ownKey.isEmpty() || !Files.exists(root.resolve("root/.ssh/id_rsa"))) {
-            faults.add("root has no key pair /root/.ssh/id_rsa");
+            trust = trust.with(TrustFacts.SshFault.KEYS_NOT_SHARED, "root has no key pair /root/.ssh/id_rsa");
         } else if (Files.isReadable(root.resolve("root/.ssh/id_rsa"))
                 && !ProcAndSysFiles.text(root.resolve("root/.ssh/id_rsa")).endsWith("PRIVATE KEY-----")) {
-            faults.add(TrustFacts.DAMAGED_KEY);
+            trust = trust.with(
+                    TrustFacts.SshFault.DAMAGED_KEY,
+                    "root's private key /root/.ssh/id_rsa is damaged, so the node cannot log in on the others");
         } else if (authorized.getBytes(UTF_8).length < MountReading.MAX_FILE_BYTES
                 && authorized.lines().noneMatch(line -> !line.startsWith("#") && line.contains(ownKey))) {
-            faults.add("root's key is not in " + mount.resolve(SHARED_KEYS) + ", so the other nodes refuse it");
+            trust = trust.with(
+                    TrustFacts.SshFault.KEYS_NOT_SHARED,
+                    "root's key is not in " + mount.resolve(SHARED_KEYS) + ", so the other nodes refuse it");
         }
         String published = files.get("local/ssh_known_hosts");
         if (published != null && hostKeys.stream().noneMatch(published::contains)) {
-            faults.add("its host key is not the one in " + mount.resolve("local/ssh_known_hosts")
-                    + ", so ssh on the other nodes refuses to connect");
+            trust = trust.with(
+                    TrustFacts.SshFault.KEYS_NOT_SHARED,
+                    "its host key is not the one in " + mount.resolve("local/ssh_known_hosts")
+                            + ", so ssh on the other nodes refuses to connect");
         }
-        return faults;
+        return trust;
     }
 }

@@ -57,7 +57,7 @@ final class FactsClient {
                     answer.skewMs(),
                     answer.unproven());
         } catch (IOException e) {
-            return result.facts() != null ? result : failed(node, result.failure() + "; ssh: " + e.getMessage());
+            return result.facts() != null ? result : result.afterFailedSsh(String.valueOf(e.getMessage()));
         }
     }
 

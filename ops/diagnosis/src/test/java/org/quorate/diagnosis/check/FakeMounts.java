@@ -55,15 +55,19 @@ public final class FakeMounts {
                     .set(
                             id,
                             "/tree/trust",
-                            new TrustFacts(
-                                    List.of(certificate(TrustFacts.CA), certificate(TrustFacts.NODE)), List.of()));
+                            new TrustFacts(List.of(certificate(TrustFacts.CA), certificate(TrustFacts.NODE))));
         }
         return cluster;
     }
 
     private static TrustFacts.Certificate certificate(String file) {
         return new TrustFacts.Certificate(
-                file, "", YESTERDAY, FakeClusterFacts.NOW + Duration.ofDays(300).toMillis(), true);
+                file,
+                "",
+                null,
+                YESTERDAY,
+                FakeClusterFacts.NOW + Duration.ofDays(300).toMillis(),
+                true);
     }
 
     /** Returns a cluster in whose /etc/pve/corosync.conf a key was set a minute ago. */

@@ -50,14 +50,14 @@ class TrustProbeTest {
                 root.resolve("etc/ssh/sshd_config"), "#PermitRootLogin yes\nPermitRootLogin no\nPermitRootLogin yes\n");
         assertThat(TrustProbe.read(Map.of(), mount, root).sshFaults())
                 .hasSize(2)
-                .contains(TrustFacts.DAMAGED_KEY)
+                .contains("root's private key /root/.ssh/id_rsa is damaged, so the node cannot log in on the others")
                 .anyMatch(fault -> fault.contains("PermitRootLogin no"));
     }
 
     @Test
     void sshJudgesItsOwnConfiguration(@TempDir Path directory) throws IOException {
         assumeTrue(ProbeSubprocess.exists("ssh"), "ssh is not installed");
-        TrustFacts sound = new TrustFacts(List.of(), List.of());
+        TrustFacts sound = new TrustFacts(List.of());
         Path trace = directory.resolve("executed");
         Path file =
                 Files.writeString(directory.resolve("config"), "Match exec \"touch " + trace + "\"\nForwardAgent no\n");
@@ -72,7 +72,7 @@ class TrustProbeTest {
                         .sshFaults())
                 .singleElement()
                 .asString()
-                .startsWith(TrustFacts.CLIENT_FAULT)
+                .startsWith("ssh cannot read its configuration: ")
                 .contains("line 2", "permitrootlogin");
     }
 
@@ -86,7 +86,7 @@ class TrustProbeTest {
                    0: 00000000:08AE 00000000:0000 0A 00000000:00000000
                    1: 01004D0A:0016 02004D0A:9C40 01 00000000:00000000
                 """);
-        TrustFacts sound = new TrustFacts(List.of(), List.of());
+        TrustFacts sound = new TrustFacts(List.of());
         ProbeDeadline deadline = ProbeDeadline.of(Duration.ofMinutes(1));
 
         assertThat(TrustProbe.withSshClient(sound, root, deadline, "-Fnone").sshFaults())

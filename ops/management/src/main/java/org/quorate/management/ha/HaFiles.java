@@ -57,10 +57,18 @@ final class HaFiles {
         try {
             return work.apply(new HaFiles(host, console));
         } catch (HaException e) {
-            throw new OperationException(String.valueOf(e.getMessage()));
+            throw new OperationException(codeOf(e), String.valueOf(e.getMessage()));
         } catch (UncheckedIOException e) {
             throw OperationException.of(e);
         }
+    }
+
+    private static OperationException.Code codeOf(Throwable failure) {
+        return switch (failure.getCause()) {
+            case OperationException coded -> coded.code();
+            case HaException wrapped -> codeOf(wrapped);
+            case null, default -> OperationException.Code.OTHER;
+        };
     }
 
     static void use(HaHost host, OperatorConsole console, Consumer<HaFiles> work) throws OperationException {
@@ -164,7 +172,9 @@ final class HaFiles {
     void requireNotInError(String sid) {
         ServiceEntry entry = store.readManagerStatus().services.get(sid);
         if (entry != null && entry.state == ServiceState.ERROR) {
-            throw new HaException("service '" + sid + "' in error state, must be disabled and fixed first");
+            String message = "service '" + sid + "' in error state, must be disabled and fixed first";
+            throw new HaException(
+                    message, new OperationException(OperationException.Code.HA_SERVICE_IN_ERROR, message));
         }
     }
 

@@ -120,13 +120,13 @@ record RuleOperations(HaFiles files) {
         }
         Section updated = Sections.updated(former, parameters);
         SectionFormat.refuseProperties(updated).ifPresent(reason -> {
-            throw invalid(updated, "nodes", reason);
+            throw invalid(updated, "nodes", List.of(reason));
         });
         if (Rule.of(updated) instanceof Rule.NodeAffinity nodeRule
                 && !nodeRule.positive()
                 && updated.get("disable").isEmpty()) {
             if (nodeRule.avoidsAll(files.members.presence().keySet())) {
-                throw invalid(updated, "nodes", RuleChecks.AVOIDS_ALL_NODES);
+                throw invalid(updated, "nodes", List.of(RuleChecks.AVOIDS_ALL_NODES));
             }
             // A master that skips the key moves the services onto the nodes that they must avoid.
             files.requireManagers("negative node rules", LrmStatus::hasCurrentFeatures);
@@ -142,14 +142,19 @@ record RuleOperations(HaFiles files) {
                 .forEach(rule ->
                         reasons.add("it conflicts with the " + rule + ", which keeps its services on one node"));
         if (!reasons.isEmpty()) {
-            throw invalid(updated, "resources", String.join(", ", reasons));
+            throw invalid(updated, "resources", reasons);
         }
         files.store.write(changed);
     }
 
-    private static UncheckedIOException invalid(Section rule, String key, String reason) {
+    private static UncheckedIOException invalid(Section rule, String key, List<String> reasons) {
         return new UncheckedIOException(new OperationException(
-                OperationException.Kind.PARAMETER, "Rule '" + rule.id() + "' is invalid.", Map.of(key, reason)));
+                OperationException.Kind.PARAMETER,
+                reasons.contains(RuleChecks.EXCEEDS_NODES)
+                        ? OperationException.Code.HA_RULE_EXCEEDS_NODES
+                        : OperationException.Code.OTHER,
+                "Rule '" + rule.id() + "' is invalid.",
+                Map.of(key, String.join(", ", reasons))));
     }
 
     private static void requireKnown(Collection<String> given, Set<String> known, String what, String fault) {

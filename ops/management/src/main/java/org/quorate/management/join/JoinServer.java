@@ -188,7 +188,8 @@ public final class JoinServer {
             case LINK_ADDRESSES_UNUSABLE ->
                 "specify one unused address of this machine for each link of the cluster: --link0 ADDRESS ...";
             case HA_SERVICES -> "see 'ha-manager status' on a cluster node";
-            case OTHER -> "compare with " + EtcPve.COROSYNC_CONF + " of the cluster";
+            case OTHER, HA_SERVICE_IN_ERROR, HA_RULE_EXCEEDS_NODES ->
+                "compare with " + EtcPve.COROSYNC_CONF + " of the cluster";
         };
     }
 

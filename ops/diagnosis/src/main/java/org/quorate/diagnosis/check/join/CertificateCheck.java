@@ -73,8 +73,10 @@ public final class CertificateCheck extends HealthCheck {
         boolean isCa = certificate.file().equals(TrustFacts.CA);
         // Nodes compare fingerprints, so they accept a certificate that the operator has put in the place of the
         // cluster's.
-        boolean stillWorks =
-                fault.startsWith("expires") || (!certificate.ofCluster() && fault.startsWith("was not issued"));
+        long nowMs = node.facts().takenMs();
+        boolean stillWorks = certificate.code() == null
+                ? certificate.notBeforeMs() <= nowMs && nowMs <= certificate.notAfterMs()
+                : certificate.code() == TrustFacts.CertificateFault.FOREIGN_CA && !certificate.ofCluster();
         String file = "/etc/pve/" + certificate.file().replace("local/", "nodes/" + node.name() + '/');
         FindingBuilder finding = exam.report(
                         stillWorks ? Severity.WARNING : Severity.FAILURE,

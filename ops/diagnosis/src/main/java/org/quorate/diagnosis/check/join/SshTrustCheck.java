@@ -38,17 +38,17 @@ public final class SshTrustCheck extends HealthCheck {
                             "root's ssh trust between " + node + " and the other nodes is broken")
                     .about(Part.SSH_TRUST.of(node.id()))
                     .because(trust.sshFaults());
-            if (trust.sshFaults().stream().anyMatch(fault -> fault.startsWith(TrustFacts.CLIENT_FAULT))) {
+            if (trust.sshCodes().contains(TrustFacts.SshFault.CLIENT_CONFIGURATION)) {
                 finding.suggestFix(
                         "Correct that file on " + node.name() + ". 'ssh -G localhost' there lists all errors.");
-            } else if (trust.sshFaults().stream().anyMatch(fault -> fault.startsWith(TrustFacts.SSHD_NOT_LISTENING))) {
+            } else if (trust.sshCodes().contains(TrustFacts.SshFault.NOT_LISTENING)) {
                 finding.suggestFix("On " + node.name()
                         + ", start sshd, and let it listen on that port too. If the nodes reach it in another way, or not at all on purpose,"
                         + " acknowledge this warning.");
-            } else if (trust.sshFaults().stream().anyMatch(fault -> fault.startsWith(TrustFacts.SSHD_FAULT))) {
+            } else if (trust.sshCodes().contains(TrustFacts.SshFault.ROOT_REFUSED)) {
                 finding.suggestFix(
                         "In /etc/ssh on that node, let root log in with a key ('PermitRootLogin prohibit-password'), and reload sshd. If root is shut out on purpose, acknowledge this warning.");
-            } else if (trust.sshFaults().contains(TrustFacts.DAMAGED_KEY)) {
+            } else if (trust.sshCodes().contains(TrustFacts.SshFault.DAMAGED_KEY)) {
                 finding.suggestFix(
                         "On that node, restore the key from a backup. Otherwise move id_rsa and id_rsa.pub away, and run 'pvecm updatecerts'; other machines that know the old key then refuse the node.");
             } else if (node.id() == exam.cluster().own().id()) {

@@ -137,7 +137,7 @@ public final class NodeNotMemberCheck extends HealthCheck {
                             "If the partition is simulated, heal it.",
                             CommandRisk.NOTHING,
                             exam.commands().quorate("heal"));
-        } else if (nodeQueryResult.failure().contains("; ssh: ")) {
+        } else if (nodeQueryResult.sshFailed()) {
             findingBuilder
                     .because("it could not be queried: " + nodeQueryResult.failure())
                     .suggestFix("Start the machine if it is off. Otherwise run the doctor at its console.");

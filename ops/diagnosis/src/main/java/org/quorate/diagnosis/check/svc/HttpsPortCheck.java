@@ -1,7 +1,6 @@
 package org.quorate.diagnosis.check.svc;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
@@ -74,16 +73,22 @@ public final class HttpsPortCheck extends HealthCheck {
         services.lastWords(unit).stream()
                 .filter(line -> !line.equals(cause))
                 .forEach(line -> finding.because("it logged: " + line));
-        String said = (port.failure() + ' ' + services.lastWords(unit)).toLowerCase(Locale.ROOT);
+        String code = problem.map(UnitDetails.Problem::code).orElse("");
+        // The TLS library and pveproxy have no codes.
+        String foreign = port.failure() + ' ' + (unit.equals(SystemdUnitFacts.API) ? "" : services.lastWords(unit));
         if (!port.holder().isEmpty()) {
             finding.suggestFix(
                     "Stop that program, or move it to another port. The service then takes the port by itself.",
                     CommandRisk.ONLY_READS,
                     exam.commands().on(node.id(), "ss -tlpn sport = :" + port.port()));
-        } else if (said.contains("api.conf") || said.contains("cannot listen")) {
+        } else if (port.fault() == PortFacts.Fault.SETTINGS
+                || code.equals(ServiceProblem.BAD_CONFIGURATION)
+                || code.equals(ServiceProblem.CANNOT_LISTEN)) {
             finding.suggestFix(
                     "Correct /etc/quorate/api.conf, or the node's addresses. The service notices that by itself.");
-        } else if (said.matches("(?s).*(certificate|signature|private key|-ssl\\.).*")) {
+        } else if (code.equals(ServiceProblem.BAD_CERTIFICATE)
+                || foreign.matches("(?is).*(certificate|signature|private key|-ssl\\.).*")) {
+            String said = port.failure() + ' ' + services.lastWords(unit);
             CertificateAdvice.give(
                     exam, node, finding, said.contains("pveproxy-ssl") || (port.works() && !said.contains("pve-ssl")));
         } else {
