@@ -12,8 +12,12 @@ module org.quorate.agent {
     requires org.eclipse.jetty.server;
 
     exports org.quorate.agent;
+    exports org.quorate.agent.alerts;
+    exports org.quorate.agent.alerts.linux;
 
-    // Jackson serializes the dashboard's records by reflection.
+    // Jackson serializes records by reflection.
+    opens org.quorate.agent.alerts.linux to
+            com.fasterxml.jackson.databind;
     opens org.quorate.agent.dashboard to
             com.fasterxml.jackson.databind;
 }

@@ -26,6 +26,8 @@ module org.quorate.cli {
     // picocli sets the annotated fields of the commands by reflection.
     opens org.quorate.cli to
             info.picocli;
+    opens org.quorate.cli.alerts to
+            info.picocli;
     opens org.quorate.cli.command to
             info.picocli;
     opens org.quorate.cli.config to

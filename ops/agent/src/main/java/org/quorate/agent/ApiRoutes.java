@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.quorate.agent.acts.DashboardActionHandler;
+import org.quorate.agent.alerts.linux.AlertService;
 import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
 import org.quorate.agent.http.Route;
@@ -84,6 +85,7 @@ final class ApiRoutes {
     private final FactsResponse facts;
     private final DashboardActionHandler acts;
     private final ClusterApi api;
+    private final AlertService alerts;
 
     ApiRoutes(
             ManagedHost managedHost,
@@ -91,12 +93,14 @@ final class ApiRoutes {
             ClusterCredentials credentials,
             RequestAuthenticator authenticator,
             LoginHandler logins,
-            BiFunction<Duration, Duration, NodeFacts> own) {
+            BiFunction<Duration, Duration, NodeFacts> own,
+            AlertService alerts) {
         this.managedHost = managedHost;
         this.log = log;
         this.credentials = credentials;
         this.authenticator = authenticator;
         this.logins = logins;
+        this.alerts = alerts;
         this.facts = new FactsResponse(own);
         this.acts = new DashboardActionHandler(
                 () -> own.apply(NodeFactsCollector.USUAL_BUDGET, Patience.DEFAULT_LIMIT), log);
@@ -126,6 +130,8 @@ final class ApiRoutes {
                 (exchange, _) -> envelope(logins.login(
                         exchange,
                         HttpRequestParameters.of(exchange, HttpRequestParameters.MAX_ANONYMOUS_BODY_BYTES)))));
+        routes.add(route(AlertService.REQUEST.request(), PathTemplate::exactly, (exchange, _) ->
+                new byte[][] {alerts.answer(exchange)}));
         for (String name : acts.names()) {
             routes.add(route(
                     "POST " + DashboardActionHandler.PATH + name,

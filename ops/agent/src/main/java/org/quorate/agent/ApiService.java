@@ -6,6 +6,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import org.quorate.agent.alerts.linux.AlertService;
 import org.quorate.diagnosis.probe.NodeFactsCollector;
 import org.quorate.diagnosis.probe.NodePaths;
 import org.quorate.diagnosis.transport.ClusterFactsCollector;
@@ -57,7 +58,10 @@ public final class ApiService {
             throws IOException, GeneralSecurityException {
         HeapShrinker heap = HeapShrinker.permitting(16, 2);
         ReloadedSettings settings = new ReloadedSettings(ApiSettings.FILE, log, problems);
-        HttpsListeners listeners = listeners(settings, log, problems);
+        NodeFactsCollector collector = new NodeFactsCollector(NodePaths.machine());
+        AlertService alerts =
+                new AlertService(new RealClusterFactsCollector(collector, RealClusterFactsCollector.Reach.HTTPS), log);
+        HttpsListeners listeners = listeners(collector, alerts, settings, log, problems);
         NodeReconciler nodeReconciler = new NodeReconciler(LinuxManagedHost.INSTANCE, log);
         // Report readiness now: finishing a join starts and stops other units, which must not wait for this one.
         SystemdNotify systemd = SystemdNotify.fromEnvironment();
@@ -69,8 +73,10 @@ public final class ApiService {
         Thread chores = Thread.ofPlatform().daemon().name("upkeep").start(() -> keepUp(nodeReconciler, log));
         // This has its own thread too, because other background work can take minutes.
         Thread haStart = Thread.ofPlatform().daemon().name("ha-autostart").start(() -> startHaWhenNeeded(log));
+        alerts.start();
         while (chores.isAlive() && haStart.isAlive()) {
             listeners.update(settings.get());
+            alerts.publishProblems(problems);
             heap.tick(0);
             LinuxManagedHost.INSTANCE.time().pause(PAUSE);
         }
@@ -81,16 +87,20 @@ public final class ApiService {
     }
 
     private static HttpsListeners listeners(
-            Supplier<ApiSettings> settings, OperatorConsole log, ServiceProblemFile problems)
+            NodeFactsCollector collector,
+            AlertService alerts,
+            Supplier<ApiSettings> settings,
+            OperatorConsole log,
+            ServiceProblemFile problems)
             throws GeneralSecurityException, IOException {
-        NodeFactsCollector collector = new NodeFactsCollector(NodePaths.machine());
         DoctorService.start(collector, () -> !settings.get().needsLogin().contains(ApiSettings.Page.DASHBOARD), log);
         NodeAddresses nodes = new NodeAddresses(StandardPaths.COROSYNC_CONF);
         RouteTables.Machine machine = new RouteTables.Machine(
                 LinuxManagedHost.INSTANCE, RootAccount.PAM, nodes, settings, log, LoginGate.systemLog(log));
         ClusterFactsCollector forViewers =
                 new RealClusterFactsCollector(collector, RealClusterFactsCollector.Reach.HTTPS);
-        return new HttpsListeners(log, problems, nodes, RouteTables.withApi(machine, forViewers, collector::gather));
+        return new HttpsListeners(
+                log, problems, nodes, RouteTables.withApi(machine, forViewers, collector::gather, alerts));
     }
 
     private static void startHaWhenNeeded(OperatorConsole log) {

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.quorate.agent.alerts.linux.AlertService;
 import org.quorate.agent.dashboard.DashboardHandler;
 import org.quorate.agent.http.Exchange;
 import org.quorate.agent.http.HttpResponses;
@@ -41,7 +42,11 @@ final class RouteTables {
             Consumer<String> failedLogins) {}
 
     /** Returns the router of the service. */
-    static Router withApi(Machine machine, ClusterFactsCollector cluster, BiFunction<Duration, Duration, NodeFacts> own)
+    static Router withApi(
+            Machine machine,
+            ClusterFactsCollector cluster,
+            BiFunction<Duration, Duration, NodeFacts> own,
+            AlertService alerts)
             throws IOException {
         ClusterCredentials credentials = new ClusterCredentials(machine.host);
         LoginGate gate = new LoginGate(machine.host.time(), machine.nodes, machine.failedLogins);
@@ -50,7 +55,7 @@ final class RouteTables {
         RequestAuthenticator authenticator =
                 new RequestAuthenticator(machine.host, credentials, machine.nodes, tokenGate, machine.settings);
         LoginHandler logins = new LoginHandler(machine.host, machine.log, credentials, gate, machine.root);
-        ApiRoutes api = new ApiRoutes(machine.host, machine.log, credentials, authenticator, logins, own);
+        ApiRoutes api = new ApiRoutes(machine.host, machine.log, credentials, authenticator, logins, own, alerts);
         return new Router(Stream.concat(
                         api.routes().stream(),
                         pages(

@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.agent.alerts.linux.AlertService;
 import org.quorate.agent.http.Router;
 import org.quorate.base.RandomSource;
 import org.quorate.diagnosis.fact.NodeFacts;
@@ -71,7 +72,12 @@ final class FakeService implements HostClock, RootAccount {
                 _ -> {
                     throw new AssertionError("no request here opens the stream");
                 },
-                (_, _) -> facts);
+                (_, _) -> facts,
+                new AlertService(
+                        _ -> {
+                            throw new AssertionError("there is no target");
+                        },
+                        log::add));
     }
 
     FakeService(Path root) throws IOException, ReflectiveOperationException {

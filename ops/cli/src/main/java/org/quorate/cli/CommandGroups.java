@@ -46,6 +46,7 @@ final class CommandGroups {
                     new Entry("history", "Show the events of all nodes in one timeline"),
                     new Entry("report", "Write an archive for a bug report"),
                     new Entry("dashboard", "Serve a read-only dashboard and metrics over HTTP"),
+                    new Entry("alerts", "Send alerts by mail, webhook or command"),
                     new Entry("fs", "Read, change, back up and restore /etc/pve"),
                     new Entry("pvecm", "Create a cluster; add and remove nodes and links"),
                     new Entry("ha-manager", "Manage highly available services"),

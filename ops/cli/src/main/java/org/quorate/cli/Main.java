@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.base.wire.SurrogateEscape;
+import org.quorate.cli.alerts.AlertsCommand;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
 import org.quorate.cli.command.HelpCommand;
@@ -112,6 +113,7 @@ public final class Main implements Runnable, ToolCatalog {
             ReportCommand.class,
             ExplainCommand.class,
             DashboardCommand.class,
+            AlertsCommand.class,
             LocalNodeCommands.Start.class,
             LocalNodeCommands.Stop.class,
             LocalNodeCommands.Kill.class,

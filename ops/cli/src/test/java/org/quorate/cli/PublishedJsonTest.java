@@ -21,7 +21,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.agent.alerts.Alert;
+import org.quorate.agent.alerts.AlertFormat;
+import org.quorate.agent.alerts.AlertTarget;
+import org.quorate.agent.alerts.linux.AlertQuery;
 import org.quorate.base.RingId;
+import org.quorate.cli.alerts.AlertsFormatter;
 import org.quorate.cli.ha.HaFixture;
 import org.quorate.cli.report.FirewallOutputFormatter;
 import org.quorate.cli.report.TimeoutAdviceFormatter;
@@ -62,6 +67,7 @@ final class PublishedJsonTest {
         run("simulate", "--json", "--scenario", crashOfAService(directory));
         addWhatNeedsMoreThanADaemon();
         addWhatNeedsASickCluster();
+        addAlerts();
 
         try (Stream<Path> schemas = Files.list(Path.of("../../docs/reference/schema"))) {
             assertThat(schemas.map(file -> file.getFileName().toString().replace(".json", "")))
@@ -112,6 +118,14 @@ final class PublishedJsonTest {
         run("replay", "--json", "--step", recording.toString());
         Files.write(recording, RecordingFileDissector.withAnotherSum(Files.readAllBytes(recording)));
         run("replay", "--json", recording.toString());
+    }
+
+    private void addAlerts() throws IOException {
+        AlertTarget target = new AlertTarget("ops", AlertTarget.Type.MAIL, "root", List.of(), 0);
+        add(AlertsFormatter.json(List.of(
+                new AlertQuery.Result(target, "n1", 2, ""), new AlertQuery.Result(target, "n2", null, "refused"))));
+        add(new AlertFormat("c")
+                .json(new Alert("b", "cleared", "note", 1, "n1", "QR-FS-001", "n2", "text", List.of(), List.of("a"))));
     }
 
     private void askAFileSystem(Path directory) throws Exception {

@@ -26,6 +26,7 @@ public record ServiceProblem(String code, String text, long sinceMs, long pid) {
     public static final String COROSYNC_UNREACHABLE = "corosync-unreachable";
     public static final String FOREIGN_CLUSTER = "foreign-cluster";
     public static final String INTERNAL_ERROR = "internal-error";
+    public static final String ALERTS_FAILING = "alerts-failing";
 
     /** The daemon exits for a reason that has no code of its own. */
     public static final String FAILED = "failed";

@@ -169,6 +169,10 @@ public final class ServiceProblemFile {
                         .filter(each -> each.getKey().equals(ServiceProblem.CANNOT_WRITE)
                                 || each.getKey().equals(ServiceProblem.DISK_STALLED))
                         .findFirst()
+                        // Failing alerts cause no other problem, and must not hide one.
+                        .or(() -> problems.entrySet().stream()
+                                .filter(each -> !each.getKey().equals(ServiceProblem.ALERTS_FAILING))
+                                .findFirst())
                         .map(Map.Entry::copyOf)
                         .orElse(problems.firstEntry());
             }

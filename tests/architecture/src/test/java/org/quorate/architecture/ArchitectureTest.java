@@ -104,6 +104,11 @@ class ArchitectureTest {
                 "org.quorate.diagnosis.history..");
     }
 
+    @Test
+    void theDecisionsAboutAlertsArePure() {
+        assertPure("org.quorate.agent.alerts");
+    }
+
     /** Paths and file exceptions are only data in management, so this rule is narrower than that of {@code core}. */
     @Test
     void theOperationsOfManagementReachTheMachineOnlyThroughItsInterfaces() {

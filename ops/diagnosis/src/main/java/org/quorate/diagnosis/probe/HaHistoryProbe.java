@@ -13,7 +13,7 @@ import org.quorate.diagnosis.fact.SecretRedactor;
 import org.quorate.ha.history.HaHistoryEntry;
 
 /** Reads the events that the HA daemons of a node have recorded. */
-final class HaHistoryProbe {
+public final class HaHistoryProbe {
     static final int MAX_EVENTS = 500;
 
     /** These events quote agents and checks, which may print a password. */
@@ -27,7 +27,7 @@ final class HaHistoryProbe {
     private HaHistoryProbe() {}
 
     /** Returns the most recent events, oldest first. The last reset is included however many events have followed it. */
-    static List<HaFacts.Event> read(Path directory) throws IOException {
+    public static List<HaFacts.Event> read(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }

@@ -47,6 +47,7 @@ public final class HttpsPortCheck extends HealthCheck {
         // The certificate is in /etc/pve, so it is unreadable whenever the mount is broken.
         Optional<UnitDetails.Problem> problem = services.unit(unit)
                 .map(UnitDetails::problem)
+                .filter(found -> !found.code().equals(ServiceProblem.ALERTS_FAILING))
                 .filter(found -> !found.hasExited()
                         && (!found.code().equals(ServiceProblem.BAD_CERTIFICATE) || isMounted(node)));
         if (port == null

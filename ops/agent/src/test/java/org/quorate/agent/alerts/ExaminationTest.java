@@ -1,0 +1,65 @@
+package org.quorate.agent.alerts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.DoctorReport;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.NodeQueryResult;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.finding.Acknowledgements;
+import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+
+class ExaminationTest {
+    private static Finding finding(String code, Severity severity, Finding.Symptom... symptoms) {
+        return new Finding(
+                code,
+                severity,
+                DoctorCheckStage.RISK,
+                1,
+                "headline",
+                List.of("evidence"),
+                "",
+                "reboot",
+                "",
+                List.of(symptoms));
+    }
+
+    @Test
+    void whatIsFoldedAcknowledgedOrUnknownIsNeitherPresentNorGone() {
+        Finding accepted = finding("QR-A-001", Severity.NOTE);
+        NodeFacts own = NodeFacts.builder("n1", 5)
+                .acknowledged(List.of(Acknowledgements.accept(accepted, "root", 1, "")))
+                .build();
+        ClusterFacts cluster = new ClusterFacts(
+                new RespondingNode(1, "n1", own),
+                List.of(
+                        new NodeQueryResult(1, "n1", own, "", "", 0),
+                        new NodeQueryResult(2, "n2", null, "", "refused", 0)),
+                null);
+        Finding cause = finding(
+                "QR-B-001",
+                Severity.FAILURE,
+                new Finding.Symptom("QR-C-001", Severity.FAILURE, 2, "n2 is out", List.of(), true));
+
+        Examination exam = Examination.of(
+                cluster,
+                new DoctorReport(
+                        DoctorReport.Status.FAILURE,
+                        List.of(cause),
+                        List.of(accepted, finding("QR-D-001", Severity.NOTE)),
+                        List.of("the check QR-E-001 has failed")));
+
+        assertThat(exam.muted()).containsExactlyInAnyOrder("QR-A-001/1", "QR-C-001/2");
+        assertThat(exam.gaps()).contains("2/", "1/" + NodeFacts.RING, "QR-E-001");
+        assertThat(exam.absentNodes()).contains(2L);
+        assertThat(exam.findings()).hasSize(1);
+        assertThat(exam.findings().getFirst().details())
+                .contains("evidence", "As a result, n2 is out")
+                .noneMatch(line -> line.contains("reboot"));
+    }
+}

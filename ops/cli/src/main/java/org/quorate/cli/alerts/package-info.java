@@ -1,0 +1,5 @@
+/** The command {@code quorate alerts}. */
+@NullMarked
+package org.quorate.cli.alerts;
+
+import org.jspecify.annotations.NullMarked;

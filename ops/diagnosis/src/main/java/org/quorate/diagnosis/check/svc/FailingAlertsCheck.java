@@ -1,0 +1,39 @@
+package org.quorate.diagnosis.check.svc;
+
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.ServiceFacts;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.fact.UnitDetails;
+import org.quorate.diagnosis.finding.CommandRisk;
+import org.quorate.diagnosis.finding.DoctorCheckContext;
+import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+import org.quorate.host.ServiceProblem;
+
+/** Reports what keeps quorate-api from sending alerts. */
+public final class FailingAlertsCheck extends HealthCheck {
+    public FailingAlertsCheck() {
+        super("QR-SVC-020", DoctorCheckStage.RISK, "Alerts cannot be sent", """
+                No node has been able to deliver an alert to one of the targets for a minute, or quorate-api cannot read or copy the
+                targets, or cannot examine the cluster. Alerts wait in a queue and are retried. 'quorate alerts test' tries every
+                target from every node.
+                """);
+    }
+
+    @Override
+    public void examine(DoctorCheckContext exam) {
+        for (RespondingNode node : exam.nodes()) {
+            ServiceFacts.of(node.facts())
+                    .unit(SystemdUnitFacts.API)
+                    .map(UnitDetails::problem)
+                    .filter(problem -> problem.code().equals(ServiceProblem.ALERTS_FAILING) && !problem.hasExited())
+                    .ifPresent(problem -> exam.report(Severity.WARNING, node.id(), node + " cannot send all alerts")
+                            .because(problem.text())
+                            .suggestFix(
+                                    "Remove the cause, or the target. This command shows the last error on each node.",
+                                    CommandRisk.ONLY_READS,
+                                    exam.commands().on(node.id(), "quorate alerts list")));
+        }
+    }
+}
