@@ -42,6 +42,8 @@ module org.quorate.cli {
             info.picocli;
     opens org.quorate.cli.recording to
             info.picocli;
+    opens org.quorate.cli.rolling to
+            info.picocli;
     opens org.quorate.cli.simulate to
             info.picocli;
     opens org.quorate.cli.status to

@@ -30,6 +30,8 @@ module org.quorate.management {
     exports org.quorate.management.keys;
     exports org.quorate.management.linux;
     exports org.quorate.management.peer;
+    exports org.quorate.management.rolling;
+    exports org.quorate.management.rolling.state;
     exports org.quorate.management.spi;
     exports org.quorate.management.x509;
 }

@@ -19,6 +19,11 @@ postgresql_in_shared_directory() {
     pg_conftool 15 main set data_directory /srv/shared/15/main
 }
 
+postgresql_on_the_network() {
+    pg_conftool 15 main set listen_addresses '*'
+    echo 'host all postgres 10.77.0.0/24 trust' >>/etc/postgresql/15/main/pg_hba.conf
+}
+
 mariadb_in_shared_directory() {
     [ -d /srv/shared/mysql ] || cp -a /var/lib/mysql /srv/shared
     install -d -o mysql -g mysql /var/log/mysql

@@ -20,6 +20,7 @@ import org.quorate.host.StandardPaths;
 import org.quorate.management.OperatorConsole;
 import org.quorate.management.api.NodeReconciler;
 import org.quorate.management.linux.LinuxManagedHost;
+import org.quorate.management.rolling.RollingRunner;
 import org.quorate.posix.local.SystemdNotify;
 import org.quorate.posix.process.UnixAccounts;
 
@@ -62,7 +63,8 @@ public final class ApiService {
         AlertService alerts =
                 new AlertService(new RealClusterFactsCollector(collector, RealClusterFactsCollector.Reach.HTTPS), log);
         HttpsListeners listeners = listeners(collector, alerts, settings, log, problems);
-        NodeReconciler nodeReconciler = new NodeReconciler(LinuxManagedHost.INSTANCE, log);
+        RollingRunner rolling = new RollingRunner(LinuxManagedHost.INSTANCE, new DoctorInspector(collector), log);
+        NodeReconciler nodeReconciler = new NodeReconciler(LinuxManagedHost.INSTANCE, rolling::run, log);
         // Report readiness now: finishing a join starts and stops other units, which must not wait for this one.
         SystemdNotify systemd = SystemdNotify.fromEnvironment();
         systemd.ready();

@@ -50,6 +50,7 @@ final class CommandGroups {
                     new Entry("fs", "Read, change, back up and restore /etc/pve"),
                     new Entry("pvecm", "Create a cluster; add and remove nodes and links"),
                     new Entry("ha-manager", "Manage highly available services"),
+                    new Entry("rolling", "Restart, reboot or upgrade one node at a time"),
                     new Entry("pvesh", "Read the REST API; change HA and API tokens")));
 
     private static final Group LOCAL_CLUSTER = new Group(

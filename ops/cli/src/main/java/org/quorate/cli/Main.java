@@ -35,6 +35,7 @@ import org.quorate.cli.pvecm.PvecmHelp;
 import org.quorate.cli.pvesh.Pvesh;
 import org.quorate.cli.recording.RecordCommand;
 import org.quorate.cli.recording.ReplayCommand;
+import org.quorate.cli.rolling.RollingCommand;
 import org.quorate.cli.selection.DaemonTargetOptions;
 import org.quorate.cli.simulate.SimulateCommand;
 import org.quorate.cli.status.LinksCommand;
@@ -125,6 +126,7 @@ public final class Main implements Runnable, ToolCatalog {
             ConfigCommand.class,
             FirewallCommand.class,
             FsCommand.class,
+            RollingCommand.class,
             SimulateCommand.class,
             RecordCommand.class,
             ReplayCommand.class,
@@ -294,6 +296,10 @@ public final class Main implements Runnable, ToolCatalog {
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> CommandGroups.text());
         // Options after the node id belong to the program that exec runs.
         Optional.ofNullable(line.getSubcommands().get("exec")).ifPresent(exec -> exec.setStopAtPositional(true));
+        // An argument such as curl's @FILE belongs to the command that the nodes run.
+        if (name.equals("rolling")) {
+            line.setExpandAtFiles(false);
+        }
         line.registerConverter(Path.class, RawFileNames::path);
         return line;
     }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,6 +31,7 @@ import org.quorate.cli.alerts.AlertsFormatter;
 import org.quorate.cli.ha.HaFixture;
 import org.quorate.cli.report.FirewallOutputFormatter;
 import org.quorate.cli.report.TimeoutAdviceFormatter;
+import org.quorate.cli.rolling.RollingFormatter;
 import org.quorate.config.cmap.CmapType;
 import org.quorate.config.cmap.CmapValue;
 import org.quorate.daemon.control.QuorumStatus;
@@ -43,6 +45,8 @@ import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.history.ClusterTimeline;
 import org.quorate.management.firewall.FirewallDialect;
+import org.quorate.management.rolling.state.RollingPlan;
+import org.quorate.management.rolling.state.RollingState;
 import org.quorate.services.report.QuorumFlag;
 import org.quorate.services.report.VoteSummary;
 import org.quorate.tools.output.JsonOutput;
@@ -206,6 +210,9 @@ final class PublishedJsonTest {
         add(JsonOutput.quorum(
                 new QuorumStatus("corosync_votequorum", -1, new RingId(-1, 4), true, List.of(member), votes)));
         add(JsonOutput.quorum(new QuorumStatus(null, 1, RingId.NONE, false, List.of(), null)));
+        add(RollingFormatter.json(Optional.empty()));
+        add(RollingFormatter.json(Optional.of(RollingState.begin(
+                1, new RollingPlan(List.of("a", "b"), List.of("true"), false, "", "", false, false, 60), 1))));
         add(JsonOutput.cmapEntry("a.b", CmapValue.ofBytes(CmapType.BINARY, new byte[1])));
     }
 

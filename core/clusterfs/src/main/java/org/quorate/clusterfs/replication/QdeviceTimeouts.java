@@ -15,11 +15,16 @@ public record QdeviceTimeouts(long timeout, long syncTimeout) {
     /** A handover takes 2.4 timeouts. */
     private static final int HANDOVER_TIMEOUTS = 3;
 
+    /** Returns an upper bound of the handover delay, in ms. */
+    public long handoverMillis() {
+        return HANDOVER_TIMEOUTS * timeout;
+    }
+
     /**
      * Returns for how many seconds after the loss of quorum the vote counts as part of the same failover. The survivor
      * must not wait for the dead node then.
      */
     long failoverSeconds() {
-        return Math.max(SHORTEST_FAILOVER_SECONDS, (syncTimeout + HANDOVER_TIMEOUTS * timeout) / 1000);
+        return Math.max(SHORTEST_FAILOVER_SECONDS, (syncTimeout + handoverMillis()) / 1000);
     }
 }

@@ -23,6 +23,7 @@ import org.quorate.ha.status.ManagerStatusJson;
 import org.quorate.ha.store.ConfigurationReader;
 import org.quorate.ha.store.PveStore;
 import org.quorate.management.ha.HaAssignments;
+import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.pmxcfs.backup.RestoreFilter;
 import org.quorate.pmxcfs.backup.TreeView;
 import org.quorate.pmxcfs.control.Listing;
@@ -118,6 +119,9 @@ final class HaRestoreRules implements RestoreFilter {
     private Optional<String> reasonToSkip(String path, byte @Nullable [] content) {
         if (RUNTIME.matcher(path).matches()) {
             return Optional.of(RUNTIME_REASON);
+        }
+        if (path.equals(RollingFile.NAME)) {
+            return Optional.of("it would bring back an old rolling operation");
         }
         if (path.startsWith("priv/lock/")) {
             return Optional.of("locks are never restored");

@@ -33,6 +33,7 @@ import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.peer.ApiJson;
 import org.quorate.management.peer.PeerApiClient;
+import org.quorate.management.rolling.NodeActivity;
 
 /**
  * The management requests that a node answers over HTTPS or ssh (spec 70 §5). The paths below {@code /quorate} are
@@ -229,6 +230,13 @@ public final class ClusterApi {
                 AccessLevel.ROOT,
                 ParameterSchema.NONE,
                 (_, _) -> new ConfigRolloutVerifier(managedHost).answer());
+        table.add(
+                "GET " + NodeActivity.PATH,
+                RequestSummary.object(
+                        "Whether this node is busy, and what would be in the way of its turn in a rolling operation"),
+                AccessLevel.ROOT,
+                ParameterSchema.NONE,
+                (_, _) -> NodeActivity.answer(managedHost));
         table.add(
                 "POST " + StagedAuthkey.STAGE_PATH,
                 RequestSummary.change("Store a new authkey in /etc/corosync/authkey.next"),

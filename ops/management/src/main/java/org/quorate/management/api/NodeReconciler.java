@@ -45,12 +45,13 @@ public final class NodeReconciler {
 
     /** A piece of background work that is retried on every run. */
     @FunctionalInterface
-    private interface BackgroundJob {
+    public interface BackgroundJob {
         void run() throws IOException;
     }
 
     private final ManagedHost managedHost;
     private final EtcPve etcPve;
+    private final BackgroundJob rolling;
     private final OperatorConsole log;
     private final Map<String, String> complaints = new HashMap<>();
     private @Nullable PendingJoin watched;
@@ -58,7 +59,9 @@ public final class NodeReconciler {
     private long sweptAtNanos;
     private long certificateCheckedAtNanos;
 
-    public NodeReconciler(ManagedHost managedHost, OperatorConsole log) {
+    /** Creates the reconciler. The job takes the node's part in a rolling operation, for which it needs the doctor. */
+    public NodeReconciler(ManagedHost managedHost, BackgroundJob rolling, OperatorConsole log) {
+        this.rolling = rolling;
         this.managedHost = managedHost;
         this.etcPve = managedHost.etcPve();
         this.log = log;
@@ -109,6 +112,7 @@ public final class NodeReconciler {
         attempt("lowering the expected votes again", () -> ifFree(votes.isPending(), () -> votes.finishPending(log)));
         attempt("restoring the expected votes", () -> votes.withdrawIfPossible(log));
         attempt("removing a node whose join has stalled", this::watchPendingJoin);
+        attempt("continuing the rolling operation", rolling);
         attempt("deleting temporary files", this::deleteTemporaryFiles);
     }
 

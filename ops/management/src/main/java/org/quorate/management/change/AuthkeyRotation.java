@@ -18,6 +18,7 @@ import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.peer.PeerApiClient;
+import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.spi.FileAccess;
 
 /**
@@ -45,6 +46,7 @@ public final class AuthkeyRotation {
         EditableCorosyncConf _ = managedHost.etcPve().requireCluster();
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator);
                 CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, operator)) {
+            RollingFile.requireNone(managedHost);
             EditableCorosyncConf conf = managedHost.etcPve().requireCluster();
             requireRotatable(conf);
             configRolloutVerifier.requireMembers(conf);

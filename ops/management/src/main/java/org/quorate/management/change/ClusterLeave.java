@@ -31,6 +31,7 @@ import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.NodeFileGenerator;
 import org.quorate.management.keys.SshKeys;
 import org.quorate.management.peer.PeerApiClient;
+import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.management.spi.PeerApi;
 
@@ -70,6 +71,7 @@ public final class ClusterLeave {
             }
             String name = managedHost.name();
             EditableCorosyncConf conf = etcPve.conf();
+            RollingFile.requireNone(managedHost);
             new HaPreconditions(managedHost).requireNoLocalServices();
             HaManagerUnits manager = new HaManagerUnits(managedHost);
             manager.stop(operator);

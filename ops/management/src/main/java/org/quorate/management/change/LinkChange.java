@@ -26,6 +26,7 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.peer.ApiJson;
+import org.quorate.management.rolling.state.RollingFile;
 
 /**
  * Implements {@code pvecm address}. A running corosync can add or remove a link, but cannot change an address on a
@@ -53,6 +54,7 @@ public final class LinkChange implements AutoCloseable {
 
     /** Returns the cluster's configuration, or throws if its links cannot be changed now. */
     public static EditableCorosyncConf requirePossible(ManagedHost managedHost) throws IOException {
+        RollingFile.requireNone(managedHost);
         EditableCorosyncConf conf = managedHost.etcPve().requireCluster();
         if (!conf.totem("transport", "knet").equals("knet")) {
             throw new OperationException("links can be changed at run time only with the knet transport");

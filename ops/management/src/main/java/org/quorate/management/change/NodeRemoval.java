@@ -23,6 +23,7 @@ import org.quorate.management.host.VoteChange;
 import org.quorate.management.join.PendingJoin;
 import org.quorate.management.keys.ClusterCertificates;
 import org.quorate.management.keys.SshKeys;
+import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.spi.CorosyncControl;
 import org.quorate.management.spi.FileAccess;
 
@@ -70,6 +71,7 @@ public final class NodeRemoval {
                         && operator.confirms(splitWarning(find(name)) + "\nIs it switched off (yes/no)? "));
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator);
                 CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, operator)) {
+            RollingFile.requireNone(managedHost);
             NodelistEntry node = find(name);
             if (!isDeclaredOff && couldSplit(node)) {
                 throw new OperationException(

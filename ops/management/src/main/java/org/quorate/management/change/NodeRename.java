@@ -20,6 +20,7 @@ import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.keys.NodeFileGenerator;
 import org.quorate.management.keys.SshKeys;
+import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.spi.FileAccess;
 
 /**
@@ -60,6 +61,7 @@ public final class NodeRename {
                 if (isBegun) {
                     setHostName(old);
                 }
+                RollingFile.requireNone(managedHost);
                 requirePossible(old, name, operator);
                 manager.stop(operator);
 

@@ -24,6 +24,7 @@ import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.host.StaleFiles;
 import org.quorate.management.peer.SshPeerApi;
+import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.spi.CorosyncControl;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.management.spi.PmxcfsControl;
@@ -101,6 +102,7 @@ public final class QdeviceSetup {
         }
         requirePlainVotes();
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator)) {
+            RollingFile.requireNone(managedHost);
             if (validatedParameters.has("invite")) {
                 byInvitation();
             } else {
@@ -298,6 +300,7 @@ public final class QdeviceSetup {
         List<RemoteHost> nodes =
                 onlineNodes("If you have verified that the missing nodes are switched off, pass --others-are-off.");
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator)) {
+            RollingFile.requireNone(managedHost);
             boolean needsFewerVotes = 2 * nodes.size() <= conf.nodes().size();
             if (conf.hasQuorumDevice()) {
                 managedHost.files().replace(REMOVING, share.isInTree() ? SHARED : "", "rw-------");

@@ -30,6 +30,7 @@ import org.quorate.management.keys.JoinToken;
 import org.quorate.management.keys.Secrets;
 import org.quorate.management.keys.StagedAuthkey;
 import org.quorate.management.peer.ApiJson;
+import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.management.spi.PmxcfsControl;
 
@@ -58,6 +59,7 @@ public final class JoinServer {
         etcPve.requireWritable();
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator);
                 CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, operator)) {
+            RollingFile.requireNone(managedHost);
             NodelistEntry node = NodeAdditionPlanner.plan(etcPve.conf(), parameters);
             requireNoOtherJoin("");
             if (etcPve.conf().node(node.name()).isPresent()) {
@@ -232,6 +234,7 @@ public final class JoinServer {
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator);
                 CorosyncConfTransaction change = CorosyncConfTransaction.begin(managedHost, operator)) {
             requireNoOtherJoin(parameters.text("node"));
+            RollingFile.requireNone(managedHost);
             NodelistEntry node = entry(parameters);
             JoinToken.claim(managedHost, user, node.name());
             if (parameters.isOn("replace")) {

@@ -17,6 +17,7 @@ import org.quorate.management.host.ClusterWideLock;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.LocalOperationLock;
 import org.quorate.management.host.ManagedHost;
+import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.management.x509.CaSerialFile;
 import org.quorate.management.x509.CertificateIssuer;
@@ -45,6 +46,7 @@ public final class CaRotation {
 
     public void run(OperatorConsole operator) throws IOException {
         etcPve.requireWritable();
+        RollingFile.requireNone(managedHost);
         try (FileAccess.Lock _ = LocalOperationLock.take(managedHost, operator)) {
             operator.print("generating new keys");
             // This key takes seconds to generate, so that is done before the cluster-wide lock is taken.

@@ -21,6 +21,7 @@ import org.quorate.ha.store.PveStore;
 import org.quorate.host.StandardPaths;
 import org.quorate.management.host.EtcPve;
 import org.quorate.management.keys.ClusterCertificates;
+import org.quorate.management.rolling.state.RollingFile;
 import org.quorate.management.spi.FileAccess;
 import org.quorate.management.x509.Pem;
 import org.quorate.management.x509.PrivateKeys;
@@ -31,7 +32,7 @@ import org.quorate.services.votequorum.VotequorumInfo;
  * operation give equal states, because these are left out: {@code config_version}, backups, the serial number of the
  * CA, lock directories (they expire), empty directories other than those of nodes, timestamps in names, and the order
  * of ssh keys. A key counts as old or new, and a certificate by its subject and by whether it matches its key and the
- * CA.
+ * CA. The timestamps of the HA status and the local records of rolling jobs are left out too.
  */
 record ClusterState(Map<String, String> facts) {
     private static final Pattern VERSION = Pattern.compile("config_version: \\d+");
@@ -92,7 +93,8 @@ record ClusterState(Map<String, String> facts) {
                     path.lastIndexOf('/') == "/etc/pve/nodes".length() && path.startsWith("/etc/pve/nodes/");
             if ((entry.type() != FileAccess.Type.DIRECTORY || isNodeDirectory)
                     && !path.endsWith(".sql.gz")
-                    && !path.endsWith(".srl")) {
+                    && !path.endsWith(".srl")
+                    && !path.startsWith("/var/lib/quorate/rolling/")) {
                 String name =
                         path.startsWith("/etc/pve/priv/removed-nodes/") || path.startsWith("/etc/pve/priv/damaged/")
                                 ? TIMESTAMP.matcher(path).replaceAll("TIME")
@@ -105,6 +107,12 @@ record ClusterState(Map<String, String> facts) {
     private static String describe(String path, String content, Map<String, FakeFileEntry> entries, Set<String> old) {
         if (path.endsWith("corosync.conf")) {
             return VERSION.matcher(content).replaceFirst("");
+        }
+        if (path.endsWith(RollingFile.NAME)) {
+            return RollingScenarios.parse(content).orElseThrow().summary();
+        }
+        if (path.endsWith("/lrm_status") || path.endsWith(PveStore.MANAGER_STATUS)) {
+            return TIMESTAMP.matcher(content).replaceAll("TIME");
         }
         if (path.endsWith(PveStore.CONFIRMATIONS)) {
             return OffConfirmationsJson.parse(content).keySet().toString();

@@ -29,6 +29,7 @@ final class FakeCluster {
     final List<String> transcript = new ArrayList<>();
     final Set<String> qnetdInvitations = new HashSet<>();
     final QuorumChecker checker = new QuorumChecker(this);
+    final FakeInspection inspection = new FakeInspection();
     final RandomSource random;
     final TestKeys keys;
     boolean isQnetdUp = true;

@@ -76,6 +76,9 @@ record FakeHttps(FakeCluster cluster) implements HttpsConnector {
                         .orElseThrow(
                                 () -> new OperationException(OperationException.Kind.NOT_LOGGED_IN, "invalid ticket"));
             }
+            if (target.unknownRoutes.contains(path)) {
+                throw new OperationException(OperationException.Kind.UNKNOWN_REQUEST, "not implemented");
+            }
             return service.api().answer(user, method, path, parameters);
         } catch (IOException e) {
             OperationException exception = OperationException.of(e);

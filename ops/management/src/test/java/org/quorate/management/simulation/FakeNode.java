@@ -8,10 +8,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
@@ -24,6 +26,9 @@ import org.quorate.management.host.EtcPve;
 import org.quorate.management.host.ManagedHost;
 import org.quorate.management.join.JoinRecoveryLog;
 import org.quorate.management.keys.SshKeys;
+import org.quorate.management.rolling.RollingRunner;
+import org.quorate.management.rolling.state.RollingFile;
+import org.quorate.management.rolling.state.RollingState;
 import org.quorate.management.x509.Pem;
 
 /** A simulated machine with the package installed. */
@@ -50,6 +55,7 @@ final class FakeNode {
     final FakePmxcfs pmxcfs = new FakePmxcfs(this);
     final FakeSystemd units = new FakeSystemd(this);
     final FakeHaManager ha = new FakeHaManager(this);
+    final FakeRollingJobs jobs = new FakeRollingJobs(this);
     final FakeEnvironment environment = new FakeEnvironment(this);
     final Map<Path, Object> locks = new HashMap<>();
     final List<FakeNetwork.Socket> sockets = new ArrayList<>();
@@ -58,6 +64,9 @@ final class FakeNode {
     boolean isOn;
     /** The value is false for a corosync that ignores {@code totem.secondary_keyfile}. */
     boolean supportsSecondaryKey = true;
+
+    /** The paths that the service does not know, as in an older release. */
+    final Set<String> unknownRoutes = new HashSet<>();
 
     @Nullable
     FakeCorosync corosync;
@@ -122,6 +131,7 @@ final class FakeNode {
         isOn = false;
         processes.forEach(FakeProcess::die);
         processes.clear();
+        jobs.kill();
         fingerprint = "self-signed";
         ha.stop();
         pmxcfs.stop();
@@ -139,10 +149,28 @@ final class FakeNode {
     FakeProcess service() {
         if (service == null || service.isDead()) {
             service = new FakeProcess(this, FakeProcess.Role.SERVICE);
-            nodeReconciler = new NodeReconciler(service.managedHost, console(false));
+            nodeReconciler = new NodeReconciler(service.managedHost, rollingRunner(service), console(false));
             nextUpkeep = Instant.MIN;
         }
         return service;
+    }
+
+    /** In its own turn, faults strike every call of the runner, as they strike those of a request. */
+    private NodeReconciler.BackgroundJob rollingRunner(FakeProcess process) {
+        RollingRunner runner = new RollingRunner(process.managedHost, () -> cluster.inspection, console(false));
+        return () -> {
+            int exposure = RollingState.parse(files.content(RollingFile.PATH))
+                            .filter(state -> state.node().equals(hostName))
+                            .isPresent()
+                    ? 1
+                    : 0;
+            process.requests += exposure;
+            try {
+                runner.run();
+            } finally {
+                process.requests -= exposure;
+            }
+        };
     }
 
     /** Returns a view of this machine in which no fault strikes. */

@@ -12,6 +12,7 @@ import org.quorate.host.Subprocess;
 import org.quorate.management.OperationException;
 import org.quorate.management.keys.LoginTickets;
 import org.quorate.management.peer.ApiJson;
+import org.quorate.management.rolling.RollingJob;
 import org.quorate.management.spi.ProgramRunner;
 
 /** The programs that the operations run on a simulated machine. Any other fails the test. */
@@ -27,6 +28,14 @@ record FakeProgramRunner(FakeNode node) implements ProgramRunner {
                 if (words.contains("is-active") && words.contains(FakeHaManager.UNIT)) {
                     return exit(node.ha.name().isEmpty() ? 3 : 0, "");
                 }
+                if (words.contains("is-active")) {
+                    return words.contains(RollingJob.UNIT) && node.jobs.isRunning()
+                            ? exit(0, "active\n")
+                            : exit(3, "inactive\n");
+                }
+                if (words.contains("is-system-running")) {
+                    return exit(0, "running\n");
+                }
                 return exit(node.units.systemctl(words.subList(1, words.size())) ? 0 : 1, "");
             }
             case "sh" -> {
@@ -40,6 +49,10 @@ record FakeProgramRunner(FakeNode node) implements ProgramRunner {
             }
             case "pvecm" -> {
                 return words.get(1).equals("apiver") ? exit(0, "1") : api(words, input);
+            }
+            case "systemd-run" -> node.jobs.launch(words.getLast());
+            case "tail" -> {
+                return exit(0, node.files.content(Path.of(words.getLast())));
             }
             case "hostname" -> node.hostName = words.getLast();
             case "rm" -> node.files.deleteTree(Path.of(words.getLast()));

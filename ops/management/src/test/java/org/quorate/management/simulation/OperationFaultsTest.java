@@ -38,6 +38,26 @@ class OperationFaultsTest {
         assertSurvives(scenario, EnumSet.allOf(InjectedFault.class), index -> index % parts == part - 1);
     }
 
+    static List<OperationScenario> rollingScenarios() {
+        return RollingScenarios.all();
+    }
+
+    /** A rolling operation makes thousands of calls, so each run takes a smaller share of them. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("rollingScenarios")
+    void rollingSurvivesASampleOfFaults(OperationScenario scenario) {
+        long seed = Long.getLong("quorate.seed", System.nanoTime());
+        System.out.println(scenario + ": seed " + seed);
+        assertSurvives(scenario, MAIN_FAULTS, index -> Math.floorMod(index + seed, 53) == 0);
+    }
+
+    @Tag("soak")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("rollingScenarios")
+    void rollingSurvivesEveryFaultAtEveryCall(OperationScenario scenario) {
+        survivesEveryFaultAtEveryCall(scenario);
+    }
+
     static void assertSurvives(OperationScenario scenario, Set<InjectedFault> faults, IntPredicate isChosen) {
         FaultSweep sweep = new FaultSweep(scenario);
         List<FaultSweep.Failure> failures = sweep.run(faults, isChosen);

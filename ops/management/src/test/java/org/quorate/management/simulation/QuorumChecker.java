@@ -13,7 +13,7 @@ final class QuorumChecker {
     private record View(int votes, int quorum, int deviceVotes) {}
 
     private final FakeCluster cluster;
-    private Set<String> members = Set.of();
+    private Set<String> members = new HashSet<>();
     private List<ConfSummary> confs = List.of();
     private Set<String> switchedOff = Set.of();
     private boolean growsFromBareMajority;
@@ -50,6 +50,11 @@ final class QuorumChecker {
                 members.clear();
             }
         }
+    }
+
+    /** Excuses only this node, and only until the returned action runs. */
+    Runnable onPlannedLeave(FakeNode node) {
+        return members.remove(node.label) ? () -> members.add(node.label) : () -> {};
     }
 
     private int votesOfMembers(ConfSummary conf) {

@@ -1,0 +1,39 @@
+package org.quorate.diagnosis;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.health.Malfunction;
+import org.quorate.diagnosis.health.NodeVerification;
+
+/** Decides whether a cluster works well enough to take a node out. Warnings about mere risks do not count. */
+public final class ClusterVerification {
+    private ClusterVerification() {}
+
+    /** Returns a sentence for each failure, each malfunction, and each node whose facts are missing. */
+    public static List<String> faults(ClusterFacts cluster) {
+        List<String> faults = new ArrayList<>();
+        Doctor.examine(cluster, false).findings().stream()
+                .filter(finding -> finding.severity() == Severity.FAILURE)
+                .forEach(finding -> faults.add(finding.headline() + " (" + finding.code() + "); see 'quorate doctor'"));
+        cluster.answers().stream()
+                .filter(answer -> !NodeVerification.isPossible(answer))
+                .forEach(answer -> faults.add("the doctor lacks facts about " + cluster.title(answer.id())
+                        + (answer.failure().isEmpty() ? "" : ": " + answer.failure())));
+        for (RespondingNode node : cluster.nodes()) {
+            NodeVerification.malfunctions(cluster, node).stream()
+                    .filter(malfunction -> !awaitsRestart(malfunction, node.id()))
+                    .forEach(malfunction -> faults.add(malfunction.headline()));
+        }
+        return faults.stream().map(TextFormatting::printable).toList();
+    }
+
+    /** A corosync.conf that is not in force yet is a common reason for a rolling restart. */
+    private static boolean awaitsRestart(Malfunction malfunction, long id) {
+        return malfunction.explainedBy().containsAll(List.of(AffectedComponent.conf(id), AffectedComponent.files(id)));
+    }
+}

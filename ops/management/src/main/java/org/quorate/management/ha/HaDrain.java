@@ -1,0 +1,145 @@
+package org.quorate.management.ha;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.quorate.ha.config.RequestedState;
+import org.quorate.ha.config.Resource;
+import org.quorate.ha.status.LrmMode;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.NodeState;
+import org.quorate.ha.status.ServiceEntry;
+import org.quorate.ha.status.ServiceState;
+import org.quorate.management.host.ManagedHost;
+
+/**
+ * Judges by one reading of the HA files whether services can move, and whether they have arrived. It needs only what
+ * Proxmox's HA manager writes too. Each obstacle is a sentence.
+ */
+public final class HaDrain {
+    private final boolean hasQueuedCommands;
+    private final HaSnapshot snapshot;
+    private final ManagerStatus status;
+    private final boolean isShuttingDown;
+
+    private HaDrain(HaFiles files) {
+        // The queue is read first, so that a command which the master takes meanwhile is not missed.
+        hasQueuedCommands = files.store.hasCommands();
+        snapshot = files.snapshot();
+        status = snapshot.status();
+        isShuttingDown = files.store
+                .readShutdownOrder()
+                .concerns(
+                        files.members.localNode(),
+                        files.bootId(),
+                        snapshot.now().toEpochSecond());
+    }
+
+    /** Returns nothing if HA manages no service. */
+    public static Optional<HaDrain> read(ManagedHost host) throws IOException {
+        if (!new HaPreconditions(host).isInUse()) {
+            // A directory without its mount has no resources either.
+            host.etcPve().requireMount();
+            return Optional.empty();
+        }
+        return Optional.of(HaFiles.query(HaHost.of(host), _ -> {}, HaDrain::new))
+                .filter(drain -> !drain.managed().isEmpty()
+                        || !drain.snapshot.configProblems().isEmpty());
+    }
+
+    /** Returns the ids of the managed services. */
+    public List<String> managed() {
+        return snapshot.resources().bySid().values().stream()
+                .filter(Resource::isManaged)
+                .map(Resource::sid)
+                .toList();
+    }
+
+    public boolean hasQueuedCommands() {
+        return hasQueuedCommands;
+    }
+
+    public boolean isMaintenanceRequested(String node) {
+        return status.isMaintenanceRequested(node);
+    }
+
+    /** Returns whether the node's manager has written its status after this time, in ms since the epoch. */
+    public boolean hasReportedSince(String node, long sinceMs) {
+        return snapshot.lrm(node).timestamp() * 1000 > sinceMs;
+    }
+
+    /** Returns the services that run on the node or move to it. */
+    public List<String> activeOn(String node) {
+        return services(entry -> entry.state.isActive() && (node.equals(entry.node) || node.equals(entry.target)));
+    }
+
+    /** Returns the running services that the end of the node's maintenance would bring back. */
+    public List<String> displacedFrom(String node) {
+        return services(entry -> entry.state.isActive() && node.equals(entry.maintenanceNode));
+    }
+
+    /** Returns a sentence for each service that has failed. */
+    public List<String> failures() {
+        return services(entry -> entry.shownState() == ServiceState.ERROR).stream()
+                .map(sid -> sid + " has failed; see 'ha-manager explain " + sid + "'")
+                .toList();
+    }
+
+    private List<String> services(Predicate<ServiceEntry> isChosen) {
+        return status.services.entrySet().stream()
+                .filter(each -> isChosen.test(each.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns no obstacle if all managers work, and all nodes and services are in their requested states. */
+    public List<String> obstacles() {
+        if (isShuttingDown) {
+            return List.of("the shutdown of the whole cluster was ordered");
+        }
+        if (status.disarm != null) {
+            return List.of("HA is disarmed, so no service can move; run 'ha-manager crm-command arm-ha'");
+        }
+        if (status.timestamp == null
+                || status.isRebuilding
+                || snapshot.now().toEpochSecond() - status.timestamp > HaStatusEntries.MAX_AGE_SECONDS) {
+            return List.of("no HA master has written a current status; see 'ha-manager status'");
+        }
+        List<String> obstacles = new ArrayList<>(snapshot.configProblems());
+        if (hasQueuedCommands) {
+            obstacles.add("a command waits for the HA master");
+        }
+        snapshot.members().presence().keySet().forEach(node -> obstacleOf(node).ifPresent(obstacles::add));
+        managed().stream()
+                .filter(sid -> !isSettled(sid))
+                .forEach(sid -> obstacles.add(
+                        sid + " has the state '" + new HaStatusEntries(snapshot).serviceState(sid) + "'"));
+        return obstacles;
+    }
+
+    private Optional<String> obstacleOf(String node) {
+        LrmMode mode = snapshot.lrm(node).effectiveMode();
+        if (!FencingAdvice.isReporting(snapshot, node)
+                || FencingAdvice.detached(snapshot, node).isPresent()
+                || (mode != LrmMode.ACTIVE && mode != LrmMode.MAINTENANCE)) {
+            return Optional.of("the HA manager of node '" + node + "' is stopped or does not report");
+        }
+        NodeState wanted = isMaintenanceRequested(node) ? NodeState.MAINTENANCE : NodeState.ONLINE;
+        return status.stateOf(node) == wanted
+                ? Optional.empty()
+                : Optional.of("node '" + node + "' has not reached the HA state '" + wanted.word() + "'");
+    }
+
+    private boolean isSettled(String sid) {
+        boolean isWanted = snapshot.resource(sid).orElseThrow().state() == RequestedState.STARTED;
+        return snapshot.entry(sid)
+                .filter(entry -> entry.command.isEmpty()
+                        && (isWanted
+                                ? entry.shownState() == ServiceState.STARTED && entry.running
+                                : entry.state == ServiceState.STOPPED))
+                .isPresent();
+    }
+}

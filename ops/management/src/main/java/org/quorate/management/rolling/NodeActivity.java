@@ -1,0 +1,96 @@
+package org.quorate.management.rolling;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.quorate.management.OperationException;
+import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.host.DlmLockspaces;
+import org.quorate.management.host.LocalOperationLock;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.peer.ApiJson;
+import org.quorate.management.peer.PeerApiClient;
+import org.quorate.management.rolling.state.RollingState;
+import org.quorate.management.spi.FileAccess;
+
+/**
+ * What only a node itself knows about its part in a rolling operation.
+ *
+ * @param format the version of the state file that it understands, or 0 for a release without rolling operations
+ * @param busy whether it runs a job or a cluster change, is about to launch a job, or is shutting down
+ * @param corosyncUsers the programs that would have the node fenced, or stop their resources, if corosync stopped
+ * @param guests the service ids of the running guests
+ */
+public record NodeActivity(int format, boolean busy, List<String> corosyncUsers, List<String> guests) {
+    /** The route on which a node reports this to the others. */
+    public static final String PATH = "/quorate/rolling";
+
+    private static final Path QEMU_PIDS = Path.of("/run/qemu-server");
+    private static final Pattern CONTAINER_SOCKET = Pattern.compile("(?m) @/var/lib/lxc/(\\d+)/command@*$");
+
+    /** Returns the answer of the route. */
+    public static JsonNode answer(ManagedHost host) throws IOException {
+        ObjectNode json = ApiJson.object().put("format", RollingState.FORMAT).put("busy", isBusy(host));
+        DlmLockspaces.names(host)
+                .forEach(name -> json.withArrayProperty("corosync_users").add("the dlm lockspace " + name));
+        if (RollingJob.isActive(host, "pacemaker.service")) {
+            json.withArrayProperty("corosync_users").add("Pacemaker");
+        }
+        runningGuests(host.files()).forEach(json.putArray("guests")::add);
+        return json;
+    }
+
+    static NodeActivity of(ManagedHost host, NodelistEntry node) throws IOException {
+        JsonNode json;
+        try {
+            json = node.name().equals(host.name())
+                    ? answer(host)
+                    : new PeerApiClient(host).call(node, PeerApiClient.QUESTION_SECONDS, "GET", PATH, Map.of());
+        } catch (IOException e) {
+            if (OperationException.of(e).kind() == OperationException.Kind.UNKNOWN_REQUEST) {
+                return new NodeActivity(0, false, List.of(), List.of());
+            }
+            throw new OperationException("quorate-api on node '" + node.name() + "' cannot be queried: "
+                    + OperationException.of(e).text());
+        }
+        return new NodeActivity(
+                json.path("format").asInt(),
+                json.path("busy").asBoolean(true),
+                json.path("corosync_users").valueStream().map(JsonNode::asText).toList(),
+                json.path("guests").valueStream().map(JsonNode::asText).toList());
+    }
+
+    /** A job is launched under the machine's lock, so this order of the two tests cannot miss one. */
+    private static boolean isBusy(ManagedHost host) throws IOException {
+        try (FileAccess.Lock lock = LocalOperationLock.takeIfFree(host)) {
+            if (lock == null) {
+                return true;
+            }
+        }
+        return RollingJob.isAnyRunning(host);
+    }
+
+    private static List<String> runningGuests(FileAccess files) throws IOException {
+        List<String> guests = new ArrayList<>();
+        for (Path file : files.isDirectory(QEMU_PIDS) ? files.list(QEMU_PIDS) : List.<Path>of()) {
+            String name = String.valueOf(file.getFileName());
+            String pid = name.matches("\\d+\\.pid") ? files.text(file).strip() : "";
+            if (pid.matches("\\d+")
+                    && files.text(Path.of("/proc", pid, "cmdline")).contains(file.toString())) {
+                guests.add("vm:" + name.replace(".pid", ""));
+            }
+        }
+        CONTAINER_SOCKET
+                .matcher(files.text(Path.of("/proc/net/unix")))
+                .results()
+                .map(socket -> "ct:" + socket.group(1))
+                .distinct()
+                .forEach(guests::add);
+        return guests;
+    }
+}

@@ -1,0 +1,203 @@
+package org.quorate.management.rolling;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.quorate.client.VoteInfo;
+import org.quorate.clusterfs.replication.QdeviceTimeouts;
+import org.quorate.management.OperationException;
+import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.ha.HaDrain;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.join.PendingJoin;
+import org.quorate.management.keys.AuthkeyRotationPhase;
+import org.quorate.management.rolling.state.RollingPlan;
+import org.quorate.management.rolling.state.RollingState;
+import org.quorate.management.rolling.state.RollingStep;
+import org.quorate.management.spi.ClusterInspector;
+
+/** The conditions of the steps. Each method collects fresh facts, and throws if one is missing or in the way. */
+record RollingChecks(ManagedHost host, ClusterInspector inspector, RollingPlan plan) {
+    private static final int MAX_SHOWN = 5;
+
+    /** Requires that each of the nodes could begin its turn now, and returns what would happen to its services. */
+    Map<String, String> requireTurnsPossible(List<String> nodes) throws IOException {
+        requireSpareVotes(nodes);
+        // The hook may be there to stop what is in the way.
+        requireIdleNodes(nodes, plan.before().isEmpty());
+        ClusterInspector.Inspection inspection = requireVerified();
+        Optional<HaDrain> ha = requireSettledHa();
+        Map<String, String> forecasts = new HashMap<>();
+        for (String node : nodes) {
+            forecasts.put(node, ha.isPresent() ? forecast(ha.get(), inspection, node) : "no HA services");
+        }
+        return forecasts;
+    }
+
+    private String forecast(HaDrain ha, ClusterInspector.Inspection inspection, String node) throws OperationException {
+        if (ha.activeOn(node).isEmpty()) {
+            return ha.isMaintenanceRequested(node) ? "is in HA maintenance, and stays there" : "no running HA services";
+        }
+        if (plan.ignoresPreflight()) {
+            return String.join(", ", ha.activeOn(node)) + " may not start elsewhere";
+        }
+        Map<String, String> destinations = inspection.destinations(node);
+        Map<String, List<String>> moves = new TreeMap<>();
+        for (String sid : ha.activeOn(node)) {
+            String target = destinations.get(sid);
+            if (target == null) {
+                throw new OperationException("no node is known that can take " + sid + " from node '" + node
+                        + "'; see 'ha-manager preflight', or stop the service");
+            }
+            moves.computeIfAbsent(target, _ -> new ArrayList<>()).add(sid);
+        }
+        for (var move : moves.entrySet()) {
+            requireStartable(inspection, move.getValue(), move.getKey());
+        }
+        return moves.entrySet().stream()
+                .map(move -> "move " + String.join(", ", move.getValue()) + " to " + move.getKey())
+                .collect(Collectors.joining("; "));
+    }
+
+    void requireStartable(ClusterInspector.Inspection inspection, List<String> sids, String node)
+            throws OperationException {
+        if (!plan.ignoresPreflight()) {
+            requireNone(inspection.obstaclesToStart(sids, node));
+        }
+    }
+
+    /** Requires that the node could go down now. Only the hooks may run beside workloads that HA does not move. */
+    void requireDispensable(String node, RollingStep step) throws IOException {
+        requireIdleNodes(List.of(node), step != RollingStep.BEFORE && step != RollingStep.AFTER);
+        ClusterInspector.Inspection _ = requireVerified();
+        if (requireSettledHa()
+                .filter(ha ->
+                        !ha.isMaintenanceRequested(node) || !ha.activeOn(node).isEmpty())
+                .isPresent()) {
+            throw new OperationException("node '" + node
+                    + "' has or can get HA services again; run 'ha-manager crm-command node-maintenance enable " + node
+                    + "'");
+        }
+        requireSpareVotes(List.of(node));
+    }
+
+    /** Requires that all nodes are members, and that the doctor has verified them. */
+    ClusterInspector.Inspection requireVerified() throws IOException {
+        requireMembers(host.etcPve().requireCluster());
+        ClusterInspector.Inspection inspection = inspector.inspect();
+        requireNone(inspection.faults());
+        return inspection;
+    }
+
+    Optional<HaDrain> requireSettledHa() throws IOException {
+        Optional<HaDrain> ha = HaDrain.read(host);
+        requireNone(ha.map(HaDrain::failures).orElse(List.of()));
+        requireNone(ha.map(HaDrain::obstacles).orElse(List.of()));
+        return ha;
+    }
+
+    private void requireMembers(EditableCorosyncConf conf) throws IOException {
+        requireNone(host.ring().notCounted(conf).stream()
+                .map(node -> "node '" + node.name() + "' is not a member, and two nodes must not be out at once")
+                .toList());
+    }
+
+    /** Requires that all nodes are members, and keep quorum without any one of these. */
+    void requireSpareVotes(List<String> nodes) throws IOException {
+        EditableCorosyncConf conf = host.etcPve().requireCluster();
+        requireMembers(conf);
+        List<VoteInfo> members = host.ring().memberVotes();
+        VoteInfo own = host.ring().votes();
+        boolean deviceVotes =
+                members.stream().allMatch(member -> member.flags().contains(VoteInfo.Flag.DEVICE_CAST_VOTE));
+        for (String node : nodes) {
+            int id = conf.requiredNode(node).id();
+            int left = members.stream()
+                            .filter(member -> member.nodeId() != id && member.state() == VoteInfo.State.MEMBER)
+                            .mapToInt(VoteInfo::votes)
+                            .sum()
+                    + (deviceVotes ? own.deviceVotes() : 0);
+            if (left < own.quorum()) {
+                throw new OperationException("without node '" + node + "' the cluster would have " + left + " of the "
+                        + own.quorum() + " votes that quorum needs; "
+                        + (conf.hasQuorumDevice() ? "see 'pvecm qdevice status'" : "add a node or a QDevice first"));
+            }
+        }
+    }
+
+    /** Returns for how long all nodes must have had the QDevice's vote before one leaves, which is zero without one. */
+    Duration handoverDelay() throws IOException {
+        return host.etcPve().conf().sections("quorum", "device").stream()
+                .findFirst()
+                .map(device -> Optional.ofNullable(device.value("timeout"))
+                        .map(millis -> new QdeviceTimeouts(Long.parseLong(millis), 0))
+                        .orElse(QdeviceTimeouts.DEFAULT))
+                .map(timeouts -> Duration.ofMillis(timeouts.handoverMillis()))
+                .orElse(Duration.ZERO);
+    }
+
+    /** Every node is asked, because the job of an aborted operation may still run, whatever the state file says. */
+    private void requireIdleNodes(List<String> chosen, boolean checksWorkloads) throws IOException {
+        List<String> obstacles = new ArrayList<>();
+        for (NodelistEntry node : host.etcPve().requireCluster().nodes()) {
+            NodeActivity activity = NodeActivity.of(host, node);
+            String subject = "node '" + node.name() + "' ";
+            if (activity.busy()) {
+                obstacles.add(subject + "is shutting down, or is running pvecm or " + RollingJob.UNIT);
+            }
+            if (!chosen.contains(node.name())) {
+                continue;
+            }
+            if (activity.format() < RollingState.FORMAT) {
+                obstacles.add(subject
+                        + "runs a release without 'quorate rolling'; upgrade it by hand, or leave it out of --nodes");
+            } else if (checksWorkloads) {
+                workloadsInTheWay(activity).forEach(obstacle -> obstacles.add(subject + obstacle));
+            }
+        }
+        requireNone(obstacles);
+    }
+
+    private List<String> workloadsInTheWay(NodeActivity activity) throws IOException {
+        List<String> obstacles = new ArrayList<>();
+        activity.corosyncUsers()
+                .forEach(user -> obstacles.add(
+                        "has " + user + ", which needs corosync; stop it, for example in a --before hook"));
+        if (plan.reboots() && !plan.stopsGuests() && !activity.guests().isEmpty()) {
+            List<String> managed = HaDrain.read(host).map(HaDrain::managed).orElse(List.of());
+            activity.guests().stream()
+                    .filter(guest -> !managed.contains(guest))
+                    .forEach(guest -> obstacles.add(
+                            "runs " + guest + ", which HA does not manage; migrate or stop it, or pass --stop-guests"));
+        }
+        return obstacles;
+    }
+
+    /** Requires that no join or key rotation is half done. Neither holds a lock between its steps. */
+    static void requireNoUnfinishedChange(ManagedHost host) throws IOException {
+        if (PendingJoin.current(host).isPresent()) {
+            throw new OperationException("a node is joining the cluster; wait until it has joined");
+        }
+        if (AuthkeyRotationPhase.of(host.etcPve().conf()) != AuthkeyRotationPhase.NONE) {
+            throw new OperationException("a rotation of the authkey is unfinished; run 'pvecm rotate authkey' first");
+        }
+    }
+
+    private static void requireNone(List<String> obstacles) throws OperationException {
+        if (!obstacles.isEmpty()) {
+            throw new OperationException(lines(obstacles));
+        }
+    }
+
+    static String lines(List<String> obstacles) {
+        return obstacles.stream().limit(MAX_SHOWN).collect(Collectors.joining("\n"))
+                + (obstacles.size() > MAX_SHOWN ? "\nand " + (obstacles.size() - MAX_SHOWN) + " more" : "");
+    }
+}

@@ -1,0 +1,148 @@
+package org.quorate.management.rolling;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.conf.EditableCorosyncConf;
+import org.quorate.management.conf.NodelistEntry;
+import org.quorate.management.host.ClusterWideLock;
+import org.quorate.management.host.CorosyncConfTransaction;
+import org.quorate.management.host.LocalOperationLock;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.rolling.state.RollingFile;
+import org.quorate.management.rolling.state.RollingPlan;
+import org.quorate.management.rolling.state.RollingState;
+import org.quorate.management.rolling.state.RollingState.Status;
+import org.quorate.management.spi.ClusterInspector;
+import org.quorate.management.spi.FileAccess;
+
+/** Starts, pauses, resumes and aborts a rolling operation. The {@link RollingRunner} of each node does the work. */
+public final class RollingOperation {
+    /** What a resumed operation does about a job that has not succeeded. */
+    public enum Resumption {
+        /** Repeats a job that has failed, and refuses one whose outcome is unknown. */
+        DEFAULT,
+        RETRY,
+        SKIP
+    }
+
+    /**
+     * A plan that has passed the checks.
+     *
+     * @param forecasts for each node, what would happen to its HA services
+     */
+    public record Preview(RollingPlan plan, Map<String, String> forecasts) {}
+
+    @FunctionalInterface
+    private interface Edit {
+        RollingState apply(RollingState state) throws OperationException;
+    }
+
+    private final ManagedHost host;
+    private final OperatorConsole console;
+    private final RollingFile file;
+
+    public RollingOperation(ManagedHost host, OperatorConsole console) {
+        this.host = host;
+        this.console = console;
+        this.file = new RollingFile(host);
+    }
+
+    /** Chooses the nodes, and throws unless each of them could take its turn now. It changes nothing. */
+    public Preview preview(RollingPlan request, ClusterInspector inspector) throws IOException {
+        EditableCorosyncConf conf = host.etcPve().requireCluster();
+        host.etcPve().requireWritable();
+        RollingFile.requireNone(host);
+        // This node comes last, so that the operator's terminal shows the progress for as long as possible.
+        Comparator<String> ownLast = Comparator.comparing(host.name()::equals);
+        RollingPlan plan = request.nodes().isEmpty()
+                ? request.withNodes(conf.nodes().stream()
+                        .map(NodelistEntry::name)
+                        .sorted(ownLast)
+                        .toList())
+                : request;
+        RollingChecks.requireNoUnfinishedChange(host);
+        return new Preview(plan, new RollingChecks(host, inspector, plan).requireTurnsPossible(plan.nodes()));
+    }
+
+    /** Starts the operation, and returns at once. */
+    public RollingState start(Preview preview) throws IOException {
+        RollingState state;
+        try (FileAccess.Lock _ = LocalOperationLock.take(host, console);
+                CorosyncConfTransaction _ = CorosyncConfTransaction.begin(host, console);
+                ClusterWideLock lock = file.lock(console)) {
+            RollingFile.requireNone(host);
+            RollingChecks.requireNoUnfinishedChange(host);
+            state = RollingState.begin(
+                    host.random().nextLong(), preview.plan, host.time().millis());
+            file.write(state, file.read().map(RollingState::revision).orElse(0L), lock);
+        }
+        return announced(state);
+    }
+
+    /** Keeps further steps from beginning. A job or a move that is under way goes on. */
+    public RollingState pause() throws IOException {
+        String reason = "the operator has paused it on node '" + host.name() + "'";
+        return change(state -> state.status() == Status.RUNNING ? state.with(Status.PAUSED, reason) : state);
+    }
+
+    public RollingState resume(Resumption resumption) throws IOException {
+        return change(state -> {
+            boolean isJobOver = state.status() == Status.JOB_FAILED || state.status() == Status.JOB_LOST;
+            if (resumption != Resumption.DEFAULT && !isJobOver) {
+                throw new OperationException(
+                        "--retry and --skip apply only to a job that has failed or was interrupted; see 'quorate rolling status'");
+            }
+            if (resumption == Resumption.DEFAULT && state.status() == Status.JOB_LOST) {
+                throw new OperationException("the outcome of the step on node '" + state.node()
+                        + "' is unknown; check the node, and then pass --retry or --skip");
+            }
+            long now = host.time().millis();
+            return state.status() == Status.RUNNING
+                    ? state
+                    : resumption == Resumption.SKIP ? state.advanced(now) : state.resumed(now);
+        });
+    }
+
+    /**
+     * Ends the operation. A running job goes on, and the current node stays in maintenance, because it is not verified.
+     *
+     * @return nothing if the file was unreadable, and has been removed
+     */
+    public Optional<RollingState> abort() throws IOException {
+        String text = host.files().text(RollingFile.PATH);
+        try {
+            Optional<RollingState> _ = RollingState.parse(text);
+        } catch (OperationException unreadable) {
+            try (FileAccess.Lock _ = LocalOperationLock.take(host, console);
+                    ClusterWideLock _ = file.lock(console)) {
+                host.files().delete(RollingFile.PATH);
+            }
+            host.etcPve().sync();
+            return Optional.empty();
+        }
+        return Optional.of(change(state -> state.with(Status.ABORTED, "")));
+    }
+
+    private RollingState change(Edit edit) throws IOException {
+        RollingState next;
+        try (FileAccess.Lock _ = LocalOperationLock.take(host, console);
+                ClusterWideLock lock = file.lock(console)) {
+            RollingState state = file.read()
+                    .filter(found -> !found.status().hasEnded())
+                    .orElseThrow(() -> new OperationException("no rolling operation is running or paused"));
+            next = edit.apply(state);
+            file.write(next, state.revision(), lock);
+        }
+        return announced(next);
+    }
+
+    private RollingState announced(RollingState state) throws IOException {
+        host.logToCluster(state.summary(), console);
+        host.etcPve().sync();
+        return state;
+    }
+}

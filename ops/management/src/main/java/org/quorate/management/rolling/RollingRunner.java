@@ -1,0 +1,306 @@
+package org.quorate.management.rolling;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.quorate.management.OperationException;
+import org.quorate.management.OperatorConsole;
+import org.quorate.management.ha.HaDrain;
+import org.quorate.management.ha.HaHost;
+import org.quorate.management.ha.HaOperations;
+import org.quorate.management.host.ClusterWideLock;
+import org.quorate.management.host.LocalOperationLock;
+import org.quorate.management.host.ManagedHost;
+import org.quorate.management.rolling.state.RollingFile;
+import org.quorate.management.rolling.state.RollingState;
+import org.quorate.management.rolling.state.RollingState.Status;
+import org.quorate.management.rolling.state.RollingStep;
+import org.quorate.management.spi.ClusterInspector;
+import org.quorate.management.spi.FileAccess;
+
+/**
+ * Takes this node's turn in a rolling operation, and pauses the operation if another node's step is overdue. One thread
+ * calls it every few seconds. It keeps only timers in memory, so its process may end at any moment.
+ */
+public final class RollingRunner {
+    /** The highest revision that this node has seen, by which it recognizes a restored state file. */
+    private static final Path SEEN = RollingJob.JOBS.resolveSibling("revision");
+
+    /** How long a condition may fail before the operation pauses. A new HA master can take 120 s. */
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    /** The current node knows best why its step is overdue, so the others wait this much longer. */
+    private static final Duration GRACE = Duration.ofSeconds(30);
+
+    /** Moved services must keep running for more than a round of their LRM, which would notice an early exit. */
+    private static final Duration SETTLING = Duration.ofSeconds(12);
+
+    /** A service that the master has not begun to move back after three rounds is kept away by a rule. */
+    private static final Duration FAILBACK = Duration.ofSeconds(30);
+
+    private static final String JOB_RUNS = RollingJob.UNIT + " is running";
+
+    private final ManagedHost host;
+    private final ClusterInspector inspector;
+    private final OperatorConsole log;
+    private final RollingFile file;
+    private RollingState.@Nullable Position timed;
+    private long unblockedAtNanos;
+    private long unsettledAtNanos;
+    private long seenRevision;
+
+    public RollingRunner(ManagedHost host, ClusterInspector inspector, OperatorConsole log) {
+        this.host = host;
+        this.inspector = inspector;
+        this.log = log;
+        this.file = new RollingFile(host);
+    }
+
+    /** Does what is due. It throws if the state cannot be read or written, and the next call tries again. */
+    public void run() throws IOException {
+        RollingState state = file.read().orElse(null);
+        if (state == null || !host.etcPve().isQuorate()) {
+            return;
+        }
+        RollingState next = next(state);
+        if (!next.equals(state)) {
+            try (FileAccess.Lock lock = LocalOperationLock.takeIfFree(host)) {
+                boolean _ = lock != null && replace(state, next);
+            }
+        }
+    }
+
+    private RollingState next(RollingState state) throws IOException {
+        boolean isCurrent = noteRevision(state.revision());
+        if (state.status() != Status.RUNNING) {
+            return state;
+        }
+        if (!isCurrent) {
+            return state.with(
+                    Status.PAUSED,
+                    "the state file is older than one that node '" + host.name() + "' has seen, as after a restore");
+        }
+        boolean isOwnTurn = state.node().equals(host.name());
+        Duration age = Duration.ofMillis(host.time().millis() - state.position().sinceMs())
+                .abs();
+        if (age.minus(isOwnTurn ? Duration.ZERO : GRACE).toSeconds()
+                > state.plan().timeoutSeconds()) {
+            return state.with(
+                    Status.PAUSED,
+                    ("the step has not finished within " + state.plan().timeoutSeconds() + " s\n"
+                                    + (isOwnTurn
+                                            ? state.reason()
+                                            : "node '" + state.node()
+                                                    + "' does not report; check it and its quorate-api"))
+                            .strip());
+        }
+        return isOwnTurn ? attempt(state) : state;
+    }
+
+    /** Returns false if this node has seen a higher revision. */
+    private boolean noteRevision(long revision) throws IOException {
+        if (seenRevision == 0) {
+            String text = host.files().text(SEEN);
+            seenRevision = text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+        }
+        if (revision > seenRevision) {
+            host.files().createParents(SEEN);
+            host.files().replace(SEEN, Long.toString(revision), "rw-------");
+            seenRevision = revision;
+        }
+        return revision == seenRevision;
+    }
+
+    private RollingState attempt(RollingState state) {
+        long now = host.time().nanoTime();
+        if (!state.position().equals(timed)) {
+            timed = state.position();
+            unblockedAtNanos = now;
+            unsettledAtNanos = now;
+        }
+        try {
+            RollingState next = step(state, new RollingChecks(host, inspector, state.plan()));
+            unblockedAtNanos = now;
+            return next;
+        } catch (IOException | RuntimeException obstacle) {
+            unsettledAtNanos = host.time().nanoTime();
+            return state.with(
+                    now - unblockedAtNanos > PATIENCE.toNanos() ? Status.PAUSED : Status.RUNNING,
+                    OperationException.of(obstacle).text());
+        }
+    }
+
+    private RollingState step(RollingState state, RollingChecks checks) throws IOException {
+        return switch (state.step()) {
+            case CHECK -> check(state, checks);
+            case DRAIN -> drain(state, checks);
+            case BEFORE, COMMAND, RESTART, REBOOT, AFTER -> runJob(state, checks);
+            case VERIFY -> verify(state, checks);
+            case RETURN -> moveBack(state, checks);
+        };
+    }
+
+    private RollingState advanced(RollingState state) {
+        return state.advanced(host.time().millis());
+    }
+
+    /** A QDevice that has just connected votes in a whole ring, but would not vote in a smaller one yet. */
+    private RollingState check(RollingState state, RollingChecks checks) throws IOException {
+        Map<String, String> _ = checks.requireTurnsPossible(List.of(state.node()));
+        return advancedAfter(checks.handoverDelay(), state, "waiting for the QDevice's handover delay");
+    }
+
+    /** Advances when nothing has been in the way for the given time. */
+    private RollingState advancedAfter(Duration calm, RollingState state, String reason) {
+        return host.time().nanoTime() - unsettledAtNanos >= calm.toNanos()
+                ? advanced(state)
+                : state.with(Status.RUNNING, reason);
+    }
+
+    private RollingState drain(RollingState state, RollingChecks checks) throws IOException {
+        HaDrain ha = HaDrain.read(host).orElse(null);
+        String node = state.node();
+        if (ha == null) {
+            return advanced(state);
+        }
+        if (ha.isMaintenanceRequested(node) || ha.hasQueuedCommands()) {
+            List<String> staying = ha.activeOn(node).stream()
+                    .map(sid -> sid + " is still on the node")
+                    .toList();
+            return awaitServices(state, ha, staying, ha.displacedFrom(node).isEmpty() ? Duration.ZERO : SETTLING);
+        }
+        if (!state.position().ownsMaintenance()) {
+            return state.owningMaintenance();
+        }
+        // The operation may have been paused since the first step.
+        Map<String, String> _ = checks.requireTurnsPossible(List.of(node));
+        return setMaintenance(state, true);
+    }
+
+    private RollingState moveBack(RollingState state, RollingChecks checks) throws IOException {
+        HaDrain ha = HaDrain.read(host).orElse(null);
+        String node = state.node();
+        if (ha == null || !state.position().ownsMaintenance()) {
+            return advanced(state);
+        }
+        if (!ha.isMaintenanceRequested(node) || ha.hasQueuedCommands()) {
+            return awaitServices(
+                    state,
+                    ha,
+                    List.of(),
+                    !ha.displacedFrom(node).isEmpty()
+                            ? FAILBACK
+                            : ha.activeOn(node).isEmpty() ? Duration.ZERO : SETTLING);
+        }
+        checks.requireStartable(checks.requireVerified(), ha.displacedFrom(node), node);
+        return setMaintenance(state, false);
+    }
+
+    private RollingState setMaintenance(RollingState state, boolean isOn) throws IOException {
+        // The checks take seconds, in which the operator may have paused the operation.
+        if (file.read().equals(Optional.of(state))) {
+            new HaOperations(HaHost.of(host), log).setMaintenance(state.node(), isOn);
+        }
+        unsettledAtNanos = host.time().nanoTime();
+        return state;
+    }
+
+    private RollingState awaitServices(RollingState state, HaDrain ha, List<String> staying, Duration calm) {
+        if (!ha.failures().isEmpty()) {
+            return state.with(Status.PAUSED, RollingChecks.lines(ha.failures()));
+        }
+        List<String> pending = ha.obstacles().isEmpty() ? staying : ha.obstacles();
+        if (!pending.isEmpty()) {
+            unsettledAtNanos = host.time().nanoTime();
+            return state.with(Status.RUNNING, RollingChecks.lines(pending));
+        }
+        return advancedAfter(calm, state, "watching that the services keep running");
+    }
+
+    private RollingState verify(RollingState state, RollingChecks checks) throws IOException {
+        if (checks.requireSettledHa()
+                .filter(ha ->
+                        !ha.hasReportedSince(state.node(), state.position().sinceMs()))
+                .isPresent()) {
+            throw new OperationException("the HA manager of node '" + state.node() + "' has not reported yet");
+        }
+        ClusterInspector.Inspection _ = checks.requireVerified();
+        return advanced(state);
+    }
+
+    private RollingState runJob(RollingState state, RollingChecks checks) throws IOException {
+        try {
+            if (RollingJob.isAnyRunning(host)) {
+                return state.with(Status.RUNNING, JOB_RUNS);
+            }
+        } catch (IOException e) {
+            // While dpkg replaces the Java runtime or systemd, this can fail for as long as the job takes.
+            return state.with(Status.RUNNING, OperationException.of(e).text());
+        }
+        RollingJob job = new RollingJob(host, state);
+        if (!job.hasStarted()) {
+            launch(state, job, checks);
+            return state;
+        }
+        String status = job.exitStatus();
+        if (state.step() == RollingStep.REBOOT ? job.hasRebootedSinceStart() : status.equals("0")) {
+            return advanced(state);
+        }
+        String where = "\nits output is in " + job.outputFile() + " on node '" + state.node() + "'";
+        return status.isEmpty()
+                ? state.with(
+                        Status.JOB_LOST,
+                        "the step was interrupted, so its outcome is unknown" + where,
+                        job.endOfOutput())
+                : state.with(
+                        Status.JOB_FAILED, "the step has failed with exit status " + status + where, job.endOfOutput());
+    }
+
+    /**
+     * The write proves that it is still this node's turn. From before it until the job runs, the machine's lock makes
+     * the node report that it is busy, so that no other node acts even if the operation is aborted and started again.
+     */
+    private void launch(RollingState state, RollingJob job, RollingChecks checks) throws IOException {
+        job.prepare();
+        checks.requireDispensable(state.node(), state.step());
+        // Waiting for the lock would let the facts grow old.
+        try (FileAccess.Lock lock = LocalOperationLock.takeIfFree(host)) {
+            if (lock != null && replace(state, state.with(Status.RUNNING, JOB_RUNS))) {
+                try {
+                    host.etcPve().sync();
+                    checks.requireSpareVotes(List.of(state.node()));
+                    job.launch();
+                } catch (IOException e) {
+                    RollingState written = file.read().orElse(state);
+                    if (written.status() == Status.RUNNING && written.position().equals(state.position())) {
+                        boolean _ = replace(
+                                written,
+                                written.with(
+                                        Status.PAUSED, OperationException.of(e).text()));
+                    }
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Writes the next state unless somebody has changed the file, and returns whether it has. */
+    private boolean replace(RollingState expected, RollingState next) throws IOException {
+        try (ClusterWideLock lock = file.lock(log)) {
+            if (!file.read().equals(Optional.of(expected))) {
+                return false;
+            }
+            file.write(next, seenRevision, lock);
+        }
+        if (next.status() != Status.RUNNING) {
+            host.logToCluster(next.summary(), log);
+        }
+        log.print(next.summary() + ": " + next.step().description()
+                + (next.reason().isEmpty() ? "" : ": " + next.reason()));
+        return true;
+    }
+}

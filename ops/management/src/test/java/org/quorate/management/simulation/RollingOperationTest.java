@@ -1,0 +1,316 @@
+package org.quorate.management.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.management.simulation.OperationScenarios.add;
+import static org.quorate.management.simulation.OperationScenarios.after;
+import static org.quorate.management.simulation.OperationScenarios.withMachine;
+import static org.quorate.management.simulation.RollingScenarios.finish;
+import static org.quorate.management.simulation.RollingScenarios.reboot;
+import static org.quorate.management.simulation.RollingScenarios.resume;
+import static org.quorate.management.simulation.RollingScenarios.run;
+import static org.quorate.management.simulation.RollingScenarios.runUntil;
+import static org.quorate.management.simulation.RollingScenarios.start;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.quorate.ha.status.ManagerStatus;
+import org.quorate.ha.status.ManagerStatusJson;
+import org.quorate.ha.status.NodeState;
+import org.quorate.ha.store.PveStore;
+import org.quorate.management.change.ClusterLeave;
+import org.quorate.management.ha.HaHost;
+import org.quorate.management.ha.HaOperations;
+import org.quorate.management.ha.HaRequest;
+import org.quorate.management.host.EtcPve;
+import org.quorate.management.rolling.NodeActivity;
+import org.quorate.management.rolling.RollingOperation;
+import org.quorate.management.rolling.RollingOperation.Resumption;
+import org.quorate.management.rolling.state.RollingFile;
+import org.quorate.management.rolling.state.RollingPlan;
+import org.quorate.management.rolling.state.RollingState;
+import org.quorate.management.rolling.state.RollingState.Status;
+import org.quorate.management.rolling.state.RollingStep;
+
+/** Tests what a rolling operation refuses, and where it pauses. {@link FakeRollingJobs} checks its invariants. */
+class RollingOperationTest {
+    private FakeCluster cluster = RollingScenarios.WITH_HA.copy();
+
+    private FakeRollingJobs jobs(String node) {
+        return cluster.node(node).jobs;
+    }
+
+    private RollingState state() {
+        return RollingScenarios.state(cluster).orElseThrow();
+    }
+
+    private ManagerStatus ha() {
+        return FakeHaMaster.status(cluster.node("a"));
+    }
+
+    private void succeeds(boolean result) {
+        assertThat(result).as("%s", cluster.transcript).isTrue();
+    }
+
+    private void refused(boolean result, String reason) {
+        assertThat(result).isFalse();
+        assertThat(cluster.transcript.getLast()).contains(reason);
+    }
+
+    private void ends(Status status, String reason) {
+        assertThat(finish(cluster)).as("%s", cluster.transcript).isEqualTo(status);
+        assertThat(state().reason()).contains(reason);
+    }
+
+    private void completesAfter(Resumption resumption) {
+        succeeds(resume(cluster, resumption));
+        ends(Status.DONE, "");
+    }
+
+    private void runTo(RollingStep step) {
+        runUntil(cluster, () -> state().step() == step);
+    }
+
+    private void write(String file, String text) {
+        succeeds(OperationScenarios.write("a", file, text).run(cluster));
+    }
+
+    private void abort() {
+        succeeds(cluster.node("c").run((host, console) -> new RollingOperation(host, console).abort()));
+    }
+
+    @Test
+    void everyNodeTakesEachStepOnceAndTheOperatorsMaintenanceStays() {
+        write("ha/crm_commands", "enable-node-maintenance c\n");
+        succeeds(start(cluster, new RollingPlan(List.of(), List.of("upgrade"), true, "x", "y", false, false, 600)));
+        ends(Status.DONE, "");
+        assertThat(state().plan().nodes()).containsExactly("b", "c", "a");
+        assertThat(cluster.nodes)
+                .allSatisfy(node ->
+                        assertThat(node.jobs.begun).containsExactly("before-0", "command-0", "reboot-0", "after-0"));
+        assertThat(ha().servicesOn("a")).containsKey("vm:500");
+        assertThat(ha().nodes.values()).containsExactly(NodeState.ONLINE, NodeState.ONLINE, NodeState.MAINTENANCE);
+    }
+
+    @Test
+    void votesThatCannotBeSparedAreRefused() {
+        cluster.node("c").switchOff();
+        refused(start(cluster, reboot("b")), "'c' is not a member");
+        cluster = RollingScenarios.TWO.copy();
+        refused(start(cluster, reboot()), "1 of the 2 votes");
+        cluster = RollingScenarios.WITH_QDEVICE.copy();
+        cluster.isQnetdUp = false;
+        cluster.formRings();
+        refused(start(cluster, reboot()), "pvecm qdevice status");
+        cluster = after(withMachine(RollingScenarios.TWO, "c", "c", 3), add("c", "votes", "3"));
+        refused(start(cluster, reboot()), "without node 'c'");
+        succeeds(start(cluster, reboot("a", "b")));
+        ends(Status.DONE, "");
+    }
+
+    @Test
+    void twoNodeCanSpareANode() {
+        cluster = RollingScenarios.TWO.copy();
+        write(
+                "corosync.conf",
+                cluster.node("a")
+                        .files
+                        .content(EtcPve.COROSYNC_CONF)
+                        .replace("quorum {", "quorum {\n  two_node: 1")
+                        .replace("config_version: ", "config_version: 1"));
+        cluster = cluster.copy();
+        succeeds(start(cluster, reboot()));
+        ends(Status.DONE, "");
+    }
+
+    @Test
+    void aTurnBeginsOnlyAfterTheHandoverDelayOfTheQdevice() {
+        cluster = RollingScenarios.WITH_QDEVICE.copy();
+        succeeds(start(cluster, reboot()));
+        long beganMs = state().position().sinceMs();
+        runTo(RollingStep.DRAIN);
+        assertThat(state().position().sinceMs() - beganMs).isGreaterThan(24_000);
+    }
+
+    @Test
+    void anOlderReleaseIsRefusedOnlyIfItHasATurn() {
+        cluster.node("c").unknownRoutes.add(NodeActivity.PATH);
+        refused(start(cluster, reboot()), "'c' runs a release without");
+        succeeds(start(cluster, reboot("b")));
+        ends(Status.DONE, "");
+    }
+
+    @Test
+    void unmanagedGuestsNeedConsentToAReboot() {
+        cluster.node("b").put("/proc/net/unix", "0: 2 0 1 1 7 @/var/lib/lxc/200/command\n");
+        cluster.node("b").put("/run/qemu-server/100.pid", "77\n");
+        cluster.node("b").put("/proc/77/cmdline", "kvm\0-pidfile\0/var/run/qemu-server/100.pid\0");
+        refused(start(cluster, reboot()), "runs vm:100, which HA does not manage");
+        refused(start(cluster, reboot()), "runs ct:200");
+        succeeds(start(cluster, new RollingPlan(List.of("b"), List.of(), true, "", "", true, false, 600)));
+        ends(Status.DONE, "");
+    }
+
+    @Test
+    void aLockspaceMustBeGoneAfterTheHook() {
+        cluster.node("b").put("/sys/kernel/dlm/gfs/id", "");
+        refused(start(cluster, reboot()), "dlm lockspace gfs");
+        succeeds(start(cluster, run()));
+        ends(Status.PAUSED, "dlm lockspace gfs");
+        assertThat(jobs("b").begun).containsExactly("before-0");
+    }
+
+    @Test
+    void noServiceMovesToANodeOnWhichItCannotStart() {
+        cluster.inspection.broken.add("b");
+        refused(start(cluster, reboot()), "vm:500 may not start on node 'b'");
+        cluster.inspection.broken.clear();
+        succeeds(start(cluster, reboot("a")));
+        cluster.inspection.broken.add("a");
+        ends(Status.PAUSED, "vm:500 may not start on node 'a'");
+        assertThat(ha().servicesOn("b")).containsKey("vm:500");
+        abort();
+        cluster.inspection.broken.add("c");
+        succeeds(start(cluster, new RollingPlan(List.of("b"), List.of(), true, "", "", false, true, 600)));
+        ends(Status.DONE, "");
+    }
+
+    @Test
+    void aServiceThatFailsOnItsNewNodePauses() {
+        succeeds(start(cluster, reboot("a")));
+        runUntil(cluster, () -> ha().servicesOn("a").isEmpty());
+        write(PveStore.MANAGER_STATUS, ManagerStatusJson.format(ha()).replace("started", "error"));
+        ends(Status.PAUSED, "vm:500 has failed");
+        assertThat(jobs("a").begun).isEmpty();
+    }
+
+    @Test
+    void theLossOfAnotherNodeRightBeforeTheRebootPauses() {
+        cluster = RollingScenarios.THREE.copy();
+        succeeds(start(cluster, reboot()));
+        runTo(RollingStep.REBOOT);
+        cluster.node("c").units.stop("corosync");
+        ends(Status.PAUSED, "'c' is not a member");
+        succeeds(cluster.node("c").units.startCorosync(false));
+        completesAfter(Resumption.DEFAULT);
+    }
+
+    @Test
+    void aNodeThatIsNotVerifiedKeepsTheNextFromStarting() {
+        succeeds(start(cluster, reboot()));
+        runTo(RollingStep.VERIFY);
+        cluster.inspection.faults.add("link 1 is down");
+        ends(Status.PAUSED, "link 1 is down");
+        refused(resume(cluster, Resumption.SKIP), "apply only to a job");
+        assertThat(jobs("c").begun).isEmpty();
+    }
+
+    @Test
+    void theOthersPauseForANodeThatDoesNotReturnAndItsLateReturnAdvancesNothing() {
+        jobs("b").bootTime = Duration.ofMinutes(15);
+        succeeds(start(cluster, reboot()));
+        ends(Status.PAUSED, "'b' does not report");
+        runUntil(cluster, () -> cluster.node("b").isOn);
+        cluster.idle();
+        assertThat(state().step()).isEqualTo(RollingStep.REBOOT);
+        completesAfter(Resumption.DEFAULT);
+        assertThat(jobs("b").begun).containsExactly("reboot-0");
+    }
+
+    @Test
+    void aSlowCommandIsNeitherKilledNorRepeated() {
+        jobs("b").commandTime = Duration.ofMinutes(15);
+        succeeds(start(cluster, run("b")));
+        ends(Status.PAUSED, "has not finished within 600 s");
+        completesAfter(Resumption.DEFAULT);
+        assertThat(jobs("b").begun).containsExactly("before-0", "command-0", "after-0");
+    }
+
+    @Test
+    void aFailedHookShowsItsOutputAndIsRepeatedByResume() {
+        jobs("b").failing.add("before-0");
+        succeeds(start(cluster, run("b")));
+        ends(Status.JOB_FAILED, "exit status 3");
+        assertThat(state().output()).isEqualTo("output of before-0");
+        completesAfter(Resumption.DEFAULT);
+        assertThat(jobs("b").begun).containsExactly("before-0", "before-1", "command-0", "after-0");
+    }
+
+    @Test
+    void anInterruptedCommandWaitsForTheOperatorsDecision() {
+        succeeds(start(cluster, run("b")));
+        runUntil(cluster, () -> jobs("b").begun.contains("command-0"));
+        cluster.node("b").cutPower(FakeNode.BOOT_TIME);
+        ends(Status.JOB_LOST, "outcome is unknown");
+        refused(resume(cluster, Resumption.DEFAULT), "--retry or --skip");
+        completesAfter(Resumption.SKIP);
+        assertThat(jobs("b").begun).containsExactly("before-0", "command-0", "after-0");
+    }
+
+    @Test
+    void theJobOfAnAbortedOperationKeepsANewOneFromActing() {
+        jobs("b").commandTime = Duration.ofMinutes(9);
+        succeeds(start(cluster, run("b")));
+        runUntil(cluster, () -> jobs("b").begun.contains("command-0"));
+        abort();
+        refused(start(cluster, reboot("c")), "'b' is shutting down, or is running");
+        // This operator had the plan on the screen all the time.
+        succeeds(cluster.node("a")
+                .run((host, console) -> new RollingOperation(host, console)
+                        .start(new RollingOperation.Preview(reboot("c"), Map.of()))));
+        ends(Status.PAUSED, "'b' is shutting down, or is running");
+    }
+
+    @Test
+    void aRestoredStateFilePauses() {
+        cluster = RollingScenarios.THREE.copy();
+        succeeds(start(cluster, reboot()));
+        runTo(RollingStep.REBOOT);
+        String backup = cluster.node("a").files.content(RollingFile.PATH);
+        abort();
+        cluster.advance(Duration.ofSeconds(2));
+        write(RollingFile.NAME, backup);
+        ends(Status.PAUSED, "as after a restore");
+        assertThat(jobs("b").begun).isEmpty();
+        completesAfter(Resumption.DEFAULT);
+    }
+
+    @Test
+    void anUnreadableStateFileIsRemovedByAbort() {
+        for (String text : List.of("{", "{\"format\": 1}", "{\"format\": 2}")) {
+            write(RollingFile.NAME, text);
+            refused(start(cluster, reboot()), "'quorate rolling abort' removes it");
+            abort();
+        }
+        succeeds(start(cluster, reboot()));
+    }
+
+    @Test
+    void clusterChangesAndARollingOperationRefuseEachOther() {
+        cluster = withMachine(cluster, "d", "d", 4);
+        write("priv/joining", "d 1 root@pam x\n");
+        refused(start(cluster, reboot()), "a node is joining");
+        write("priv/joining", "");
+        succeeds(start(cluster, reboot()));
+        refused(
+                cluster.node("a")
+                        .run((host, console) ->
+                                new HaOperations(HaHost.of(host), console).run(HaRequest.SHUTDOWN, Map.of())),
+                "quorate rolling pause");
+        succeeds(cluster.node("b").run((host, console) -> new RollingOperation(host, console).pause()));
+        refused(start(cluster, reboot()), "a rolling reboot is paused");
+        for (OperationScenario.Operation change : List.of(
+                add("d"),
+                OperationScenarios.delnode("c"),
+                OperationScenarios.rename("b", "x"),
+                OperationScenarios.rotateAuthkey("a"),
+                OperationScenarios.rotateCa(),
+                OperationScenarios.address(links -> links.remove(1)),
+                OperationScenarios.on("c", (host, console) -> new ClusterLeave(host).run(true, console)))) {
+            refused(change.run(cluster), "a rolling reboot is paused");
+        }
+        abort();
+        succeeds(add("d").run(cluster));
+    }
+}

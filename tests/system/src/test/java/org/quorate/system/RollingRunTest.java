@@ -1,0 +1,52 @@
+package org.quorate.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs {@code quorate rolling run} and {@code restart} on three machines. */
+@Tag("soak")
+class RollingRunTest extends HaLeaseTestBase {
+    @Test
+    @MachineTestStep(from = "fiveServices", to = "fiveServices")
+    @Order(1)
+    void anUpgradeOfQuoratePausesAtAFailedHookAndResumes() {
+        String command = "quorate rolling run --nodes " + one + ',' + two
+                + " --before 'cat /srv/shared/ready' --after 'echo $QUORATE_NODE >>/srv/shared/done' %s -- apt-get install -y --reinstall /media/quorate.deb";
+        assertThat(one.output(command.formatted("--dry-run"))).contains("move systemd:app", "nothing was changed");
+        assertThat(one.run(command.formatted("")).exit()).isEqualTo(103);
+
+        assertThat(refused(one, command.formatted("--yes")))
+                .contains("exit status 1", "/srv/shared/ready: No such file", "quorate rolling resume");
+        assertThat(unitsOn(one)).isEmpty();
+        assertThat(refused(three, "quorate doctor")).contains("QR-JOIN-012");
+        assertThat(refused(three, "pvecm delnode " + one)).contains("a rolling run is paused");
+
+        String corosync = one.output(mainPid("corosync"));
+        note(one.output("touch /srv/shared/ready && quorate rolling resume 2>&1"));
+        assertThat(one.output(mainPid("corosync"))).isNotEqualTo(corosync);
+        assertThat(one.output("cat /srv/shared/done; dpkg --audit")).isEqualTo(one + "\n" + two + "\n");
+        assertServicesAreBack();
+    }
+
+    @Test
+    @MachineTestStep(from = "fiveServices", to = "fiveServices")
+    @Order(2)
+    void aRestartOfTheMasterReplacesItsDaemons() {
+        BootedMachine node = master();
+        String pids = mainPid("corosync pve-cluster quorate-api quorate-ha") + " | grep .";
+        List<String> before = node.output(pids).lines().toList();
+        note(node.output("quorate rolling restart --yes --nodes " + node + " 2>&1"));
+        assertThat(node.output(pids).lines()).hasSize(4).doesNotContain("0").doesNotContainAnyElementsOf(before);
+        assertServicesAreBack();
+    }
+
+    private void assertServicesAreBack() {
+        awaitAllServices();
+        assertNoReset();
+        assertThat(nodes()).allSatisfy(node -> assertThat(unitsOn(node)).isNotEmpty());
+    }
+}
