@@ -1,11 +1,16 @@
 package org.quorate.diagnosis;
 
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.diagnosis.check.join.RollingInProgressCheck;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.Acknowledgements;
 import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.DoctorCheckContext;
+import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.health.Malfunction;
 import org.quorate.diagnosis.health.NodeVerification;
@@ -16,8 +21,13 @@ public final class ClusterVerification {
 
     /** Returns a sentence for each failure, each malfunction, and each node whose facts are missing. */
     public static List<String> faults(ClusterFacts cluster) {
-        List<String> faults = new ArrayList<>();
-        Doctor.examine(cluster, false).findings().stream()
+        // The rolling operation that asks must not excuse the faults of its own node.
+        List<HealthCheck> checks = Doctor.checks().stream()
+                .filter(check -> !(check instanceof RollingInProgressCheck))
+                .toList();
+        DoctorCheckContext.Result result = DoctorCheckContext.run(checks, cluster, false, ZoneId.systemDefault());
+        List<String> faults = new ArrayList<>(result.failures());
+        Acknowledgements.of(cluster).apply(result.findings()).stream()
                 .filter(finding -> finding.severity() == Severity.FAILURE)
                 .forEach(finding -> faults.add(finding.headline() + " (" + finding.code() + "); see 'quorate doctor'"));
         cluster.answers().stream()
@@ -34,6 +44,9 @@ public final class ClusterVerification {
 
     /** A corosync.conf that is not in force yet is a common reason for a rolling restart. */
     private static boolean awaitsRestart(Malfunction malfunction, long id) {
-        return malfunction.explainedBy().containsAll(List.of(AffectedComponent.conf(id), AffectedComponent.files(id)));
+        return malfunction
+                .explainedBy()
+                .containsAll(List.of(
+                        AffectedComponent.Part.CONF_IN_FORCE.of(id), AffectedComponent.Part.CONSISTENCY.of(id)));
     }
 }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param view {@code null} from an older release, and if the mount does not answer
  * @param replication {@code null} unless root has asked a pmxcfs of this release or a later one
  * @param trust {@code null} from an older release, in a local cluster, and unless root has read the mount
+ * @param rolling {@code null} without a rolling operation, from an older release, and unless root has read the mount
  */
 public record PmxcfsFacts(
         String mount,
@@ -33,8 +34,8 @@ public record PmxcfsFacts(
         @Nullable Integer keptTrees,
         @Nullable MountFacts view,
         @Nullable ReplicationFacts replication,
-        @Nullable TrustFacts trust) {
-
+        @Nullable TrustFacts trust,
+        @Nullable RollingFacts rolling) {
     /** Creates the facts that every release reports. */
     public PmxcfsFacts(
             String mount,
@@ -62,11 +63,15 @@ public record PmxcfsFacts(
                 keptTrees,
                 null,
                 null,
+                null,
                 null);
     }
 
     public PmxcfsFacts with(
-            @Nullable MountFacts view, @Nullable ReplicationFacts replication, @Nullable TrustFacts trust) {
+            @Nullable MountFacts view,
+            @Nullable ReplicationFacts replication,
+            @Nullable TrustFacts trust,
+            @Nullable RollingFacts rolling) {
         return new PmxcfsFacts(
                 mount,
                 state,
@@ -81,7 +86,8 @@ public record PmxcfsFacts(
                 keptTrees,
                 view,
                 replication,
-                trust);
+                trust,
+                rolling);
     }
 
     /** Returns whether the mount can be read. */

@@ -26,7 +26,7 @@ import org.quorate.posix.process.UnixAccounts;
  */
 public final class PmxcfsProbe {
     private static final String SEPARATOR = "\0";
-    private static final int PARTS = 10;
+    private static final int PARTS = 11;
     private static final int MAX_HIDDEN = 5;
     private static final Duration SILENCE = Duration.ofMillis(1100);
 
@@ -46,6 +46,7 @@ public final class PmxcfsProbe {
             printf '\\0'; cat .vmlist
             printf '\\0'; [ -f priv/joining ] && tr '\\0' ' ' <priv/joining
             printf '\\0'; for file in ha/resources.cfg ha/quorate-resources.cfg; do [ -s $file ] && echo $file; done
+            printf '\\0'; [ -f priv/rolling.json ] && tr '\\0' ' ' <priv/rolling.json
             """ + MountReading.SCRIPT + "true";
 
     /**
@@ -148,7 +149,7 @@ public final class PmxcfsProbe {
                 online,
                 guests,
                 parts[5].split(" ")[0]);
-        MountReading details = MountReading.parse(parts[7], parts[8], parts[9]);
+        MountReading details = MountReading.parse(parts[8], parts[9], parts[10]);
         boolean isMachine = nodePaths.practice() == null;
         Optional<PmxcfsHealthQuery.Answer> health = isMachine
                         && nodePaths.mount().equals(StandardPaths.ETC_PVE)
@@ -172,7 +173,10 @@ public final class PmxcfsProbe {
                 : null;
         return new Reading(
                 facts.with(
-                        view, health.map(PmxcfsHealthQuery.Answer::replication).orElse(null), trust),
+                        view,
+                        health.map(PmxcfsHealthQuery.Answer::replication).orElse(null),
+                        trust,
+                        RollingFileParser.parse(parts[7])),
                 !parts[6].isEmpty());
     }
 
@@ -206,7 +210,7 @@ public final class PmxcfsProbe {
         boolean isStillOff = !ProcAndSysFiles.mountOf(nodePaths.mount()).type().startsWith("fuse");
         MountFacts view = new MountFacts("", false, 0, 0, "", null, null, Map.of(), Map.of(), isStillOff ? hidden : "");
         return new Reading(
-                closed(nodePaths, PmxcfsFacts.State.NOT_MOUNTED).facts().with(view, null, null), false);
+                closed(nodePaths, PmxcfsFacts.State.NOT_MOUNTED).facts().with(view, null, null, null), false);
     }
 
     private static Reading closed(NodePaths nodePaths, PmxcfsFacts.State state) {

@@ -25,15 +25,6 @@ public final class RollingJob {
 
     private static final String OUTPUT_BYTES = "2000";
 
-    private static final String SCRIPT = """
-            cd "${0%%/*}" && set -C || exit
-            cat /proc/sys/kernel/random/boot_id >started && sync started . || exit
-            export HOME=/root DEBIAN_FRONTEND=noninteractive QUORATE_NODE=%s
-            (cd / && exec %s) </dev/null >output 2>&1
-            echo $? >status
-            sync status output .
-            """;
-
     /** The HA manager stops first, so that no watchdog depends on the time that the restart takes. */
     private static final String RESTART = """
             set -e
@@ -140,7 +131,14 @@ public final class RollingJob {
             case AFTER -> List.of("sh", "-c", state.plan().after());
             case CHECK, DRAIN, VERIFY, RETURN -> throw new IllegalArgumentException(state.step() + " has no job");
         };
-        return SCRIPT.formatted(quoted(List.of(state.node())), quoted(words));
+        return """
+            cd "${0%%/*}" && set -C || exit
+            cat /proc/sys/kernel/random/boot_id >started && sync started . || exit
+            export HOME=/root DEBIAN_FRONTEND=noninteractive QUORATE_NODE=%s
+            (cd / && exec %s) </dev/null >output 2>&1
+            echo $? >status
+            sync status output .
+            """.formatted(quoted(List.of(state.node())), quoted(words));
     }
 
     /** Returns the words as a shell command. */

@@ -24,8 +24,9 @@ final class FakeHaMaster {
 
     /** Does a round of the master and of the LRMs, which report as Proxmox's do. */
     static void round(FakeCluster cluster) {
-        List<FakeNode> members =
-                cluster.nodes.stream().filter(node -> node.pmxcfs.isWritable()).toList();
+        List<FakeNode> members = cluster.nodes.stream()
+                .filter(node -> node.pmxcfs.isWritable() && node.pmxcfs.isInClusterMode())
+                .toList();
         if (members.isEmpty()
                 || members.getFirst().files.content(FakeHaManager.RESOURCES).isEmpty()) {
             return;

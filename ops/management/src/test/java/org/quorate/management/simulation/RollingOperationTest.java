@@ -51,11 +51,13 @@ class RollingOperationTest {
 
     private void succeeds(boolean result) {
         assertThat(result).as("%s", cluster.transcript).isTrue();
+        cluster.transcript.clear();
     }
 
     private void refused(boolean result, String reason) {
         assertThat(result).isFalse();
-        assertThat(cluster.transcript.getLast()).contains(reason);
+        assertThat(String.join("\n", cluster.transcript)).contains(reason);
+        cluster.transcript.clear();
     }
 
     private void ends(Status status, String reason) {

@@ -3,7 +3,6 @@ package org.quorate.management.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.management.simulation.OperationScenarios.add;
 import static org.quorate.management.simulation.OperationScenarios.after;
-import static org.quorate.management.simulation.OperationScenarios.create;
 import static org.quorate.management.simulation.OperationScenarios.firstMachine;
 import static org.quorate.management.simulation.OperationScenarios.inviteDevice;
 import static org.quorate.management.simulation.OperationScenarios.withHaGuest;
@@ -23,7 +22,8 @@ import org.quorate.management.rolling.state.RollingState.Status;
 
 /** Rolling operations on simulated clusters. The operator works on the machine a. */
 final class RollingScenarios {
-    static final FakeCluster TWO = after(withMachine(after(firstMachine(), create()), "b", "b", 2), add("b"));
+    static final FakeCluster TWO =
+            after(withMachine(after(firstMachine(), OperationScenarios.create()), "b", "b", 2), add("b"));
     static final FakeCluster THREE = after(withMachine(TWO, "c", "c", 3), add("c"));
     static final FakeCluster WITH_HA = withHaGuest(THREE, "a");
     static final FakeCluster WITH_QDEVICE = after(TWO, inviteDevice());
