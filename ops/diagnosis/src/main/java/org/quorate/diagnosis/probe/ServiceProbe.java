@@ -108,7 +108,7 @@ final class ServiceProbe {
     private static Optional<PortFacts> pending(List<SystemdUnitProbe.Shown> units, String name, int port) {
         return find(units, name)
                 .filter(unit -> unit.facts().isActive())
-                .map(_ -> PortFacts.failed(LOOPBACK, port, PortFacts.Fault.SETTINGS, PortFacts.PENDING, ""));
+                .map(_ -> PortFacts.failed(LOOPBACK, port, PortFacts.Fault.PENDING, PortFacts.PENDING, ""));
     }
 
     private static boolean isUnwell(SystemdUnitProbe.Shown unit) {
