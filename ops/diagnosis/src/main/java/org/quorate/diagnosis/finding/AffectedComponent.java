@@ -13,6 +13,8 @@ public record AffectedComponent(Part part, long node, String detail) {
         DISK,
         /** The local corosync.conf as a whole. */
         CONF,
+        /** The addresses to which the names in that file resolve. */
+        NAME_RESOLUTION,
         /** Whether corosync can start with that file. */
         CONF_SYNTAX,
         /** A {@link Setting} that must be equal on all nodes. */

@@ -47,12 +47,20 @@ final class CauseGraph {
     List<AffectedComponent> causesOf(AffectedComponent effect) {
         long id = effect.node();
         return switch (effect.part()) {
-            case MACHINE, DISK, CONF, QNETD_ADMISSION, WHOLE, LINK, AUTHENTICATION, HA_WATCHDOG, HA_FENCING ->
-                List.of();
+            case MACHINE,
+                    DISK,
+                    CONF,
+                    NAME_RESOLUTION,
+                    QNETD_ADMISSION,
+                    WHOLE,
+                    LINK,
+                    AUTHENTICATION,
+                    HA_WATCHDOG,
+                    HA_FENCING -> List.of();
             // The causes of these are known only to their checks, which add the edges.
             case LINK_REDUNDANCY, FUNCTION -> List.of();
 
-            case CONF_SYNTAX -> on(id, Part.CONF);
+            case CONF_SYNTAX -> on(id, Part.CONF, Part.NAME_RESOLUTION);
             case SETTING -> causesOfSetting(id, Setting.valueOf(effect.detail()));
             case CONF_IN_FORCE -> List.of(Setting.ALL.of(id));
             case JOIN -> on(id, Part.CONF_IN_FORCE);

@@ -46,7 +46,7 @@ public final class DiskEffects {
     public static void explain(FindingBuilder finding, RespondingNode node, List<DiskFacts> directories) {
         for (DiskFacts disk : directories) {
             boolean isDatabase = disk.directory().endsWith("/pve-cluster");
-            if (isVital(node, disk) && !isDatabase && node.facts().ring() == null) {
+            if (isVital(node, disk) && !isDatabase && MissingFacts.isCorosyncDown(node)) {
                 finding.explains(AffectedComponent.node(node.id()));
             }
             if (isDatabase || isRuntime(disk)) {

@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
 
@@ -94,7 +96,8 @@ public final class DoctorCheckContext {
         Optional<HaCommandReview> review = HaOverview.of(cluster).map(HaCommandReview::new);
         return ranked.stream()
                 .filter(draft -> showsConsequences || !draft.needsSettling)
-                .map(FindingBuilder::finish)
+                .map(draft ->
+                        new FixPreconditions(cluster).apply(draft.finish(), !draft.observation.subjects.isEmpty()))
                 .map(finding -> review.map(ha -> ha.apply(finding)).orElse(finding))
                 .toList();
     }
@@ -163,8 +166,15 @@ public final class DoctorCheckContext {
                 : report(Severity.WARNING, node.id(), headline);
     }
 
-    /** Returns whether a node is outside the main partition, or is its only member and has no quorum. */
+    /** Returns whether a node is known to be outside the main partition, or is its only member and has no quorum. */
     public boolean isOut(long node) {
+        // Unless another partition has a majority, the ring that a node has not reported may be the main one.
+        if (cluster.mainRing().filter(RingFacts::hasMajority).isEmpty()
+                && cluster.node(node)
+                        .map(each -> MissingFacts.isLate(each, NodeFacts.RING))
+                        .orElse(cluster.mainRing().isEmpty())) {
+            return false;
+        }
         return !cluster.isIn(node)
                 || cluster.mainRing()
                         .filter(ring -> !ring.quorate() && ring.members().size() == 1)

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
 
@@ -29,6 +30,7 @@ public final class FindingBuilder {
     private String advice = "";
     private String command = "";
     private String risk = "";
+    private @Nullable String replacedFix;
 
     FindingBuilder(HealthCheck check, Severity severity, long node, String headline) {
         this.check = check;
@@ -86,11 +88,15 @@ public final class FindingBuilder {
         return this;
     }
 
+    /** Sets advice that takes the place of any fix that the check suggests. */
+    FindingBuilder replaceFix(String words) {
+        replacedFix = words;
+        return this;
+    }
+
     /** Sets advice that needs manual action. */
     public void suggestFix(String words) {
         advice = words;
-        command = "";
-        risk = "";
     }
 
     /**
@@ -141,6 +147,9 @@ public final class FindingBuilder {
                 command,
                 TextFormatting.printable(risk),
                 symptoms.stream().map(FindingBuilder::asSymptom).toList());
+        if (replacedFix != null) {
+            return finding.withoutCommand(TextFormatting.printable(replacedFix));
+        }
         if (FixCommandBuilder.needsTerminal(command)) {
             return finding.withoutCommand(
                     finding.advice()

@@ -280,7 +280,10 @@ public record LinkPath(
                                 : each.type().equals(Route.MISSING))
                         .isPresent()
                 && !owners().isEmpty()
-                && reverse().map(LinkPath::isOnLink).orElse(true);
+                && reverse()
+                        .filter(back -> back.subnet().isPresent())
+                        .map(LinkPath::isOnLink)
+                        .orElse(true);
     }
 
     public AffectedComponent component(Part part) {

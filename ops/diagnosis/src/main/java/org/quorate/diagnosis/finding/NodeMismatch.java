@@ -10,6 +10,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.ConfigFileFacts;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.IdentityFacts;
@@ -17,12 +19,16 @@ import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 
 /**
  * A node whose value differs from that of the reference node, {@code model}. The reference is a node with quorum, then
  * one that agrees with the majority, then the one with the highest {@code config_version}.
+ *
+ * @param agreeing how many nodes have the value of the reference
  */
-public record NodeMismatch(RespondingNode node, String value, RespondingNode model, String modelValue) {
+public record NodeMismatch(RespondingNode node, String value, RespondingNode model, String modelValue, int agreeing) {
     /** A process may have started up to this much later than its age says, because the facts are collected one after another. */
     private static final long START_MS = 3000;
 
@@ -60,7 +66,12 @@ public record NodeMismatch(RespondingNode node, String value, RespondingNode mod
         return model.stream()
                 .flatMap(right -> telling.stream()
                         .filter(node -> !answer.apply(node).equals(answer.apply(right)))
-                        .map(node -> new NodeMismatch(node, answer.apply(node), right, answer.apply(right))))
+                        .map(node -> new NodeMismatch(
+                                node,
+                                answer.apply(node),
+                                right,
+                                answer.apply(right),
+                                Collections.frequency(answers.values(), answer.apply(right)))))
                 .toList();
     }
 
@@ -121,14 +132,47 @@ public record NodeMismatch(RespondingNode node, String value, RespondingNode mod
                                 && facts.written().differences(facts.settings()).isEmpty()));
     }
 
+    /** Returns the nodes whose missing facts could show that the reference is the one that is wrong. */
+    public List<Long> doubts(ClusterFacts cluster) {
+        RingFacts ring = model.facts().ring();
+        boolean isDecided = 2 * agreeing > cluster.answers().size()
+                || (ring != null && ring.hasMajority() && !ring.members().contains(node.id()));
+        return isDecided
+                ? List.of()
+                : MissingFacts.nodesWithout(
+                        cluster,
+                        NodeFacts.CONF,
+                        NodeFacts.RING,
+                        NodeFacts.TREE,
+                        NodeFacts.IDENTITY,
+                        NodeFacts.PROGRAMS,
+                        NodeFacts.INTERFACES);
+    }
+
+    /** Starts a finding about a component of the node. If the reference is in doubt, it blames neither node and has no fix. */
+    public FindingBuilder report(DoctorCheckContext exam, AffectedComponent component, String headline) {
+        List<Long> doubts = doubts(exam.cluster());
+        if (doubts.isEmpty()) {
+            return exam.reportCause(node, headline).about(component);
+        }
+        List<Long> out = Stream.of(node.id(), model.id()).filter(exam::isOut).toList();
+        FindingBuilder finding = exam.report(out.isEmpty() ? Severity.WARNING : Severity.FAILURE, 0, headline)
+                .about(component)
+                .about(component.part().of(model.id(), component.detail()));
+        out.forEach(id -> finding.explains(Part.EXCHANGE.of(id)));
+        return finding.replaceFix(
+                "Either node may be the one that is wrong. " + MissingFacts.advice(exam.cluster(), doubts));
+    }
+
     /** Reports the mismatch as a fault in the node's corosync.conf, and advises replacing the file. */
     public FindingBuilder blameConf(DoctorCheckContext exam, AffectedComponent.Setting setting, String what) {
         ConfigFileFacts conf = Objects.requireNonNull(node.facts().conf());
-        FindingBuilder findingBuilder = exam.reportCause(
-                        node, node + " has a different " + what + " in its corosync.conf than " + model)
+        FindingBuilder findingBuilder = report(
+                        exam,
+                        setting.of(node.id()),
+                        node + " has a different " + what + " in its corosync.conf than " + model)
                 .because(node.name() + " has " + value + ", " + model.name() + " has " + modelValue)
-                .because("its file was changed at " + exam.when(node, conf.changedMs()))
-                .about(setting.of(node.id()));
+                .because("its file was changed at " + exam.when(node, conf.changedMs()));
         findingBuilder.suggestFix(
                 "Copy corosync.conf from " + model.name() + ".",
                 exam.commands().riskOfTakeConf(node, model),

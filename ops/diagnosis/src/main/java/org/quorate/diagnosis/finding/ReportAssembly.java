@@ -82,7 +82,7 @@ final class ReportAssembly {
         explaining(draft, draft.neededByFix.stream()).stream()
                 .findFirst()
                 .ifPresent(blocker ->
-                        draft.suggestFix("Fix " + blocker.check.code() + " first, and then run the doctor again."));
+                        draft.replaceFix("Fix " + blocker.check.code() + " first, and then run the doctor again."));
     }
 
     /** Puts a finding after those of the same severity on whose components it depends. */

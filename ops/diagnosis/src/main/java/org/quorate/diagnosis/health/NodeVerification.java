@@ -17,6 +17,7 @@ import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
 
 /**
@@ -46,6 +47,7 @@ public final class NodeVerification {
         NodeFacts facts = answer.facts();
         return facts != null
                 && !answer.unproven()
+                && !MissingFacts.hasLateProbe(facts)
                 && !ServiceFacts.of(facts).hasPendingHandshake()
                 && NEEDED_PROBES.stream().noneMatch(facts.unknown()::containsKey);
     }
@@ -225,7 +227,10 @@ public final class NodeVerification {
                     tree.state() == PmxcfsFacts.State.SILENT ? "it does not respond" : "no pmxcfs serves it");
         } else if (ring != null && ring.quorate() && cluster.replicatesFiles()) {
             verifyReplication(tree, ring);
-        } else if (!facts.isTreeWritable() && facts.conf() == null && ring == null) {
+        } else if (!facts.isTreeWritable()
+                && facts.conf() == null
+                && ring == null
+                && !MissingFacts.lacks(node, NodeFacts.CONF, NodeFacts.RING)) {
             mountFails("is read-only", "the machine has no corosync.conf, but pmxcfs waits for quorum");
         }
     }
@@ -264,6 +269,7 @@ public final class NodeVerification {
         boolean isSwitchedOff =
                 facts.services() != null && ServiceFacts.of(facts).port() == null;
         if (!failure.isEmpty()
+                && !MissingFacts.lacks(node, NodeFacts.SERVICES)
                 && !isSwitchedOff
                 && facts.unit(SystemdUnitFacts.API).isPresent()) {
             fails(

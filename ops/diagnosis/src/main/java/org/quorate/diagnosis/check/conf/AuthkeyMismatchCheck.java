@@ -28,12 +28,15 @@ public final class AuthkeyMismatchCheck extends HealthCheck {
                     node.facts().written(), nodeMismatch.model().facts().written())) {
                 continue;
             }
-            exam.reportCause(node, node + " has a different authkey than " + nodeMismatch.model())
+            nodeMismatch
+                    .report(
+                            exam,
+                            AffectedComponent.Setting.AUTHKEY.of(node.id()),
+                            node + " has a different authkey than " + nodeMismatch.model())
                     .because("the fingerprint of " + node.facts().written().text("totem.keyfile") + " is "
                             + nodeMismatch.value() + " on " + node.name() + ", but " + nodeMismatch.modelValue()
                             + " on "
                             + nodeMismatch.model().name())
-                    .about(AffectedComponent.Setting.AUTHKEY.of(node.id()))
                     .suggestFix(
                             "Copy the authkey from " + nodeMismatch.model().name() + ", unless " + node.name()
                                     + " was removed from the cluster.",

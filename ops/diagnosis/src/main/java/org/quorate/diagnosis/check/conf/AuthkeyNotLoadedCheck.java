@@ -2,6 +2,7 @@ package org.quorate.diagnosis.check.conf;
 
 import java.util.List;
 import java.util.Objects;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.AffectedComponent;
@@ -10,6 +11,7 @@ import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.NodeMismatch;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.SharedTree;
@@ -37,6 +39,9 @@ public final class AuthkeyNotLoadedCheck extends HealthCheck {
                 .toList();
 
         if (stale.isEmpty()
+                || exam.nodes().stream()
+                        .anyMatch(node -> MissingFacts.lacks(
+                                node, NodeFacts.RING, NodeFacts.IDENTITY, NodeFacts.PROGRAMS, NodeFacts.HISTORY))
                 || SharedTree.isChanging(exam.cluster())
                 || exam.nodes().stream()
                                 .map(AuthkeyMismatchCheck::fingerprint)

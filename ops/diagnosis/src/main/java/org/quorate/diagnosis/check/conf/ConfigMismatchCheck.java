@@ -26,7 +26,7 @@ public final class ConfigMismatchCheck extends HealthCheck {
             CorosyncSettings own = whole.node().facts().written();
             CorosyncSettings model = whole.model().facts().written();
             List<String> keys = own.differences(model);
-            new NodeMismatch(whole.node(), own.quote(keys), whole.model(), model.quote(keys))
+            new NodeMismatch(whole.node(), own.quote(keys), whole.model(), model.quote(keys), whole.agreeing())
                     .blameConf(
                             exam,
                             AffectedComponent.Setting.ALL,

@@ -10,6 +10,7 @@ import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.MissingFacts;
 
 /** Reports a stored ring id that keeps a node out of the cluster. */
 public final class DamagedRingIdCheck extends HealthCheck {
@@ -30,7 +31,7 @@ public final class DamagedRingIdCheck extends HealthCheck {
             List<IdentityFacts.FileFault> faults =
                     identity == null ? List.of() : identity.faults(IdentityFacts.Kind.DAMAGED_RING_ID);
             // A huge number spreads to all members, and does no harm as long as rings form.
-            if (!faults.isEmpty() && (exam.isOut(node.id()) || node.facts().ring() == null)) {
+            if (!faults.isEmpty() && (exam.isOut(node.id()) || MissingFacts.isCorosyncDown(node))) {
                 String file = FixCommandBuilder.absolute(faults.getFirst().path());
                 exam.reportCause(node, "the stored ring id of " + node + " is damaged")
                         .because(faults.getFirst().evidence())

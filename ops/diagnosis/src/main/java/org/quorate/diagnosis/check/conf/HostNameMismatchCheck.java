@@ -15,6 +15,7 @@ import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
 
 /** Reports a machine whose host name is not the name of its node. */
@@ -41,7 +42,7 @@ public final class HostNameMismatchCheck extends HealthCheck {
                     && isListed(exam, node)
                     && !isOtherNode(exam, node)
                     && !node.facts().hasForeignConf()
-                    && (exam.cluster().replicatesFiles() || node.facts().ring() == null)) {
+                    && (exam.cluster().replicatesFiles() || MissingFacts.isCorosyncDown(node))) {
                 examine(exam, node, identity, tree);
             }
         }
@@ -85,7 +86,7 @@ public final class HostNameMismatchCheck extends HealthCheck {
         String wrong = differs(kernel, right) ? kernel : differs(mounted, right) ? mounted : atBoot;
         boolean breaksFiles = differs(mounted, right) || (differs(kernel, right) && !tree.isAnswering());
         boolean breaksCorosync = differs(kernel, right)
-                && node.facts().ring() == null
+                && MissingFacts.isCorosyncDown(node)
                 && node.facts().nodeId() == 0;
         FindingBuilder finding = exam.report(
                         breaksFiles || breaksCorosync ? Severity.FAILURE : Severity.WARNING,

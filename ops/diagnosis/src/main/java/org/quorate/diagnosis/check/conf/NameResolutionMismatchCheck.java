@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import org.quorate.diagnosis.fact.ConfigFileFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
-import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -38,12 +38,13 @@ public final class NameResolutionMismatchCheck extends HealthCheck {
                         || node.facts().links().stream()
                                 .anyMatch(link ->
                                         List.of(link.local(), link.remote()).contains(nodeMismatch.value()));
-                exam.reportCause(
-                                node,
+                nodeMismatch
+                        .report(
+                                exam,
+                                Part.NAME_RESOLUTION.of(node.id()),
                                 "the name " + name + " resolves to " + nodeMismatch.value() + " on " + node
                                         + ", but to " + nodeMismatch.modelValue() + " on " + nodeMismatch.model())
                         .because("corosync.conf lists a node by this name, and each node resolves the name on its own")
-                        .explains(AffectedComponent.conf(node.id()))
                         .suggestFix(
                                 "Put the correct address at the top of /etc/hosts on that node.",
                                 usesIt && node.facts().isQuorate()

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Set;
 import org.quorate.diagnosis.fact.ConfigFileFacts;
 import org.quorate.diagnosis.fact.LinkFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Observation;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -57,7 +59,10 @@ public final class NodeAddressChangedCheck extends HealthCheck {
         void report(DoctorCheckContext exam) {
             exam.report(
                             Severity.WARNING,
-                            link.node(),
+                            MissingFacts.nodesWithout(exam.cluster(), NodeFacts.CONF)
+                                            .isEmpty()
+                                    ? link.node()
+                                    : 0,
                             "the name " + name + " now resolves to " + now + ", but corosync still uses "
                                     + link.remote())
                     .because("corosync on " + node.name() + " reaches "

@@ -41,7 +41,7 @@ public final class NodeListMismatchCheck extends HealthCheck {
             Set<String> own = entries(whole.node().facts().written());
             Set<String> model = entries(whole.model().facts().written());
             FindingBuilder findingBuilder = new NodeMismatch(
-                            whole.node(), only(own, model), whole.model(), only(model, own))
+                            whole.node(), only(own, model), whole.model(), only(model, own), whole.agreeing())
                     .blameConf(exam, AffectedComponent.Setting.NODE_LIST, "node list");
             whole.model()
                     .facts()

@@ -3,7 +3,6 @@ package org.quorate.diagnosis.check.conf;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.quorate.diagnosis.fact.LinkFacts;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.RespondingNode;
@@ -32,12 +31,9 @@ public final class RejectedPacketsCheck extends HealthCheck {
     public void examine(DoctorCheckContext exam) {
         Set<Long> told = new HashSet<>();
         for (RespondingNode node : exam.nodes()) {
-            Set<String> sources = node.facts().recent(LoggedEvent.Kind.REJECTED, Duration.ofSeconds(90)).stream()
-                    .map(LoggedEvent::text)
-                    .collect(Collectors.toSet());
             for (LinkFacts link : node.facts().links()) {
                 if (!link.connected()
-                        && sources.contains(link.remote())
+                        && isRejected(node, link)
                         && !told.contains(link.node())
                         && (!exam.isOut(node.id())
                                 || exam.isOut(link.node())
@@ -61,5 +57,16 @@ public final class RejectedPacketsCheck extends HealthCheck {
                 }
             }
         }
+    }
+
+    /** A rejection says nothing about a link that has worked since. */
+    private static boolean isRejected(RespondingNode node, LinkFacts link) {
+        return node.facts().recent(LoggedEvent.Kind.REJECTED, Duration.ofSeconds(90)).stream()
+                .filter(rejected -> rejected.text().equals(link.remote()))
+                .anyMatch(rejected -> node.facts().events().stream()
+                        .noneMatch(event -> event.kind() == LoggedEvent.Kind.LINK_UP
+                                && event.node() == link.node()
+                                && event.link() == link.link()
+                                && event.atMs() > rejected.atMs()));
     }
 }

@@ -12,6 +12,7 @@ import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
 
 /** Reports wrong owners, modes and attributes of the files that the cluster's services keep. */
@@ -52,7 +53,7 @@ public final class StateFilePermissionsCheck extends HealthCheck {
                 .anyMatch(fault -> fault.kind() == IdentityFacts.Kind.IMMUTABLE
                         || fault.kind() == IdentityFacts.Kind.FOREIGN_OWNER);
         boolean isDown = blocks
-                && ((node.facts().conf() != null && node.facts().ring() == null)
+                && ((node.facts().conf() != null && MissingFacts.isCorosyncDown(node))
                         || (node.facts().tree() != null && !node.facts().isTreeWritable()));
         boolean isExposed = faults.stream().anyMatch(fault -> fault.kind() == IdentityFacts.Kind.READABLE_BY_OTHERS);
         exam.report(

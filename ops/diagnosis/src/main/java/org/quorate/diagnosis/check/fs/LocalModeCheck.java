@@ -13,6 +13,7 @@ import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.PmxcfsRejoin;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.SharedTree;
@@ -76,7 +77,7 @@ public final class LocalModeCheck extends HealthCheck {
                 .filter(SystemdUnitFacts::isActive)
                 .isPresent();
         String stop = view.localPid() == 0 || isService ? "" : PmxcfsRejoin.end(view.localPid());
-        if (node.facts().ring() == null && isInCluster) {
+        if (MissingFacts.isCorosyncDown(node) && isInCluster) {
             finding.because("corosync does not run there");
         }
         if (isService && view.localPid() != 0) {
@@ -99,7 +100,7 @@ public final class LocalModeCheck extends HealthCheck {
                             CommandRisk.RESTARTS_PMXCFS,
                             exam.commands().on(node.id(), stop + FixCommandBuilder.restartPmxcfs()));
         } else if (view.confChangedMs() != 0
-                && exam.nodes().stream().allMatch(PmxcfsNotReplicatingCheck::prefersTheQuorum)
+                && PmxcfsNotReplicatingCheck.allPreferTheQuorum(exam)
                 && !hasEditedConf(exam, node)) {
             finding.suggestFix(
                     PmxcfsNotReplicatingCheck.RESTART_ADVICE,

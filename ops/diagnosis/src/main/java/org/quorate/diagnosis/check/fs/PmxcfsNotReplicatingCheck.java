@@ -77,14 +77,14 @@ public final class PmxcfsNotReplicatingCheck extends HealthCheck {
                     findingBuilder.because(
                             "pmxcfs has left the group for good; 'journalctl -u pve-cluster' there says why, such as a duplicate VMID");
                 }
-                if (exam.nodes().stream().allMatch(PmxcfsNotReplicatingCheck::prefersTheQuorum)) {
+                if (allPreferTheQuorum(exam)) {
                     findingBuilder.suggestFix(
                             RESTART_ADVICE,
                             RESTART_RISK,
                             exam.commands().restartFiles(node, end + "systemctl restart pve-cluster"));
                 } else {
                     findingBuilder
-                            .because("a node runs the pmxcfs of Proxmox VE or of an earlier release")
+                            .because("a node runs, or may run, the pmxcfs of Proxmox VE or of an earlier release")
                             .suggestFix(
                                     "If nothing was written there in local mode, restart pmxcfs as a service. Otherwise a restart can"
                                             + " replace the cluster's files: copy what you need from its /etc/pve, stop its pmxcfs, rename"
@@ -94,11 +94,20 @@ public final class PmxcfsNotReplicatingCheck extends HealthCheck {
         }
     }
 
+    /** A member that has not answered may run any pmxcfs. */
+    static boolean allPreferTheQuorum(DoctorCheckContext exam) {
+        return exam.cluster().answers().stream()
+                .allMatch(answer -> exam.cluster()
+                        .node(answer.id())
+                        .map(PmxcfsNotReplicatingCheck::prefersTheQuorum)
+                        .orElse(!exam.cluster().isIn(answer.id())));
+    }
+
     /**
      * Returns whether the node lets writes made with quorum win over changes from local mode. That began with the
      * release that keeps the losing tree.
      */
-    static boolean prefersTheQuorum(RespondingNode node) {
+    private static boolean prefersTheQuorum(RespondingNode node) {
         PmxcfsFacts pmxcfsFacts = node.facts().tree();
         return (pmxcfsFacts == null || pmxcfsFacts.keptTrees() != null)
                 && node.facts()

@@ -2,6 +2,7 @@ package org.quorate.diagnosis.check.join;
 
 import java.time.Duration;
 import java.util.List;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.fact.TrustFacts;
@@ -12,6 +13,7 @@ import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.SharedTree;
 
@@ -36,7 +38,10 @@ public final class CertificateCheck extends HealthCheck {
         for (RespondingNode node : exam.nodes()) {
             TrustFacts trust =
                     SharedTree.on(node).map(shared -> shared.tree().trust()).orElse(null);
-            if (trust == null || SharedTree.isChanging(exam.cluster())) {
+            // Under a wrong host name, the files of another node were examined.
+            if (trust == null
+                    || MissingFacts.lacks(node, NodeFacts.IDENTITY)
+                    || SharedTree.isChanging(exam.cluster())) {
                 continue;
             }
             for (TrustFacts.Certificate certificate : trust.certificates()) {

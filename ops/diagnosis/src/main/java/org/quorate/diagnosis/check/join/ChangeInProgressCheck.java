@@ -1,6 +1,7 @@
 package org.quorate.diagnosis.check.join;
 
 import org.quorate.diagnosis.fact.ConfigFileFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.AffectedComponent;
@@ -9,6 +10,7 @@ import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.SharedTree;
 
@@ -65,7 +67,9 @@ public final class ChangeInProgressCheck extends HealthCheck {
      */
     private static boolean isSpreading(DoctorCheckContext exam, PmxcfsFacts pmxcfsFacts) {
         long version = pmxcfsFacts.settings().version();
-        return exam.nodes().stream().anyMatch(node -> node.facts().settings().version() < version)
+        return exam.nodes().stream()
+                        .anyMatch(node -> node.facts().settings().version() < version
+                                && !MissingFacts.lacks(node, NodeFacts.RING, NodeFacts.CONF))
                 && exam.nodes().stream()
                         .anyMatch(node -> node.facts().written().version() == version
                                 && confAgeMs(node) < SharedTree.SPREADING_MS);

@@ -39,7 +39,9 @@ public final class ClonedNodeCheck extends HealthCheck {
 
     /** One machine that answers at the addresses of two nodes is a fault of the network. */
     private static boolean areTwoMachines(RespondingNode one, RespondingNode other) {
-        return !addresses(one).equals(addresses(other));
+        return !addresses(one).isEmpty()
+                && !addresses(other).isEmpty()
+                && !addresses(one).equals(addresses(other));
     }
 
     private static Set<String> addresses(RespondingNode node) {

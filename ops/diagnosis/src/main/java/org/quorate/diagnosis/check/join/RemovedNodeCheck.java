@@ -90,6 +90,9 @@ public final class RemovedNodeCheck extends HealthCheck {
             return false;
         }
         NodeFacts facts = answer.facts();
+        if (facts != null && Stream.of(NodeFacts.CONF, NodeFacts.INTERFACES).anyMatch(facts.unknown()::containsKey)) {
+            return false;
+        }
         if (facts == null || facts.conf() == null) {
             return running.node(answer.id()).isEmpty() && answer.id() != 0;
         }

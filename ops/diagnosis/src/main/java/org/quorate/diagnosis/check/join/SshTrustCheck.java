@@ -1,5 +1,6 @@
 package org.quorate.diagnosis.check.join;
 
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.TrustFacts;
 import org.quorate.diagnosis.finding.AffectedComponent.Part;
@@ -8,6 +9,7 @@ import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.SharedTree;
 
@@ -29,7 +31,11 @@ public final class SshTrustCheck extends HealthCheck {
         for (RespondingNode node : exam.nodes()) {
             TrustFacts trust =
                     SharedTree.on(node).map(shared -> shared.tree().trust()).orElse(null);
-            if (trust == null || trust.sshFaults().isEmpty() || SharedTree.isChanging(exam.cluster())) {
+            // Under a wrong host name, the files of another node were examined.
+            if (trust == null
+                    || MissingFacts.lacks(node, NodeFacts.IDENTITY)
+                    || trust.sshFaults().isEmpty()
+                    || SharedTree.isChanging(exam.cluster())) {
                 continue;
             }
             FindingBuilder finding = exam.report(

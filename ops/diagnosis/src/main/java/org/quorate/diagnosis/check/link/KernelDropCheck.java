@@ -51,9 +51,10 @@ public final class KernelDropCheck extends HealthCheck {
                                 .map(each -> "its socket holds " + each.queuedBytes() + " bytes, and has dropped "
                                         + TextFormatting.count(each.drops(), "packet"))
                                 .orElse("no socket is bound to " + path.source() + " port " + path.port()))
+                .fixNeeds(Part.CONF_SYNTAX.of(path.from().id()))
                 .suggestFix(
                         "Restart corosync, so that it opens its sockets again.",
-                        CommandRisk.RESTARTS_COROSYNC,
+                        exam.commands().riskOfRestart(path.from()),
                         exam.commands().engine("restart", path.from()));
     }
 

@@ -2,6 +2,7 @@ package org.quorate.diagnosis.check.link;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.LinkFacts;
 import org.quorate.diagnosis.fact.LoggedEvent;
 import org.quorate.diagnosis.fact.RespondingNode;
@@ -13,6 +14,7 @@ import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkFault;
 import org.quorate.diagnosis.finding.LinkPath;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.PathTrace;
 
 /** Reports a link that is down for no known reason. */
@@ -42,6 +44,13 @@ public final class LinkDownCheck extends HealthCheck {
     }
 
     private static void advise(DoctorCheckContext exam, LinkFault fault, FindingBuilder finding) {
+        List<Long> unexamined = Stream.concat(Stream.of(fault.node()), fault.others().stream())
+                .filter(id -> !MissingFacts.isNetworkExamined(exam.cluster(), id))
+                .toList();
+        if (!unexamined.isEmpty()) {
+            finding.suggestFix(MissingFacts.advice(exam.cluster(), unexamined));
+            return;
+        }
         LinkPath path = LinkPath.all(exam).stream()
                 .filter(each -> each.link() == fault.link()
                         && each.isBroken()

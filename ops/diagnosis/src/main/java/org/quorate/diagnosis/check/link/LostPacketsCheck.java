@@ -18,6 +18,7 @@ import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkCause;
 import org.quorate.diagnosis.finding.LinkFault;
 import org.quorate.diagnosis.finding.LinkPath;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Observation;
 import org.quorate.diagnosis.finding.PathTrace;
 
@@ -37,6 +38,7 @@ public final class LostPacketsCheck extends HealthCheck {
         exam.reportTogether(
                 LinkPath.all(exam).stream()
                         .flatMap(path -> PathTrace.of(path).stream())
+                        .filter(trace -> isCertain(exam, trace))
                         .toList(),
                 trace -> Observation.inference(trace.path().component(Part.DELIVERY)),
                 traces -> report(exam, traces));
@@ -72,10 +74,18 @@ public final class LostPacketsCheck extends HealthCheck {
         }
     }
 
+    /** The place of a loss points to its cause only if the causes on the machines are ruled out. */
+    private static boolean isCertain(DoctorCheckContext exam, PathTrace trace) {
+        LinkPath path = trace.path();
+        return MissingFacts.isNetworkExamined(exam.cluster(), path.from().id())
+                && MissingFacts.isNetworkExamined(exam.cluster(), path.to());
+    }
+
     /** Returns whether this check can say where the packets of either direction are lost. */
-    static boolean isTraced(LinkPath path) {
+    static boolean isTraced(DoctorCheckContext exam, LinkPath path) {
         return Stream.concat(Stream.of(path), path.reverse().stream())
-                .anyMatch(each -> !PathTrace.of(each).isEmpty());
+                .flatMap(each -> PathTrace.of(each).stream())
+                .anyMatch(trace -> isCertain(exam, trace));
     }
 
     private static AffectedComponent component(PathTrace trace) {

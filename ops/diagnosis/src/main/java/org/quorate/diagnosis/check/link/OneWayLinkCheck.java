@@ -10,6 +10,7 @@ import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.LinkFault;
 import org.quorate.diagnosis.finding.LinkPath;
+import org.quorate.diagnosis.finding.MissingFacts;
 
 /** Reports a link that works in one direction only. */
 public final class OneWayLinkCheck extends HealthCheck {
@@ -25,7 +26,7 @@ public final class OneWayLinkCheck extends HealthCheck {
     @Override
     public void examine(DoctorCheckContext exam) {
         List<LinkPath> paths = LinkPath.all(exam).stream()
-                .filter(path -> path.isBroken() && path.hears() && !LostPacketsCheck.isTraced(path))
+                .filter(path -> path.isBroken() && path.hears() && !LostPacketsCheck.isTraced(exam, path))
                 .toList();
         List<LinkFault.FaultyPath> ways = paths.stream()
                 .map(path -> path.fault(path.from().name() + " receives pings from "
@@ -38,7 +39,10 @@ public final class OneWayLinkCheck extends HealthCheck {
                     .findFirst()
                     .orElseThrow();
             FindingBuilder finding = fault.report(exam, "works in one direction only");
-            if (path.route().isEmpty()) {
+            if (!MissingFacts.isNetworkExamined(exam.cluster(), path.from().id())) {
+                finding.suggestFix(
+                        MissingFacts.advice(exam.cluster(), List.of(path.from().id())));
+            } else if (path.route().isEmpty()) {
                 finding.suggestFix(
                         "Check the route, the firewalls between the nodes, and the firewall on the node that receives nothing.",
                         CommandRisk.ONLY_READS,

@@ -86,6 +86,7 @@ public final class PathMtuCheck extends HealthCheck {
                     "Set the same MTU on all nodes, also in their persistent network configuration.",
                     CHANGES_MTU,
                     odd.stream()
+                            .filter(each -> each.doubts(exam.cluster()).isEmpty())
                             .filter(each -> isSensible(Integer.parseInt(each.modelValue())))
                             .flatMap(each -> setMtu(exam, each.node(), linkFault.link(), each.modelValue()))
                             .toArray(String[]::new));

@@ -29,7 +29,7 @@ public final class WirelessLinkCheck extends HealthCheck {
                                         Severity.WARNING, node.id(), "link " + link + " of " + node + " is wireless")
                                 .because("the link's address is on the wireless interface " + interfaceFacts.name())
                                 .suggestFix(
-                                        "Use a cable. Until then, turn off power saving on the interface.",
+                                        "Use a cable. Until then, turn off power saving on the interface; the command needs the package iw.",
                                         CommandRisk.NOTHING,
                                         exam.commands()
                                                 .on(

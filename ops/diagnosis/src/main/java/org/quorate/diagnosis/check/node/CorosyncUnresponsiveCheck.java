@@ -34,13 +34,15 @@ public final class CorosyncUnresponsiveCheck extends HealthCheck {
             boolean isAwake = facts.unknown().size() == 1
                     && facts.machine() != null
                     && facts.machine().load() < facts.machine().processors();
-            boolean isOut =
-                    exam.cluster().mainRing().isPresent() ? !exam.cluster().isIn(node.id()) : isAwake;
+            boolean isOut = exam.cluster().mainRing().isPresent()
+                    ? !exam.cluster().isIn(node.id()) && exam.isOut(node.id())
+                    : isAwake && exam.nodes().size() == 1;
             if (isLate && isOut && facts.program(ProcessFacts.ENGINE).isPresent()) {
                 FindingBuilder findingBuilder = exam.report(
                                 Severity.FAILURE, node.id(), "corosync on " + node + " is running but unresponsive")
                         .about(Part.RESPONSE.of(node.id()))
-                        .onlyWhenSettled();
+                        .onlyWhenSettled()
+                        .fixNeeds(Part.CONF_SYNTAX.of(node.id()));
                 CpuAndMemoryFacts cpuAndMemoryFacts = facts.machine();
                 if (cpuAndMemoryFacts != null) {
                     findingBuilder.because(String.format(

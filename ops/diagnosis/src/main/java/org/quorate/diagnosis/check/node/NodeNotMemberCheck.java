@@ -14,6 +14,7 @@ import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
 
 /** Reports a listed node that is not in the membership, if no other check has found the cause. */
@@ -38,7 +39,7 @@ public final class NodeNotMemberCheck extends HealthCheck {
                 ring == null ? List.<NodeQueryResult>of() : exam.cluster().answers()) {
             long id = nodeQueryResult.id();
             boolean isListed = ring != null && ring.settings().node(id).isPresent();
-            if (isListed && !exam.cluster().isIn(id) && !reportUnreachablePair(exam, id)) {
+            if (isListed && !exam.cluster().isIn(id) && exam.isOut(id) && !reportUnreachablePair(exam, id)) {
                 report(exam, nodeQueryResult);
             }
         }
@@ -148,6 +149,8 @@ public final class NodeNotMemberCheck extends HealthCheck {
                             "Run the doctor on that node.",
                             CommandRisk.ONLY_READS,
                             exam.commands().on(id, "quorate doctor --local || systemctl status corosync"));
+        } else if (MissingFacts.hasLateProbe(nodeQueryResult.facts())) {
+            findingBuilder.suggestFix(MissingFacts.advice(exam.cluster(), List.of(id)));
         } else {
             findingBuilder
                     .because("corosync is running on it, and no cause was found on that machine")

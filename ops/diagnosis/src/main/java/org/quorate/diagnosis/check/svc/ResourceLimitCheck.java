@@ -15,6 +15,7 @@ import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.MissingFacts;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.finding.UnitCommands;
 
@@ -113,7 +114,7 @@ public final class ResourceLimitCheck extends HealthCheck {
         PmxcfsFacts tree = node.facts().tree();
         PortFacts port = services.port();
         boolean isDown = switch (unit) {
-            case SystemdUnitFacts.ENGINE -> node.facts().ring() == null || exam.isOut(node.id());
+            case SystemdUnitFacts.ENGINE -> MissingFacts.isCorosyncDown(node) || exam.isOut(node.id());
             case SystemdUnitFacts.FILES -> tree != null && tree.state() == PmxcfsFacts.State.SILENT;
             case SystemdUnitFacts.API -> port != null && !port.works() && !port.isPending();
             default -> false;
