@@ -6,7 +6,7 @@ module org.quorate.diagnosis {
     requires org.quorate.posix;
     requires org.quorate.qdevice;
     requires org.quorate.client;
-    requires org.quorate.config;
+    requires transitive org.quorate.config;
     requires transitive com.fasterxml.jackson.databind;
     requires jdk.net;
     requires static transitive org.jspecify;
@@ -19,5 +19,6 @@ module org.quorate.diagnosis {
     exports org.quorate.diagnosis.history;
     exports org.quorate.diagnosis.preflight;
     exports org.quorate.diagnosis.probe;
+    exports org.quorate.diagnosis.standalone;
     exports org.quorate.diagnosis.transport;
 }

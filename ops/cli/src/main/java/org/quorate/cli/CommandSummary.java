@@ -37,7 +37,7 @@ record CommandSummary(String words, String help, List<String> next) {
         command.getCommandSpec().options().stream()
                 .filter(option -> !option.hidden())
                 .forEach(option -> next.addAll(List.of(option.names())));
-        if (command.getParent() == null) {
+        if (command.getCommand() instanceof Main) {
             Main.TOOLS.stream()
                     .filter(tool -> !OF_THE_SOURCE_TREE.contains(tool))
                     .forEach(next::add);

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import org.quorate.cli.doctor.StandaloneDoctor;
 import org.quorate.tools.qdevice.QdeviceCommands;
 
 /** Generates the man page and the bash, zsh and fish completions for each program that the package installs. */
@@ -28,6 +29,7 @@ public final class ManPageAndCompletionGenerator {
         ManPageAndCompletionGenerator files = new ManPageAndCompletionGenerator(Path.of(arguments[0]));
         files.write(
                 "inspect and diagnose a cluster, or run a local test cluster", CommandSummary.of(Main.commandLine()));
+        files.write("diagnose a corosync or Proxmox VE cluster", CommandSummary.of(StandaloneDoctor.commandLine()));
         files.write("create and manage a cluster", CommandSummary.ofPvecm());
         files.write("manage highly available services", CommandSummary.ofHaCommands());
         files.write("use the REST API of a cluster", CommandSummary.ofTool("pvesh", "pvesh"));
@@ -120,7 +122,8 @@ public final class ManPageAndCompletionGenerator {
                 page.append(".fi\n");
             }
         }
-        return page + ".SH SEE ALSO\nThe manual in /usr/share/doc/quorate\n";
+        return page + ".SH SEE ALSO\nThe manual in /usr/share/doc/"
+                + (program.equals("quorate-doctor") ? program : "quorate") + "\n";
     }
 
     private void put(String name, String content) throws IOException {

@@ -25,10 +25,17 @@ public final class DoctorReportFormatter {
     private static final int MAX_SYMPTOMS = 5;
 
     private final boolean coloured;
+    private final String program;
     private final StringBuilder text = new StringBuilder();
 
     public DoctorReportFormatter(boolean coloured) {
+        this(coloured, "quorate");
+    }
+
+    /** @param program the program that has the command {@code explain} */
+    public DoctorReportFormatter(boolean coloured, String program) {
         this.coloured = coloured;
+        this.program = program;
     }
 
     /**
@@ -95,7 +102,7 @@ public final class DoctorReportFormatter {
         }
     }
 
-    private static String summary(ClusterFacts cluster, DoctorReport report) {
+    private String summary(ClusterFacts cluster, DoctorReport report) {
         long failures = report.findings().stream()
                 .filter(each -> each.severity() == Severity.FAILURE)
                 .count();
@@ -109,7 +116,8 @@ public final class DoctorReportFormatter {
         if (!report.findings().isEmpty()) {
             return TextFormatting.count(failures, "failure") + ", "
                     + TextFormatting.count(report.findings().size() - failures, "warning") + " (" + looked
-                    + "). More: quorate explain " + report.findings().getFirst().code();
+                    + "). More: " + program + " explain "
+                    + report.findings().getFirst().code();
         }
         if (report.status() == DoctorReport.Status.UNKNOWN) {
             return "No problem was found, but the cluster could not be verified; run the doctor again (" + looked

@@ -21,11 +21,14 @@ public final class DoctorReportRenderer implements RenderedReport.Renderer {
         String text = request.json()
                 ? DiagnosisJson.report(report) + "\n"
                 : new DoctorReportFormatter(request.coloured()).of(cluster, report, request.withNodes());
-        int exitStatus = switch (report.status()) {
+        return new RenderedReport(text, exitStatus(report), cluster.hasLateAnswer());
+    }
+
+    public static int exitStatus(DoctorReport report) {
+        return switch (report.status()) {
             case WELL -> WELL;
             case UNKNOWN, WARNING -> WARNINGS;
             case FAILURE -> FAILURES;
         };
-        return new RenderedReport(text, exitStatus, cluster.hasLateAnswer());
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A set of freshly booted Debian machines, connected by two networks. Each machine finds the package of this build at
- * {@code /media/quorate.deb}, and the one for Proxmox VE next to it.
+ * {@code /media/quorate.deb}, and the other two next to it.
  */
 final class MachinePool implements AutoCloseable {
     private static final int BUILD_SECONDS = 1200;
@@ -37,6 +37,10 @@ final class MachinePool implements AutoCloseable {
                 cache, DIRECTORY_PREFIX + ProcessHandle.current().pid() + '-');
         Files.copy(debianPackage(), Files.createDirectory(media()).resolve("quorate.deb"));
         Files.copy(proxmoxPackage(), media().resolve("quorate-proxmox.deb"));
+        // The package of an earlier release, which -Dinterop.package may name, has no such sibling.
+        if (Files.exists(doctorPackage())) {
+            Files.copy(doctorPackage(), media().resolve("quorate-doctor.deb"));
+        }
         Files.createDirectory(shared());
         for (int number = 1; number <= count; number++) {
             machines.add(new BootedMachine(image, directory.resolve("m" + number), network, number));
@@ -97,8 +101,16 @@ final class MachinePool implements AutoCloseable {
 
     /** Returns the package for Proxmox VE, which is built together with the other. */
     static Path proxmoxPackage() {
+        return siblingPackage("quorate-proxmox");
+    }
+
+    static Path doctorPackage() {
+        return siblingPackage("quorate-doctor");
+    }
+
+    private static Path siblingPackage(String name) {
         Path plain = debianPackage();
-        return plain.resolveSibling(plain.getFileName().toString().replaceFirst("^quorate", "quorate-proxmox"));
+        return plain.resolveSibling(plain.getFileName().toString().replaceFirst("^quorate", name));
     }
 
     /** Returns the package of an earlier commit of this repository. */

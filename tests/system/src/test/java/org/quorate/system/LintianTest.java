@@ -22,6 +22,11 @@ class LintianTest extends InteropTest {
         assertClean(MachinePool.proxmoxPackage());
     }
 
+    @Test
+    void norInThePackageOfTheDoctor() {
+        assertClean(MachinePool.doctorPackage());
+    }
+
     private static void assertClean(Path debianPackage) {
         requireProgram("lintian");
         ExternalCommand.Outcome outcome = ExternalCommand.of(

@@ -46,6 +46,24 @@ class PackageContentsTest extends InteropTest {
         assertThat(files()).contains(DOCUMENTS + "CHANGELOG.md", DOCUMENTS + "SECURITY.md");
     }
 
+    @Test
+    void theDoctorHasNoScriptsAndOnlyPathsOfItsOwn() {
+        String doctor = MachinePool.doctorPackage().toString();
+        String list = "dpkg-deb \"$1\" \"$2\" | tar -t | grep -v '/$'";
+        assertThat(ExternalCommand.of("sh", "-c", list, "-", "--ctrl-tarfile", doctor)
+                        .output()
+                        .lines())
+                .containsExactly("./control", "./md5sums");
+        assertThat(ExternalCommand.of("sh", "-c", list, "-", "--fsys-tarfile", doctor)
+                        .output()
+                        .lines())
+                .contains("./usr/bin/quorate-doctor", "./usr/share/man/man8/quorate-doctor.8.gz")
+                .allMatch(path -> path.matches("\\./usr/(bin/|lib/|share/.*)quorate-doctor.*"));
+        assertThat(ExternalCommand.of("dpkg-deb", "--field", doctor).output())
+                .doesNotContain("Conflicts:", "Breaks:", "Replaces:", "Provides:");
+        assertThat(files()).noneMatch(path -> path.contains("quorate-doctor"));
+    }
+
     /** In a copyright file, an asterisk also matches slashes. */
     private static boolean matches(String pattern, String file) {
         return FileSystems.getDefault()
@@ -76,7 +94,7 @@ class PackageContentsTest extends InteropTest {
     }
 
     @Test
-    void theIndexListsBothPackagesWithTheirChecksums() {
+    void theIndexListsAllPackagesWithTheirChecksums() {
         Path directory = MachinePool.debianPackage().toAbsolutePath().resolveSibling(".");
         assertThat(ExternalCommand.of(
                                 "env",
@@ -87,6 +105,7 @@ class PackageContentsTest extends InteropTest {
                                 "awk '/^Filename:/ { name = $2 } /^SHA256:/ { print $2, name }' Packages | sha256sum -c")
                         .output())
                 .containsPattern("quorate_.*: OK")
+                .containsPattern("quorate-doctor_.*: OK")
                 .containsPattern("quorate-proxmox_.*: OK");
     }
 }

@@ -12,6 +12,7 @@ class PackageRelationsTest extends BootedMachinesTestBase {
     private static final String STAND_INS = ". /media/stand-ins.sh; ";
     private static final String APT = "yes | apt install /media/quorate.deb";
     private static final String APT_GET = "apt-get -y install /media/quorate.deb";
+    private static final String DOCTOR = "apt-get -y --no-remove install /media/quorate-doctor.deb";
     private static final String DPKG = "dpkg -i /media/quorate.deb";
     private static final String EXPLANATION = "(?i)quorate-would-break-proxmox-ve\\W+install-quorate-proxmox";
     private static final String PACKAGES =
@@ -70,7 +71,7 @@ class PackageRelationsTest extends BootedMachinesTestBase {
                     machine.equals(two)
                             ? STAND_INS + "apt-get -y install corosync corosync-qdevice; install_notifyd_of_debian_13"
                             : STAND_INS + "install_earlier_quorate");
-            machine.output(APT_GET + " && apt-get check");
+            machine.output(APT_GET + " && " + DOCTOR + " && apt-get check");
             assertThat(machine.output("dpkg --audit; dpkg --verify quorate")).isEmpty();
             assertThat(machine.output("corosync -v")).contains("Quorate");
             assertThat(machine.output(PACKAGES))
@@ -140,6 +141,13 @@ class PackageRelationsTest extends BootedMachinesTestBase {
         assertThat(one.output(ProxmoxTestBase.RESTART + " && test -d /run/watchdog-mux.active"))
                 .containsSubsequence("stopping pve-ha-lrm", "restarting corosync", "starting pve-ha-lrm");
         one.await("touch /etc/pve/word && curl -fsk https://10.77.0.1:5999/metrics");
+        services = one.output(SERVICES);
+        one.output(DOCTOR);
+        // This also fails if the doctor's package lacks a jar or a module of the JDK.
+        assertThat(one.run("quorate-doctor 2>&1").stdout())
+                .contains("on 1 of 1 node", "the package for it is quorate-proxmox")
+                .doesNotContainPattern("(java|org)/\\w+/");
+        assertThat(one.output(SERVICES)).isEqualTo(services);
         one.output(
                 "apt-get -y remove quorate-proxmox && ! pidof pmxcfs quorate-api && systemctl is-active corosync pve-cluster");
         assertThat(one.output(state)).isEqualTo(before);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
@@ -48,6 +49,35 @@ abstract class ProxmoxTestBase extends BootedMachinesTestBase {
     void switched() throws IOException {
         proxmoxCluster();
         switchAllNodes();
+    }
+
+    /** The firewall admits ssh only on the management network, and the host keys are only in /etc/pve. */
+    @Test
+    @MachineTestStep(from = "proxmoxCluster", to = "proxmoxCluster")
+    @Order(0)
+    void theDoctorAloneReachesAllNodesAsProxmoxDoes() {
+        String key = one.output("ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519; cat ~/.ssh/id_ed25519.pub");
+        StringJoiner members = new StringJoiner(",", "{\"nodelist\":{", "}}");
+        for (BootedMachine other : List.of(two, three)) {
+            String hostKey =
+                    other.output("echo '" + key + "' >~/.ssh/authorized_keys; cat /etc/ssh/ssh_host_rsa_key.pub");
+            one.output("mkdir -p /etc/pve/nodes/%1$s; echo '%1$s %2$s' >/etc/pve/nodes/%1$s/ssh_known_hosts"
+                    .formatted(other, hostKey));
+            members.add("\"%s\":{\"ip\":\"%s\"}".formatted(other, other.address(0)));
+        }
+        String before = one.output(DAEMONS);
+        one.output("echo '" + members + "' >/etc/pve/.members; apt-get -y install /media/quorate-doctor.deb");
+
+        String report = one.run("quorate-doctor 2>&1").stdout();
+
+        note(report);
+        assertThat(report)
+                .contains("on 3 of 3 nodes", "the package for it is quorate-proxmox")
+                .doesNotContain("quorate-api");
+        assertThat(one.output(DAEMONS)).isEqualTo(before);
+        one.output("! test -e ~/.ssh/known_hosts && rm -r /etc/pve ~/.ssh/id_ed25519*");
+        List.of(two, three).forEach(other -> other.output("rm ~/.ssh/authorized_keys"));
+        assertNothingIsLost();
     }
 
     @Test

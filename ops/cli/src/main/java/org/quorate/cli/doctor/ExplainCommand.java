@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.command.CommandFailure;
 import org.quorate.cli.command.ExitCode;
@@ -14,10 +15,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate explain}. */
-@Command(name = "explain", description = "Explain a finding code of 'quorate doctor'. Without a code, list all codes.")
+@Command(name = "explain", description = "Explain a finding code of the doctor. Without a code, list all codes.")
 public final class ExplainCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "CODE", description = "A finding code, such as QR-LINK-003.")
     private @Nullable String code;
+
+    private final String program;
+    private final UnaryOperator<String> adaptation;
+
+    public ExplainCommand() {
+        this("quorate", UnaryOperator.identity());
+    }
+
+    ExplainCommand(String program, UnaryOperator<String> adaptation) {
+        this.program = program;
+        this.adaptation = adaptation;
+    }
 
     @Override
     public Integer call() throws CommandFailure {
@@ -34,9 +47,9 @@ public final class ExplainCommand implements Callable<Integer> {
                 .findFirst()
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.USAGE,
-                        "there is no code '" + TextFormatting.printable(wanted)
-                                + "'; 'quorate explain' lists all codes"));
-        System.out.println(check.code() + "  " + check.title() + "\n\n" + check.explanation());
+                        "there is no code '" + TextFormatting.printable(wanted) + "'; '" + program
+                                + " explain' lists all codes"));
+        System.out.println(check.code() + "  " + check.title() + "\n\n" + adaptation.apply(check.explanation()));
         return ExitCode.OK;
     }
 }

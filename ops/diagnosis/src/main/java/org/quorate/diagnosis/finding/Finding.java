@@ -62,6 +62,11 @@ public record Finding(
         return new Finding(code, severity, stage, node, headline, evidence, advice, command, otherRisk, symptoms);
     }
 
+    public Finding withFix(String otherAdvice, String otherCommand, String otherRisk) {
+        return new Finding(
+                code, severity, stage, node, headline, evidence, otherAdvice, otherCommand, otherRisk, symptoms);
+    }
+
     public Finding withoutCommand(String otherAdvice) {
         return new Finding(code, severity, stage, node, headline, evidence, otherAdvice, "", "", symptoms);
     }

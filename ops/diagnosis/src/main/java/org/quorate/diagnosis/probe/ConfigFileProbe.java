@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.config.cmap.Cmap;
+import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.file.ConfSyntaxException;
 import org.quorate.config.file.ConfigurationFileLoader;
 import org.quorate.config.host.HostEnvironment;
@@ -56,10 +57,17 @@ public final class ConfigFileProbe {
     record Parsed(@Nullable Cmap map, CorosyncSettings settings, String error) {}
 
     private final NodePaths nodePaths;
+    private final boolean isForQuorate;
     private @Nullable Parsed parsed;
 
     public ConfigFileProbe(NodePaths nodePaths) {
+        this(nodePaths, true);
+    }
+
+    /** @param isForQuorate whether the quorum options that only Quorate refuses count as errors */
+    public ConfigFileProbe(NodePaths nodePaths, boolean isForQuorate) {
         this.nodePaths = nodePaths;
+        this.isForQuorate = isForQuorate;
     }
 
     /** Returns what the file says, without resolving a host name, so that only its disk can make it hang. */
@@ -119,6 +127,10 @@ public final class ConfigFileProbe {
         ReadOnlyHostEnvironment machine = localClusterNode == null
                 ? new ReadOnlyHostEnvironment(null, null)
                 : new ReadOnlyHostEnvironment(localClusterNode.state().toString(), localClusterNode.name());
+        if (!isForQuorate && file.map() != null) {
+            file.map().set("quorum.allow_unsafe_two_node", CmapValue.string("yes"));
+            file.map().set("quorum.allow_unsafe_auto_tie_breaker", CmapValue.string("yes"));
+        }
         ConfigurationResult result = file.map() == null ? null : ConfigurationReader.read(file.map(), machine);
         String refusal = result instanceof ConfigurationResult.Refused refused ? refused.text() : file.error();
         ConfigFileFacts conf = new ConfigFileFacts(

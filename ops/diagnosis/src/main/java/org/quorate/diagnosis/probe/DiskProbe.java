@@ -21,6 +21,7 @@ import org.quorate.posix.process.UnixAccounts;
  * most every ten seconds.
  */
 final class DiskProbe {
+    private static final String FILE = ".doctor";
     private static final long QUICK_MS = 500;
     private static final Duration PAUSE = Duration.ofSeconds(10);
     private static final String PROBE = "dd if=/dev/zero of=\"$0\" bs=512 count=1 conv=fsync; rm -f \"$0\"; exit 0";
@@ -47,6 +48,13 @@ final class DiskProbe {
             disks.add(probeDeadline.await(disk));
         }
         return disks;
+    }
+
+    void removeFiles(ProbeDeadline probeDeadline) throws IOException {
+        for (Path directory : tried.keySet()) {
+            String _ = ProbeSubprocess.output(
+                    probeDeadline, "rm", "-f", "--", directory.resolve(FILE).toString());
+        }
     }
 
     /** Returns the free space and inodes of a directory's file system, without writing to it. */
@@ -92,7 +100,7 @@ final class DiskProbe {
 
     private Tried write(Path directory, ProbeDeadline probeDeadline) throws IOException {
         Tried last = tried.get(directory);
-        Path probe = directory.resolve(".doctor");
+        Path probe = directory.resolve(FILE);
         if (last != null && !last.holds.isOver()) {
             return last;
         }

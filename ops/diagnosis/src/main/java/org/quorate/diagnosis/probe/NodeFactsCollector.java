@@ -44,6 +44,11 @@ public final class NodeFactsCollector {
                 .orElse(0L);
     }
 
+    /** Deletes the files of disk probes that were killed at their deadline. Otherwise the next probe does that. */
+    public void removeProbeFiles() throws IOException {
+        diskProbe.removeFiles(ProbeDeadline.of(LONGEST_BUDGET));
+    }
+
     public NodePaths site() {
         return nodePaths;
     }

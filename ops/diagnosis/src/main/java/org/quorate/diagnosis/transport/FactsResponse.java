@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.NodeFacts;
@@ -48,8 +49,12 @@ public final class FactsResponse {
 
     /** Returns the response to a query over ssh. */
     public static JsonNode of(NodeFactsCollector collector) {
+        return of(() -> collector.gather(NodeFactsCollector.USUAL_BUDGET));
+    }
+
+    static ObjectNode of(Supplier<NodeFacts> facts) {
         ObjectNode answer = FactsJson.MAPPER.createObjectNode().put("asked_ms", System.currentTimeMillis());
-        answer.set("facts", FactsJson.write(collector.gather(NodeFactsCollector.USUAL_BUDGET)));
+        answer.set("facts", FactsJson.write(facts.get()));
         return answer.put("answered_ms", System.currentTimeMillis());
     }
 

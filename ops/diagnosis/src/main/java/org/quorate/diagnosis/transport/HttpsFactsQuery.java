@@ -164,12 +164,15 @@ final class HttpsFactsQuery {
         List<String> links = List.copyOf(node.addresses().values());
         if (known != null && !links.contains(known.address)) {
             return firstOpen(
-                    Stream.concat(managementAddress().stream(), links.stream()).toList(), port);
+                    Stream.concat(managementAddress(site, node, deadline).stream(), links.stream())
+                            .toList(),
+                    port);
         }
         try {
             return firstOpen(links, port);
         } catch (IOException closed) {
-            Optional<String> other = port == ApiSettings.STANDARD_PORT ? Optional.empty() : managementAddress();
+            Optional<String> other =
+                    port == ApiSettings.STANDARD_PORT ? Optional.empty() : managementAddress(site, node, deadline);
             if (other.isEmpty() || links.contains(other.get())) {
                 throw closed;
             }
@@ -177,7 +180,8 @@ final class HttpsFactsQuery {
         }
     }
 
-    private Optional<String> managementAddress() {
+    static Optional<String> managementAddress(
+            NodePaths site, CorosyncSettings.ConfiguredNode node, ProbeDeadline deadline) {
         try {
             return Optional.of(FactsJson.MAPPER
                             .readTree(PmxcfsProbe.firstOf(site, deadline, ".members"))

@@ -179,7 +179,7 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector.Wa
     }
 
     /** Returns the nodes of the running configuration, corosync.conf and /etc/pve, each id once. */
-    private static List<CorosyncSettings.ConfiguredNode> listed(NodeFacts facts, CorosyncSettings written) {
+    static List<CorosyncSettings.ConfiguredNode> listed(NodeFacts facts, CorosyncSettings written) {
         Map<Long, CorosyncSettings.ConfiguredNode> nodes = new TreeMap<>();
         Stream.of(
                         facts.settings(),
@@ -195,9 +195,11 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector.Wa
         return List.copyOf(nodes.values());
     }
 
-    private RespondingNode own(NodeFacts facts, List<CorosyncSettings.ConfiguredNode> listed) {
+    static RespondingNode own(NodeFacts facts, List<CorosyncSettings.ConfiguredNode> listed) {
         return listed.stream()
-                .filter(node -> facts.nodeId() == 0 ? isThisMachine(node) : node.id() == facts.nodeId())
+                .filter(node -> facts.nodeId() == 0
+                        ? HostName.withoutDomain(node.name()).equals(facts.host())
+                        : node.id() == facts.nodeId())
                 .findFirst()
                 .map(node -> new RespondingNode(node.id(), node.name(), facts))
                 .orElse(new RespondingNode(facts.nodeId(), facts.host(), facts));
@@ -207,7 +209,7 @@ public final class RealClusterFactsCollector implements ClusterFactsCollector.Wa
      * Discards the facts of a machine that now belongs to another cluster, so that it cannot become the reference for
      * this one.
      */
-    private static NodeQueryResult unlessForeign(NodeQueryResult nodeQueryResult, RespondingNode own) {
+    static NodeQueryResult unlessForeign(NodeQueryResult nodeQueryResult, RespondingNode own) {
         CorosyncSettings theirs = nodeQueryResult.facts() == null
                 ? CorosyncSettings.NONE
                 : nodeQueryResult.facts().written();

@@ -42,7 +42,8 @@ public final class UntestedProxmoxCheck extends HealthCheck {
         }
     }
 
-    private static boolean isNewer(String version) {
+    /** Returns whether a version of pve-cluster is newer than those that this release follows. */
+    public static boolean isNewer(String version) {
         Matcher numbers = VERSION.matcher(version);
         if (!numbers.lookingAt()) {
             return false;
