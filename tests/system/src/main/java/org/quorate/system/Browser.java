@@ -25,6 +25,7 @@ final class Browser implements AutoCloseable {
     /** The size of the viewport, in CSS pixels. */
     enum Screen {
         WIDE(1366, 700),
+        TALL_PHONE(390, 844),
         /** A small phone, without the browser's own bars. */
         PHONE(360, 600);
 
@@ -144,7 +145,7 @@ final class Browser implements AutoCloseable {
                         "deviceScaleFactor",
                         1,
                         "mobile",
-                        screen == Screen.PHONE));
+                        screen != Screen.WIDE));
     }
 
     /** Emulates the color scheme that the viewer's operating system prefers. */
@@ -191,6 +192,15 @@ final class Browser implements AutoCloseable {
                         .elements()
                         .next()
                         .asText();
+    }
+
+    /** Presses keys wherever the focus is. */
+    void press(String keys) {
+        List<Map<String, String>> strokes = keys.chars()
+                .mapToObj(Character::toString)
+                .flatMap(key -> Stream.of("keyDown", "keyUp").map(type -> Map.of("type", type, "value", key)))
+                .toList();
+        post("/actions", Map.of("actions", List.of(Map.of("type", "key", "id", "keyboard", "actions", strokes))));
     }
 
     /** Saves a PNG image of the whole page. */

@@ -1,6 +1,7 @@
 package org.quorate.system;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.quorate.diagnosis.fact.ConfigFileFacts;
 import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaRuleFacts;
 import org.quorate.diagnosis.fact.InterfaceFacts;
 import org.quorate.diagnosis.fact.LinkFacts;
 import org.quorate.diagnosis.fact.LoggedEvent;
@@ -150,12 +152,12 @@ record DashboardFactsFixture(int size, boolean isBroken, String stem, boolean ha
                                 "Completed service synchronization, ready to provide service."),
                         new CollectedLogLine(
                                 BEGIN_MS - 90 * MINUTE_MS, "warning", "host: " + stem + " has no active links")))
-                .ha(hasHa ? ha() : null)
+                .ha(hasHa ? ha(id) : null)
                 .build();
     }
 
     /** Each node has one service. That of a crashed node waits for proof that the node is off. */
-    private HaFacts ha() {
+    private HaFacts ha(long own) {
         long nowMs = System.currentTimeMillis();
         List<HaClusterState.Node> nodes = ids().map(id -> isDead(id)
                         ? new HaClusterState.Node(
@@ -178,13 +180,44 @@ record DashboardFactsFixture(int size, boolean isBroken, String stem, boolean ha
                         "started",
                         !isDead(id),
                         ""))
+                .sorted(Comparator.comparing(service -> !service.isInTrouble()))
                 .toList();
+        HaRuleFacts rule = new HaRuleFacts(
+                "apart",
+                "resource-affinity",
+                List.of("systemd:web1.service", "systemd:web2.service"),
+                Map.of(),
+                false,
+                false,
+                false,
+                stem,
+                List.of());
+        HaFacts.Event start = new HaFacts.Event(
+                BEGIN_MS - 280 * MINUTE_MS,
+                HaFacts.Event.SERVICE_STARTED,
+                "info",
+                "web" + own + " runs on " + stem + own + '.',
+                "systemd:web" + own + ".service",
+                stem + own);
         Map<String, Integer> states = new HashMap<>();
         services.forEach(service -> states.merge(service.state(), 1, Integer::sum));
         return new HaFacts(
-                new HaClusterState(0, stem + 1, nowMs, true, "", "", nodes, states, size, services, List.of()),
+                new HaClusterState(
+                        0,
+                        stem + 1,
+                        nowMs,
+                        true,
+                        "",
+                        "",
+                        nodes,
+                        states,
+                        size,
+                        services,
+                        List.of(),
+                        null,
+                        List.of(rule)),
                 "",
-                List.of());
+                List.of(start));
     }
 
     private RingFacts ring(List<LinkFacts> links) {

@@ -91,12 +91,12 @@ class DashboardTest {
                     Path.of("target/dashboard", name + '-' + screen.name().toLowerCase(Locale.ROOT) + ".png"));
             assertThat(layout.path("width").asInt()).as("width, %s", screen).isLessThanOrEqualTo(screen.width);
             assertThat(layout.path("tilesEnd").asInt())
-                    .as("bottom of the five tiles, %s", screen)
+                    .as("bottom of the tiles, %s", screen)
                     .isBetween(100, screen.height);
             assertThat(layout.path("navigation").asBoolean())
                     .as("navigation, %s", screen)
                     .isTrue();
-            if (screen == Browser.Screen.PHONE) {
+            if (screen != Browser.Screen.WIDE) {
                 assertThat(layout.path("clipped"))
                         .as("clipped tables and cells")
                         .isEmpty();
@@ -138,6 +138,8 @@ class DashboardTest {
         browser.click("[data-code] [data-copy]");
         assertThat(browser.evaluate("getSelection().toString()").asText()).isEqualTo(browser.text("[data-code] code"));
         assertThat(browser.text("#findings")).contains("Can lose:");
+        browser.type("[data-code=QR-SVC-001] .symptoms summary", ENTER);
+        browser.await("[data-code=QR-SVC-001] .symptoms li", "pve3");
         assertFitsEachScreen("broken");
 
         browser.type("#members", ENTER);
@@ -163,6 +165,20 @@ class DashboardTest {
         assertThat(browser.evaluate("document.activeElement.matches('details[open] > summary')")
                         .asBoolean())
                 .isTrue();
+    }
+
+    @Test
+    void aServiceKeepsFocusAndEventsWhenItsFailureMovesItUp() throws IOException {
+        show(new DashboardFactsFixture(3, false, "pve", true));
+        browser.await("#services[data-level=ok]", "All 3 running");
+        browser.await(".rules", "on different nodes");
+        browser.await("#ha .read-only", "is read-only");
+        assertThat(browser.text("#ha")).doesNotContain("Stop", "Disarm");
+        browser.type("[data-service='systemd:web3.service'] summary", ENTER);
+
+        cluster.set(new DashboardFactsFixture(3, true, "pve", true));
+        browser.await("#services[data-level=failure]", "systemd:web3.service (waiting for fencing)");
+        browser.await(".services > :first-child details[open]:focus-within", "web3 runs on pve3");
     }
 
     @Test
@@ -200,7 +216,7 @@ class DashboardTest {
         show(new DashboardFactsFixture(3, false, "pve"));
         servers.removeLast().close();
         browser.await("#outage", "The data below is from");
-        assertThat(browser.evaluate("document.querySelectorAll('.answers > [data-level=unknown]').length")
+        assertThat(browser.evaluate("document.querySelectorAll('.answers > [data-level=unknown]:not([hidden])').length")
                         .asInt())
                 .isEqualTo(5);
         browser.screenshot(Path.of("target/dashboard/lost-wide.png"));

@@ -105,7 +105,13 @@ public final class DashboardActionHandler {
     }
 
     private static ParameterSchema signature(DashboardAction act) {
-        return act.parameters().optional("seal", ParameterFormat.TEXT).flag("yes");
+        return act.parameters()
+                .optional(
+                        "seal",
+                        ParameterFormat.explained(
+                                "The seal of the plan to carry out. Without it, the answer is the plan.",
+                                ParameterFormat.TEXT))
+                .optional("yes", ParameterFormat.explained("Answers the question of the plan.", ParameterFormat.FLAG));
     }
 
     /**

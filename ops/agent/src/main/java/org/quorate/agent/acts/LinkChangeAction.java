@@ -25,9 +25,11 @@ final class LinkChangeAction implements DashboardAction {
     @Override
     public ParameterSchema parameters() {
         return LinkChange.PARAMETERS
-                .required(
-                        "verb", (_, verb) -> verb.matches("add|change|remove") ? null : "must be add, change or remove")
-                .optional("addresses", ParameterFormat.TEXT);
+                .required("verb", ParameterFormat.oneOf(List.of("add", "change", "remove")))
+                .optional(
+                        "addresses",
+                        ParameterFormat.explained(
+                                "Pairs of the form NODE=ADDRESS, separated by spaces.", ParameterFormat.TEXT));
     }
 
     @Override

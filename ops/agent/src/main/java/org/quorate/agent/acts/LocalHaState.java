@@ -107,7 +107,7 @@ final class LocalHaState {
     }
 
     private void requireMaster(HaClusterState state) throws OperationException {
-        if (facts.takenMs() - state.masterMs() >= HaClusterState.ABANDONED_MS) {
+        if (facts.undelayedMs() - state.masterMs() >= HaClusterState.ABANDONED_MS) {
             throw new OperationException(
                     "there is no HA master that could move the services; 'quorate doctor' shows why");
         }

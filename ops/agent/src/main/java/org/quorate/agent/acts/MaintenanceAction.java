@@ -12,6 +12,7 @@ import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.management.OperationException;
 import org.quorate.management.OperatorConsole;
+import org.quorate.management.ParameterFormat;
 import org.quorate.management.ParameterSchema;
 import org.quorate.management.ValidatedParameters;
 import org.quorate.management.linux.LinuxManagedHost;
@@ -35,8 +36,7 @@ final class MaintenanceAction implements DashboardAction {
 
     @Override
     public ParameterSchema parameters() {
-        return ParameterSchema.NONE.required(
-                "verb", (_, verb) -> verb.matches("begin|end") ? null : "must be begin or end");
+        return ParameterSchema.NONE.required("verb", ParameterFormat.oneOf(List.of("begin", "end")));
     }
 
     @Override

@@ -36,17 +36,18 @@ public final class DashboardHandler {
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
                     + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
     private static final String SCRIPT = "text/javascript; charset=utf-8";
-    private static final Map<String, String> TYPES = Map.of(
-            "index.html", "text/html; charset=utf-8",
-            "dashboard.css", "text/css; charset=utf-8",
-            "icon.svg", "image/svg+xml",
-            "dashboard.js", SCRIPT,
-            "dom.js", SCRIPT,
-            "words.js", SCRIPT,
-            "panels.js", SCRIPT,
-            "charts.js", SCRIPT,
-            "login.js", SCRIPT,
-            "acts.js", SCRIPT);
+    private static final Map<String, String> TYPES = Map.ofEntries(
+            Map.entry("index.html", "text/html; charset=utf-8"),
+            Map.entry("dashboard.css", "text/css; charset=utf-8"),
+            Map.entry("icon.svg", "image/svg+xml"),
+            Map.entry("dashboard.js", SCRIPT),
+            Map.entry("dom.js", SCRIPT),
+            Map.entry("words.js", SCRIPT),
+            Map.entry("panels.js", SCRIPT),
+            Map.entry("charts.js", SCRIPT),
+            Map.entry("login.js", SCRIPT),
+            Map.entry("ha.js", SCRIPT),
+            Map.entry("acts.js", SCRIPT));
 
     /** Decides who may see the cluster. The page's static files are public. */
     @FunctionalInterface

@@ -9,10 +9,12 @@ import org.quorate.diagnosis.Doctor;
 import org.quorate.diagnosis.DoctorReport;
 import org.quorate.diagnosis.fact.ClusterFacts;
 import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.fact.HaUse;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.history.ClusterTimeline;
+import org.quorate.diagnosis.preflight.Preflight;
 
 /**
  * Everything that the page shows for one collection of facts. The format is private to the page and this service, and
@@ -21,7 +23,7 @@ import org.quorate.diagnosis.history.ClusterTimeline;
  * @param node the node that collected the facts
  * @param nowMs the time by that node's clock, in ms since the epoch, like all times here
  * @param verdict the status as a sentence
- * @param ha {@code null} in a cluster without HA services
+ * @param ha {@code null} in a cluster without HA services, and if their state is unknown; so is {@code failover}
  * @param incident the period to which the timeline zooms; {@code null} if there is none
  * @param story the timeline, newest first, like the log
  * @param expectedVotesWithheld why the page does not offer to change the expected votes; empty if it does
@@ -37,6 +39,7 @@ record DashboardViewModel(
         List<String> unknown,
         List<NodeStatusCard> nodes,
         @Nullable HaPanel ha,
+        @Nullable FailoverPanel failover,
         List<LinkMatrix> links,
         @Nullable Incident incident,
         List<TimelineEntry> story,
@@ -65,6 +68,7 @@ record DashboardViewModel(
         List<NodeCondition> conditions = NodeCondition.all(facts);
         List<LinkMatrix> links = LinkMatrix.all(facts);
         Optional<HaPanel> ha = HaOverview.of(facts).map(HaPanel::of);
+        Optional<Preflight> preflight = HaUse.of(facts) == HaUse.UNUSED ? Optional.empty() : Preflight.of(facts);
         Verdict verdict = Verdict.of(
                 report,
                 conditions,
@@ -79,11 +83,12 @@ record DashboardViewModel(
                 facts.nowMs(),
                 verdict.level(),
                 verdict.summary(),
-                SummaryTiles.of(facts, verdict, nodes, links, story),
+                SummaryTiles.of(facts, verdict, nodes, links, story, preflight),
                 verdict.findings(),
                 verdict.unknown(),
                 nodes,
                 ha.map(panel -> panel.within(verdict)).orElse(null),
+                preflight.map(each -> FailoverPanel.of(each, verdict)).orElse(null),
                 links.stream().map(link -> link.within(verdict)).toList(),
                 Incident.of(story, verdict.level()).orElse(null),
                 story.reversed().stream()

@@ -2,11 +2,14 @@ package org.quorate.agent.dashboard;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaGuardFacts;
 import org.quorate.diagnosis.fact.HaLeaseFacts;
 import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.fact.HaRuleFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 
 /**
@@ -14,29 +17,49 @@ import org.quorate.diagnosis.fact.TextFormatting;
  *
  * @param summary sentences about the master and about fencing
  * @param unlisted the number of services that are not in {@code services}
+ * @param rules {@code null} if they are unknown
  */
-record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, List<NodeRow> nodes) {
+record HaPanel(
+        List<Status> summary,
+        List<ServiceRow> services,
+        int unlisted,
+        List<NodeRow> nodes,
+        @Nullable List<RuleRow> rules,
+        boolean disarmed) {
     /** A text with its mark. */
     record Status(StatusLevel level, String text) {
         Status {
             text = TextFormatting.printable(text);
         }
 
-        private Status within(Verdict verdict) {
+        Status within(Verdict verdict) {
             return new Status(verdict.limit(level), text);
         }
     }
 
-    /** A row of the table of services. */
-    record ServiceRow(String id, String node, Status state, String requested) {}
+    /**
+     * A row of the list of services.
+     *
+     * @param failures what each node reports against running it
+     */
+    record ServiceRow(
+            String id,
+            String node,
+            Status state,
+            String requested,
+            boolean inError,
+            List<String> failures,
+            List<ServiceEvent> events) {}
 
-    /** A row of the table of nodes. */
-    record NodeRow(String name, Status state, String watchdog, int services) {}
+    /** The card of a node. */
+    record NodeRow(String name, Status state, String watchdog, int services, boolean maintenance) {}
 
     static HaPanel of(HaOverview ha) {
         HaClusterState state = ha.state();
         List<Status> summary = new ArrayList<>(List.of(master(ha)));
         summary.addAll(fencing(ha));
+        Map<String, List<ServiceEvent>> events = ServiceEvent.byService(ha.cluster());
+        List<HaRuleFacts> rules = state.rules();
         return new HaPanel(
                 summary,
                 state.services().stream()
@@ -44,7 +67,13 @@ record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, Li
                                 TextFormatting.printable(service.id()),
                                 TextFormatting.printable(service.node()),
                                 serviceState(ha, service),
-                                TextFormatting.printable(service.requested())))
+                                TextFormatting.printable(service.requested()),
+                                service.state().equals("error"),
+                                service.failures().stream()
+                                        .map(each ->
+                                                TextFormatting.printable("On " + each.node() + ": " + each.reason()))
+                                        .toList(),
+                                events.getOrDefault(service.id(), List.of())))
                         .toList(),
                 state.serviceCount() - state.services().size(),
                 state.nodes().stream()
@@ -52,8 +81,11 @@ record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, Li
                                 TextFormatting.printable(node.name()),
                                 nodeState(ha, node),
                                 watchdog(ha, node),
-                                node.services()))
-                        .toList());
+                                node.services(),
+                                node.maintenance()))
+                        .toList(),
+                rules == null ? null : rules.stream().map(RuleRow::of).toList(),
+                state.isDisarmed());
     }
 
     /** Returns the panel with the marks that the verdict allows. */
@@ -61,12 +93,24 @@ record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, Li
         return new HaPanel(
                 summary.stream().map(line -> line.within(verdict)).toList(),
                 services.stream()
-                        .map(row -> new ServiceRow(row.id, row.node, row.state.within(verdict), row.requested))
+                        .map(row -> new ServiceRow(
+                                row.id,
+                                row.node,
+                                row.state.within(verdict),
+                                row.requested,
+                                row.inError,
+                                row.failures,
+                                row.events))
                         .toList(),
                 unlisted,
                 nodes.stream()
-                        .map(row -> new NodeRow(row.name, row.state.within(verdict), row.watchdog, row.services))
-                        .toList());
+                        .map(row -> new NodeRow(
+                                row.name, row.state.within(verdict), row.watchdog, row.services, row.maintenance))
+                        .toList(),
+                rules == null
+                        ? null
+                        : rules.stream().map(rule -> rule.within(verdict)).toList(),
+                disarmed);
     }
 
     /** Returns a line for each item that is marked as failed. */
@@ -160,11 +204,16 @@ record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, Li
     }
 
     /** Only a live master keeps the states up to date. */
-    private static boolean isKnown(HaOverview ha) {
+    static boolean isKnown(HaOverview ha) {
         return ha.isCurrent() && ha.hasLiveMaster();
     }
 
-    private static Status serviceState(HaOverview ha, HaClusterState.Service service) {
+    /** Returns whether a node is known to keep the master informed about its services. */
+    static boolean reports(HaOverview ha, String node) {
+        return ha.isMember(node) && ha.state().node(node).filter(ha::hasLiveLrm).isPresent();
+    }
+
+    static Status serviceState(HaOverview ha, HaClusterState.Service service) {
         String text = switch (service.state()) {
             case "started" -> service.running() ? "started" : "starting";
             case "request_start" -> "starting";
@@ -179,8 +228,10 @@ record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, Li
             return new Status(StatusLevel.FAILURE, text);
         }
         // The master keeps the state for a minute after a node has left.
-        boolean isLost = service.state().equals("started") && !ha.isMember(service.node());
-        if (!isKnown(ha) || isLost) {
+        boolean isLost = service.state().equals("started") && !reports(ha, service.node());
+        if (!isKnown(ha)
+                || isLost
+                || (ha.state().isDisarmed() && !service.state().equals("freeze"))) {
             return new Status(StatusLevel.UNKNOWN, "last seen " + text);
         }
         return new Status(service.isAsRequested() && service.running() ? StatusLevel.OK : StatusLevel.NOTE, text);
@@ -191,7 +242,7 @@ record HaPanel(List<Status> summary, List<ServiceRow> services, int unlisted, Li
             return new Status(
                     StatusLevel.FAILURE, node.missingProof().isEmpty() ? "being fenced" : "waiting for proof");
         }
-        if (!ha.isCurrent()) {
+        if (!ha.isCurrent() || ha.cluster().mainRing().isEmpty()) {
             return new Status(StatusLevel.UNKNOWN, "unknown");
         }
         if (node.maintenance() || node.state().equals("maintenance")) {

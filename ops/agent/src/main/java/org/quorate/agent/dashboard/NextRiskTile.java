@@ -3,16 +3,23 @@ package org.quorate.agent.dashboard;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.HaUse;
 import org.quorate.diagnosis.fact.RingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.preflight.Preflight;
+import org.quorate.diagnosis.preflight.Readiness;
 
 /** Computes the tile that shows what may fail next. */
 final class NextRiskTile {
+    private static final String HA_SECTION = "ha-section";
+
     private NextRiskTile() {}
 
-    static TileContent answer(ClusterFacts facts, List<LinkMatrix> links, Verdict verdict) {
+    static TileContent answer(
+            ClusterFacts facts, List<LinkMatrix> links, Verdict verdict, Optional<Preflight> preflight) {
         RingFacts ring = facts.mainRing().orElse(null);
         RingFacts.Votes votes = ring == null ? null : ring.votes();
         if (ring == null || votes == null) {
@@ -34,6 +41,9 @@ final class NextRiskTile {
         if (facts.answers().size() == 1) {
             return new TileContent(StatusLevel.NOTE, "This node", "No other node can take over.");
         }
+        if (!votes.ofMembers().keySet().containsAll(ring.members())) {
+            return new TileContent(StatusLevel.UNKNOWN, "Unknown", "The votes of some members are unknown.");
+        }
         List<String> vital = ring.members().stream()
                 .filter(id -> votes.ofMembers().getOrDefault(id, 0L) > spare
                         || ring.members().size() == 1)
@@ -50,6 +60,16 @@ final class NextRiskTile {
         }
         String margin = "Quorum survives the loss of any "
                 + TextFormatting.count(tolerableFailures(votes, spare), "node") + '.';
+        Readiness failover = preflight
+                .map(Preflight::readiness)
+                .orElse(HaUse.of(facts) == HaUse.UNUSED ? Readiness.READY : Readiness.UNKNOWN);
+        String forecast = preflight
+                .map(Preflight::summary)
+                .map(TextFormatting::printable)
+                .orElse("No node could read the HA state.");
+        if (failover == Readiness.AT_RISK) {
+            return new TileContent(StatusLevel.WARNING, "A failover may fail", forecast).linkedTo(HA_SECTION);
+        }
         List<String> hanging = onLastLink(facts, links);
         if (!hanging.isEmpty()) {
             return new TileContent(
@@ -63,6 +83,9 @@ final class NextRiskTile {
                 .orElse(null);
         if (threat != null) {
             return new TileContent(StatusLevel.WARNING, threat.headline(), margin).linkedTo(threat.id());
+        }
+        if (failover == Readiness.UNKNOWN) {
+            return new TileContent(StatusLevel.UNKNOWN, "Failover is not verified", forecast).linkedTo(HA_SECTION);
         }
         if (verdict.level() == StatusLevel.OK) {
             return new TileContent(

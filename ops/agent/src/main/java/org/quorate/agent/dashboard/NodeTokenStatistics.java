@@ -32,7 +32,7 @@ record NodeTokenStatistics(
                 .flatMap(kind -> told.recent(kind, DAY).stream())
                 .mapToLong(LoggedEvent::amount)
                 .max()
-                .orElse(0);
+                .orElse(told.unknown().containsKey(NodeFacts.HISTORY) ? -1 : 0);
         return new NodeTokenStatistics(
                 node.name(),
                 ring.settings().number("totem.token"),

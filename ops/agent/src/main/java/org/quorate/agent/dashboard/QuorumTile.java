@@ -59,6 +59,9 @@ final class QuorumTile {
 
     private static String votes(RingFacts ring) {
         RingFacts.Votes votes = ring.votes();
+        if (votes == null && !ring.settings().text("quorum.provider").isEmpty()) {
+            return "The votes are unknown.";
+        }
         return votes == null
                 ? "No votes are counted: corosync.conf names no quorum provider."
                 : votes.total() + " of " + votes.expected() + " votes; quorum needs " + votes.quorum() + '.';

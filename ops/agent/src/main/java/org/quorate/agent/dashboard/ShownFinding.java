@@ -13,6 +13,7 @@ import org.quorate.diagnosis.finding.HealthCheck;
  *
  * @param id the id of its element, to which tiles and node cards link
  * @param code empty for a failure that the page has observed and no check has explained
+ * @param symptoms the findings that this one explains
  * @param risk what the command can lose
  * @param sameFixAs the id of an earlier finding with the same advice and command, which are then empty here; otherwise empty
  * @param explanation what the code means
@@ -25,6 +26,7 @@ record ShownFinding(
         long node,
         String headline,
         List<String> evidence,
+        List<Finding.Symptom> symptoms,
         String advice,
         String command,
         String risk,
@@ -48,6 +50,7 @@ record ShownFinding(
                 finding.node(),
                 finding.headline(),
                 finding.evidence(),
+                finding.symptoms(),
                 isFirst ? finding.advice() : "",
                 isFirst ? finding.command() : "",
                 isFirst ? finding.risk() : "",
@@ -71,6 +74,7 @@ record ShownFinding(
                 headline,
                 Stream.concat(evidence.stream(), Stream.of("No check has found the cause."))
                         .toList(),
+                List.of(),
                 "",
                 "",
                 "",

@@ -3,12 +3,25 @@ package org.quorate.agent.dashboard;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.history.ClusterTimeline;
+import org.quorate.diagnosis.preflight.Preflight;
 
-/** The five tiles at the top of the dashboard. The component names are the ids of the page's elements. */
+/**
+ * The tiles at the top of the dashboard. The component names are the ids of the page's elements.
+ *
+ * @param services {@code null} in a cluster without HA services
+ */
 record SummaryTiles(
-        TileContent quorate, TileContent members, TileContent links, TileContent changed, TileContent next) {
+        @Nullable TileContent services,
+        TileContent quorate,
+        TileContent members,
+        TileContent links,
+        TileContent changed,
+        TileContent next) {
     /** The age after which the last event is no longer highlighted as a problem. */
     private static final Duration NEWS = Duration.ofMinutes(15);
 
@@ -17,26 +30,33 @@ record SummaryTiles(
             Verdict verdict,
             List<NodeStatusCard> nodes,
             List<LinkMatrix> links,
-            List<ClusterTimeline.Entry> story) {
+            List<ClusterTimeline.Entry> story,
+            Optional<Preflight> preflight) {
         TileContent members = MembersTile.answer(facts, nodes).within(verdict);
         return new SummaryTiles(
+                ServicesTile.answer(facts)
+                        .map(tile -> tile.within(verdict).linkedTo(""))
+                        .orElse(null),
                 QuorumTile.answer(facts).within(verdict),
                 members,
                 LinksTile.answer(facts, links, verdict, members.finding()).within(verdict),
-                changed(story, facts.nowMs(), verdict),
-                NextRiskTile.answer(facts, links, verdict).within(verdict));
+                changed(story, facts, verdict),
+                NextRiskTile.answer(facts, links, verdict, preflight).within(verdict));
     }
 
     /** This tile always links to the timeline, because an event is not a finding. */
-    private static TileContent changed(List<ClusterTimeline.Entry> story, long nowMs, Verdict verdict) {
+    private static TileContent changed(List<ClusterTimeline.Entry> story, ClusterFacts facts, Verdict verdict) {
+        if (facts.nodes().stream().allMatch(node -> node.facts().unknown().containsKey(NodeFacts.HISTORY))) {
+            return new TileContent(StatusLevel.UNKNOWN, "Unknown", "The event logs could not be read.");
+        }
         if (story.isEmpty()) {
-            return new TileContent(StatusLevel.UNKNOWN, "Unknown", "No node has recorded any events.");
+            return new TileContent(StatusLevel.UNKNOWN, "Unknown", "No node has reported any events.");
         }
         return story.reversed().stream()
                 .filter(ClusterTimeline.Entry::isSignificant)
                 .max(Comparator.comparingLong(ClusterTimeline.Entry::lastAtMs))
                 .map(last -> new TileContent(
-                        nowMs - last.lastAtMs() < NEWS.toMillis()
+                        facts.nowMs() - last.lastAtMs() < NEWS.toMillis()
                                         && verdict.level().isProblem()
                                 ? verdict.limit(StatusLevel.of(last.severity()))
                                 : StatusLevel.NOTE,

@@ -4,10 +4,10 @@ import java.util.List;
 import org.quorate.diagnosis.fact.TextFormatting;
 
 /**
- * The content of one of the five summary tiles.
+ * The content of one of the summary tiles.
  *
  * @param atMs the time of the event that it describes, in ms since the epoch; 0 if it describes the present
- * @param finding the id of the finding to which the tile links; empty if it links to its section
+ * @param finding the id of the finding or other element to which the tile links; empty if it links to its section
  */
 record TileContent(StatusLevel level, String headline, String detail, long atMs, String finding) {
     private static final int MOST_NAMED = 3;

@@ -83,8 +83,9 @@ record Verdict(StatusLevel level, List<ShownFinding> findings, List<String> unkn
     }
 
     /**
-     * Returns the findings that account for a failed node: its own, or else the first that names it, or else the first about the whole
-     * cluster. A warning or a note counts only if it reports a change in progress, or the failed verification itself.
+     * Returns the findings that account for a failed node: its own, or else the first that names it or has a symptom
+     * on it, or else the first about the whole cluster. A warning or a note counts only if
+     * it reports a change in progress, or the failed verification itself.
      */
     private static List<ShownFinding> causes(NodeCondition node, List<ShownFinding> findings) {
         List<ShownFinding> candidates = findings.stream()
@@ -99,7 +100,10 @@ record Verdict(StatusLevel level, List<ShownFinding> findings, List<String> unkn
                 ? own
                 : Stream.concat(
                                 candidates.stream()
-                                        .filter(each -> each.names(node.node().name())),
+                                        .filter(each -> each.names(node.node().name())
+                                                || each.symptoms().stream()
+                                                        .anyMatch(symptom -> symptom.node()
+                                                                == node.node().id())),
                                 candidates.stream().filter(each -> each.node() == 0 || node.dependsOnOthers()))
                         .limit(1)
                         .toList();

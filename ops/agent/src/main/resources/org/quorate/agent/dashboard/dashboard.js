@@ -5,8 +5,8 @@ import * as panels from './panels.js';
 import {logIn} from './login.js';
 import './acts.js';
 
-const QUESTIONS = ['quorate', 'members', 'links', 'changed', 'next'];
-const SECTIONS = ['findings', 'nodes', 'ha', 'matrix', 'token', 'votes', 'files'];
+const QUESTIONS = ['services', 'quorate', 'members', 'links', 'changed', 'next'];
+const SECTIONS = ['chips', 'findings', 'nodes', 'ha', 'matrix', 'token', 'votes', 'files'];
 // The stream counts as dead after this time, which allows for two of the slowest possible updates and their pauses.
 const SILENCE_MS = 13000;
 const RETRY_MS = 2000;
@@ -29,9 +29,13 @@ function setState(state, word, outage = '') {
 }
 
 function showAnswer(id, verdict) {
+  byId(id).hidden = !verdict;
+  if (!verdict) {
+    return;
+  }
   byId(id).dataset.level = verdict.level;
   byId(id).href = verdict.finding ? `#${verdict.finding}` : TILE_SECTIONS[id];
-  show(byId(id).lastElementChild, panels.answer(verdict, view?.nowMs));
+  show(byId(id).querySelector('div'), panels.answer(verdict, view?.nowMs));
 }
 
 const showLog = () => show(byId('log'), panels.log(view, byId('log-filter').value));
@@ -60,7 +64,7 @@ function showView(next) {
   receivedMs = Date.now();
   setState('live', 'Live');
   document.title = `${SIGNS[view.status]} ${view.cluster || view.node} · Quorate`;
-  show(byId('cluster'), view.cluster || 'No cluster');
+  show(byId('cluster'), view.cluster || 'Quorate');
   show(byId('seen-from'), `as seen from ${view.node}`);
   QUESTIONS.forEach(id => showAnswer(id, view.answers[id]));
   SECTIONS.forEach(id => show(byId(id), panels[id](view)));
@@ -68,7 +72,7 @@ function showView(next) {
   showLog();
   showVerdict(view.status, view.verdict);
   showExpectedVotes(view.expectedVotesWithheld);
-  byId('ha-section').hidden = !view.ha;
+  byId('ha-section').hidden = !view.answers.services;
   byId('details').hidden = false;
   showNavigation();
 }
@@ -84,7 +88,9 @@ function showUnknown(state, word, why = '') {
     showExpectedVotes('The state of the cluster is not known.');
   }
   document.title = `${SIGNS.unknown} ${view?.cluster ?? ''} · Quorate`;
-  QUESTIONS.forEach(id => showAnswer(id, {level: 'unknown', headline: 'Unknown', detail: view ? `Last seen: ${view.answers[id].headline}` : ''}));
+  show(byId('chips'));
+  QUESTIONS.filter(id => !byId(id).hidden).forEach(id =>
+    showAnswer(id, {level: 'unknown', headline: 'Unknown', detail: view ? `Last seen: ${view.answers[id].headline}` : ''}));
 }
 
 // Findings stay readable between slow updates, but an old "all is well" must not look current.

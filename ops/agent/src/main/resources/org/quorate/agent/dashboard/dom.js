@@ -32,6 +32,7 @@ function patchChildren(old, fresh) {
     }
   }
   wanted.forEach((child, index) => {
+    bringForward(old, index, key(child));
     const there = old.childNodes[index];
     if (there?.nodeName === child.nodeName && key(there) === key(child)) {
       patch(there, child);
@@ -41,6 +42,18 @@ function patchChildren(old, fresh) {
   });
   while (old.childNodes.length > wanted.length) {
     old.lastChild.remove();
+  }
+}
+
+// Brings the child with a key to its new index. Moving an element would take its focus, so then the ones before it move instead.
+function bringForward(parent, index, wanted) {
+  let found = wanted && parent.childNodes[index];
+  while (found && key(found) !== wanted) {
+    found = found.nextSibling;
+  }
+  while (found && parent.childNodes[index] !== found) {
+    const there = parent.childNodes[index];
+    found.contains(document.activeElement) ? parent.append(there) : there.before(found);
   }
 }
 

@@ -3,6 +3,8 @@ import {command, hint, html, mark, scroller, table} from './dom.js';
 import {ago, bytes, clock, duration, known, millis} from './words.js';
 import {lanes, meter, sparkline, voteBar} from './charts.js';
 
+export {chips, ha} from './ha.js';
+
 export function answer({level, headline, detail, atMs}, nowMs) {
   const more = atMs ? `${clock(atMs, nowMs)}, ${ago(atMs, nowMs)}` : detail;
   return [mark(level), html('strong', {title: headline, class: headline.length > 24 ? 'long' : ''}, headline), html('p', {title: more}, more)];
@@ -15,7 +17,7 @@ export const findings = view => [
     mark('unknown'), html('h3', {}, 'Could not be checked'), html('ul', {}, view.unknown.map(text => html('li', {}, text)))),
 ];
 
-function finding({id, code, level, headline, evidence, advice, command: remedy, risk, sameFixAs, explanation}) {
+function finding({id, code, level, headline, evidence, symptoms, advice, command: remedy, risk, sameFixAs, explanation}) {
   const body = html('div', {class: 'case'},
     evidence.length > 0 && html('ul', {}, evidence.map(text => html('li', {}, text))),
     html('div', {class: 'remedy'}, advice && html('p', {}, advice), command(remedy),
@@ -25,6 +27,10 @@ function finding({id, code, level, headline, evidence, advice, command: remedy, 
   return html('article', {id, class: 'finding', 'data-code': code, 'data-level': level, 'data-key': id},
     mark(level), html('h3', {}, headline),
     !isNote && body,
+    symptoms.length > 0 && html('details', {class: 'symptoms', 'data-key': 'symptoms'},
+      html('summary', {}, `This also explains ${symptoms.length} ${symptoms.length === 1 ? 'symptom' : 'symptoms'}`),
+      html('ul', {}, symptoms.map(symptom => html('li', {}, html('b', {}, symptom.headline), ` (${symptom.code})`,
+        symptom.evidence.map(text => html('p', {}, text)))))),
     code && html('details', {}, html('summary', {}, `What ${code} means`), isNote && body,
       explanation.split(/\n\s*\n/).map(paragraph => html('p', {class: 'explanation'}, paragraph))));
 }
@@ -42,18 +48,6 @@ const nodeCard = node =>
     node.findings.map(({id, headline}) => html('a', {href: `#${id}`}, headline)),
     node.findings.length === 0 && node.problem && html('p', {}, `Not verified: ${node.problem}.`),
     html('p', {class: 'versions'}, node.versions.length === 0 ? 'Versions unknown' : node.versions.map(text => html('span', {}, text))));
-
-const marked = ({level, text}) => [mark(level), ' ', text];
-
-export const ha = ({ha: panel}) => panel && [
-  html('ul', {class: 'ha-summary'}, panel.summary.map(line => html('li', {}, mark(line.level), html('span', {}, line.text)))),
-  html('div', {class: 'ha-tables'},
-    table('HA services', ['Service', 'Node', 'State', 'Requested'],
-      panel.services.map(service => [html('span', {title: service.id}, service.id), service.node, marked(service.state), service.requested])),
-    table('HA nodes', ['Node', 'State', 'Watchdog', 'Services'],
-      panel.nodes.map(node => [node.name, marked(node.state), node.watchdog, node.services]))),
-  panel.unlisted > 0 && hint(`${panel.unlisted} more services are not listed. `, html('code', {}, 'quorate ha-manager status'), ' shows all.'),
-];
 
 export const matrix = view => view.links.length === 0 ? hint('No links are known.') : [
   html('div', {class: 'matrices'}, view.links.map(link => linkTable(link, view.nodes))),
@@ -106,7 +100,7 @@ function periods({incident, story: moments, nowMs}) {
 
 export function story(view, chosen) {
   if (view.story.length === 0) {
-    return hint('No node has recorded any events.');
+    return hint('No node has reported any events.');
   }
   const choices = periods(view);
   const name = chosen in choices ? chosen : Object.keys(choices)[0];

@@ -37,6 +37,9 @@ final class DashboardClusterFixture {
     final Map<List<Long>, Integer> echoes = new HashMap<>();
 
     final List<String> flags = new ArrayList<>();
+    /** What no node could determine. */
+    final Map<String, String> unknown = new HashMap<>();
+
     long quorum;
     long deviceVotes;
 
@@ -132,6 +135,7 @@ final class DashboardClusterFixture {
                         -1,
                         0))
                 .ha(ha)
+                .unknown(unknown)
                 .build();
     }
 

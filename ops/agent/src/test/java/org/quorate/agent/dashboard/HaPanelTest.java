@@ -3,9 +3,15 @@ package org.quorate.agent.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.FakeHaFacts;
+import org.quorate.diagnosis.DoctorReport;
+import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaRuleFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 
 class HaPanelTest {
@@ -29,7 +35,13 @@ class HaPanelTest {
         assertThat(panel.summary()).extracting(HaPanel.Status::level).containsExactly(StatusLevel.OK, StatusLevel.OK);
         assertThat(panel.services())
                 .containsExactly(new HaPanel.ServiceRow(
-                        "systemd:web.service", "n1", new HaPanel.Status(StatusLevel.OK, "started"), "started"));
+                        "systemd:web.service",
+                        "n1",
+                        new HaPanel.Status(StatusLevel.OK, "started"),
+                        "started",
+                        false,
+                        List.of(),
+                        List.of()));
         assertThat(panel.nodes()).extracting(HaPanel.NodeRow::watchdog).containsExactly("armed", "standby", "standby");
     }
 
@@ -67,6 +79,83 @@ class HaPanelTest {
         List.of(1L, 2L, 3L).forEach(id -> cluster.mounts.put(id, PmxcfsFacts.State.READ_ONLY));
         assertThat(panel().summary()).extracting(HaPanel.Status::level).containsOnly(StatusLevel.UNKNOWN);
         assertThat(panel().services().getFirst().state().level()).isEqualTo(StatusLevel.UNKNOWN);
+    }
+
+    private SummaryTiles tiles() {
+        // Even if the doctor finds nothing, for example because a warning was acknowledged, the tiles must not
+        // reassure.
+        DoctorReport well = new DoctorReport(DoctorReport.Status.WELL, List.of(), List.of(), List.of());
+        return DashboardViewModel.of(cluster.facts(), well, List.of()).answers();
+    }
+
+    private String servicesTile() {
+        cluster.ha = ha.facts();
+        TileContent tile = Objects.requireNonNull(tiles().services());
+        return tile.level() + " " + tile.headline() + " | " + tile.detail();
+    }
+
+    @Test
+    void theFirstTileSaysWhetherTheServicesRun() {
+        assertThat(tiles().services()).isNull();
+        assertThat(servicesTile()).isEqualTo("OK The service is running | ");
+        ha.serviceState = "error";
+        assertThat(servicesTile()).isEqualTo("FAILURE 0 of 1 running | systemd:web.service (error)");
+        ha.serviceState = "started";
+        ha.serviceNode = 3;
+        cluster.cutOff.add(3L);
+        assertThat(servicesTile()).isEqualTo("UNKNOWN 0 of 1 known to run | systemd:web.service (last seen started)");
+        ha.masterAgeMs = 7_200_000;
+        assertThat(servicesTile()).startsWith("UNKNOWN Unknown");
+    }
+
+    @Test
+    void aFailoverThatWouldNotHappenIsTheNextRisk() {
+        ha.disarm = "disarmed";
+        assertThat(servicesTile()).contains("Not monitored");
+        assertThat(tiles().next().headline()).isEqualTo("A failover may fail");
+    }
+
+    @Test
+    void missingFactsBecomeNoClaims() {
+        cluster.unknown.putAll(Map.of(NodeFacts.HA_FILES, NodeFacts.LATE, NodeFacts.HISTORY, NodeFacts.LATE));
+        assertThat(Objects.requireNonNull(tiles().services()).level()).isEqualTo(StatusLevel.UNKNOWN);
+        assertThat(tiles().next().headline()).isEqualTo("Failover is not verified");
+        assertThat(tiles().changed().detail()).isEqualTo("The event logs could not be read.");
+        assertThat(DashboardViewModel.of(cluster.facts()).token()).allMatch(node -> node.longestWaitMs() == -1);
+
+        cluster.unknown.put(NodeFacts.RING, NodeFacts.LATE);
+        cluster.withoutEngine.addAll(List.of(1L, 2L, 3L));
+        assertThat(panel().nodes()).extracting(node -> node.state().text()).containsOnly("unknown");
+    }
+
+    @Test
+    void aServiceHasItsOwnLastEventsFromAllNodes() {
+        cluster.ha = new HaFacts(
+                null,
+                "",
+                LongStream.range(0, 30)
+                        .mapToObj(at -> new HaFacts.Event(at, "", "info", "event " + at, "vm:10" + at % 2, ""))
+                        .toList());
+        assertThat(ServiceEvent.byService(cluster.facts()).get("vm:100"))
+                .hasSize(20)
+                .extracting(event -> event.node() + ' ' + event.text())
+                .startsWith("n1 event 28", "n2 event 28", "n3 event 28", "n1 event 26");
+    }
+
+    @Test
+    void aRuleIsPutIntoWords() {
+        RuleRow row = RuleRow.of(new HaRuleFacts(
+                "home",
+                "node-affinity",
+                List.of("vm:100"),
+                Map.of("n1", 0, "n2", 5, "n3", 0),
+                true,
+                true,
+                false,
+                "",
+                List.of("it conflicts")));
+        assertThat(row.effect()).isEqualTo("only on n2, then n1 or n3");
+        assertThat(row.state().text()).isEqualTo("ignored: it conflicts");
     }
 
     @Test

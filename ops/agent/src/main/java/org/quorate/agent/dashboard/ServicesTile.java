@@ -1,0 +1,72 @@
+package org.quorate.agent.dashboard;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.diagnosis.fact.ClusterFacts;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.fact.HaUse;
+import org.quorate.diagnosis.fact.TextFormatting;
+
+/** Computes the tile that shows whether the HA services run. */
+final class ServicesTile {
+    private ServicesTile() {}
+
+    /** Returns nothing if the cluster is known to have no HA services. */
+    static Optional<TileContent> answer(ClusterFacts facts) {
+        return switch (HaUse.of(facts)) {
+            case UNUSED -> Optional.empty();
+            case UNKNOWN ->
+                Optional.of(new TileContent(StatusLevel.UNKNOWN, "Unknown", "No node could read the HA state."));
+            case USED -> HaOverview.of(facts).map(ServicesTile::answer);
+        };
+    }
+
+    private static TileContent answer(HaOverview ha) {
+        HaClusterState state = ha.state();
+        if (!HaPanel.isKnown(ha)) {
+            return new TileContent(
+                    StatusLevel.UNKNOWN,
+                    "Unknown",
+                    ha.isCurrent()
+                            ? "No HA master reports on the services."
+                            : "No node with quorum reports the HA state.");
+        }
+        if (state.isDisarmed()) {
+            return new TileContent(
+                    StatusLevel.WARNING, "Not monitored", "HA is " + state.disarm() + ", and recovers no service.");
+        }
+        List<HaClusterState.Service> open = state.services().stream()
+                .filter(each -> !each.isAsRequested() || level(ha, each).compareTo(StatusLevel.NOTE) > 0)
+                .sorted(Comparator.comparing(each -> level(ha, each), Comparator.reverseOrder()))
+                .toList();
+        long running = state.states().getOrDefault("started", 0)
+                - open.stream().filter(each -> each.state().equals("started")).count();
+        boolean isSure = open.stream()
+                .noneMatch(each ->
+                        level(ha, each) == StatusLevel.UNKNOWN || each.state().equals("freeze"));
+        String share = running + " of " + state.serviceCount() + (isSure ? " running" : " known to run");
+        if (!open.isEmpty()) {
+            List<String> states = open.stream()
+                    .map(each ->
+                            each.id() + " (" + HaPanel.serviceState(ha, each).text() + ')')
+                    .toList();
+            return new TileContent(
+                    level(ha, open.getFirst()), share, TextFormatting.printable(TileContent.some(states)));
+        }
+        // A long list is cut, and may have lost the services of a node that has just failed.
+        if (state.nodes().stream().anyMatch(node -> node.activeServices() > 0 && !HaPanel.reports(ha, node.name()))) {
+            return new TileContent(StatusLevel.UNKNOWN, "Unknown", "A node with services does not report.");
+        }
+        long idle = state.serviceCount() - running;
+        return idle == 0
+                ? new TileContent(
+                        StatusLevel.OK, running == 1 ? "The service is running" : "All " + running + " running", "")
+                : new TileContent(StatusLevel.NOTE, share, idle + " stopped or ignored, as requested.");
+    }
+
+    private static StatusLevel level(HaOverview ha, HaClusterState.Service service) {
+        return HaPanel.serviceState(ha, service).level();
+    }
+}
