@@ -26,6 +26,7 @@ import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.ProcessFacts;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.RollingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 
 /**
@@ -143,7 +144,32 @@ record DashboardFactsFixture(int size, boolean isBroken, String stem, boolean ha
                         .toList())
                 .echoes(echoes)
                 .tree(new PmxcfsFacts(
-                        "/etc/pve", mount, settings(), Map.of(), Map.of(), "", false, false, 1_300_000, 52_000, 0))
+                                "/etc/pve",
+                                mount,
+                                settings(),
+                                Map.of(),
+                                Map.of(),
+                                "",
+                                false,
+                                false,
+                                1_300_000,
+                                52_000,
+                                0)
+                        .with(
+                                null,
+                                null,
+                                null,
+                                isBroken && hasHa
+                                        ? new RollingFacts(
+                                                "restart",
+                                                true,
+                                                stem + size,
+                                                "verify",
+                                                size,
+                                                size,
+                                                "corosync is not running",
+                                                0)
+                                        : null))
                 .events(events(id))
                 .log(List.of(
                         new CollectedLogLine(

@@ -128,6 +128,7 @@ class DashboardTest {
         cluster.set(new DashboardFactsFixture(3, true, "pve", true));
         browser.await("#ha", "waits for proof that pve3 is off");
         browser.await("#members[data-level=failure]", "pve3 is missing: corosync is not running");
+        browser.await("#rolling", "A rolling restart is paused at the step 'verify' of pve3 (3 of 3)");
         browser.await("#quorate", "2 of 3 votes");
         browser.await("#links[data-level=failure]", "Links 0 and 1 to pve3 are down");
         browser.await("#changed", "continued without pve3");
@@ -191,6 +192,7 @@ class DashboardTest {
                 "members",
                 "links",
                 "changed",
+                "rolling",
                 "findings",
                 "nodes",
                 "ha",

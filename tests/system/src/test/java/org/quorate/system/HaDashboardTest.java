@@ -25,21 +25,6 @@ class HaDashboardTest extends HaLeaseTestBase {
     private static final String ENTER = "\uE007";
     private static final String ESCAPE = "\uE00C";
 
-    /** Repeats the request of a button with three kinds of credentials, and the seal of root's preview. */
-    private static final String REFUSALS = """
-            (async ({act, parameters, choice}, chosen, token) => {
-              const values = {...parameters, ...choice && {[choice.name]: chosen}};
-              const {seal} = await (await import('./login.js')).post(`/quorate/acts/${act}`, values);
-              const statuses = [];
-              for (const sender of [{credentials: 'omit'}, {credentials: 'omit', headers: {Authorization: token}}, {}]) {
-                for (const form of [values, {...values, seal, yes: 1}]) {
-                  const request = {...sender, method: 'POST', body: new URLSearchParams(form)};
-                  statuses.push((await fetch(`api2/json/quorate/acts/${act}`, request)).status);
-                }
-              }
-              return statuses;
-            })(JSON.parse(document.querySelector("%s").dataset.request), '%s', '%s')""";
-
     private Browser browser;
     private String readOnlyToken;
 
@@ -194,11 +179,24 @@ class HaDashboardTest extends HaLeaseTestBase {
         two.await("grep -F 'dashboard action by root@pam from 127.0.0.1: " + command + "' /etc/pve/.clusterlog");
     }
 
+    /** Repeats the request of a button with three kinds of credentials, and the seal of root's preview. */
     private void assertOthersAreRefused(String button, String choice) {
+        String script = """
+                (async ({act, parameters, choice}, chosen, token) => {
+                  const values = {...parameters, ...choice && {[choice.name]: chosen}};
+                  const {seal} = await (await import('./login.js')).post(`/quorate/acts/${act}`, values);
+                  const statuses = [];
+                  for (const sender of [{credentials: 'omit'}, {credentials: 'omit', headers: {Authorization: token}}, {}]) {
+                    for (const form of [values, {...values, seal, yes: 1}]) {
+                      const request = {...sender, method: 'POST', body: new URLSearchParams(form)};
+                      statuses.push((await fetch(`api2/json/quorate/acts/${act}`, request)).status);
+                    }
+                  }
+                  return statuses;
+                })(JSON.parse(document.querySelector("%s").dataset.request), '%s', '%s')""".formatted(button, choice, readOnlyToken);
         String actions = "grep -c 'dashboard action' /etc/pve/.clusterlog";
         String before = one.run(actions).stdout();
-        assertThat(browser.evaluate(REFUSALS.formatted(button, choice, readOnlyToken))
-                        .toString())
+        assertThat(browser.evaluate(script).toString())
                 .as("preview and confirmation without a login, with a read-only token, and without the CSRF token")
                 .isEqualTo("[401,401,401,401,401,401]");
         assertThat(one.run(actions).stdout()).isEqualTo(before);

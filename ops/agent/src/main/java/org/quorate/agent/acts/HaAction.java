@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.quorate.ha.daemons.linux.ForecastLoads;
@@ -19,6 +20,8 @@ import org.quorate.management.ha.HaHost;
 import org.quorate.management.ha.HaOperations;
 import org.quorate.management.ha.HaRequest;
 import org.quorate.management.ha.HaSnapshot;
+import org.quorate.management.rolling.state.RollingFile;
+import org.quorate.management.rolling.state.RollingState;
 
 /** Runs an {@link HaChange}. The plan is a dry run on the files of /etc/pve, so no collected fact can be missing. */
 record HaAction(HaHost host, ParameterSchema parameters, Function<ValidatedParameters, HaChange> changeOf)
@@ -69,7 +72,8 @@ record HaAction(HaHost host, ParameterSchema parameters, Function<ValidatedParam
         }
         effects.add(change.meaning());
         effects.addAll(warnings);
-        return new ActionPlan("quorate ha-manager " + change.arguments(), effects, change.undo(), review.question());
+        return new ActionPlan(
+                "quorate ha-manager " + change.arguments(), effects, change.undo(), review.question(rolling()));
     }
 
     @Override
@@ -77,6 +81,17 @@ record HaAction(HaHost host, ParameterSchema parameters, Function<ValidatedParam
         HaChange change = change(given);
         requireNotBlocked(change, new HaOperations(host, operator).run(change.request(), change.values()));
         operator.print("The request is stored. The HA master acts on it in its next round, usually within 10 s.");
+    }
+
+    /** Describes an unfinished rolling operation. It refuses nothing, because the action may be its repair. */
+    private Optional<String> rolling() {
+        try {
+            return RollingState.parse(host.files().read(RollingFile.NAME).orElse(""))
+                    .filter(state -> !state.status().hasEnded())
+                    .map(RollingState::summary);
+        } catch (OperationException unreadable) {
+            return Optional.of(unreadable.text());
+        }
     }
 
     /** A script may name a guest by its number, but the status and the forecast have full ids. */

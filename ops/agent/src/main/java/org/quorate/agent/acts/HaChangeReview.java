@@ -2,6 +2,7 @@ package org.quorate.agent.acts;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.ha.plan.Forecast;
@@ -53,8 +54,9 @@ record HaChangeReview(HaChange change, HaSnapshot now, List<Forecast.Change> for
     }
 
     /** Returns the question for a second confirmation, or an empty string if the change needs none. */
-    String question() {
+    String question(Optional<String> rolling) {
         List<String> risks = new ArrayList<>();
+        rolling.ifPresent(text -> risks.add("This may interfere with 'quorate rolling': " + text + '.'));
         Long written = now.status().timestamp;
         if (written == null || 1000 * (now.now().toEpochSecond() - written) >= HaClusterState.ABANDONED_MS) {
             risks.add("No HA master is active, so the request waits, and takes effect whenever one starts.");

@@ -81,7 +81,12 @@ final class MaintenanceAction implements DashboardAction {
         return haMaintenance.parameters().check(Map.of("node", facts.host(), "verb", given.text("verb")));
     }
 
-    private static ActionPlan stopping(NodeFacts facts, LocalHaState ha) {
+    private static ActionPlan stopping(NodeFacts facts, LocalHaState ha) throws OperationException {
+        // The operation counts on this node's votes. Without quorum it does not advance, and cannot be aborted.
+        if (facts.isTreeWritable() && facts.tree() != null && facts.tree().rolling() != null) {
+            throw new OperationException("a rolling operation is under way; see 'quorate rolling status',"
+                    + " and let it finish or run 'quorate rolling abort'");
+        }
         List<String> effects = new ArrayList<>(List.of("corosync on " + facts.host()
                 + " leaves the cluster and stays stopped until you start it or the machine reboots."));
         if (facts.tree() != null) {

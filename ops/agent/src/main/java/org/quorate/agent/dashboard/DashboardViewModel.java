@@ -12,6 +12,7 @@ import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.HaUse;
 import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeQueryResult;
+import org.quorate.diagnosis.fact.RollingFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
 import org.quorate.diagnosis.history.ClusterTimeline;
 import org.quorate.diagnosis.preflight.Preflight;
@@ -35,6 +36,7 @@ record DashboardViewModel(
         StatusLevel status,
         String verdict,
         SummaryTiles answers,
+        @Nullable RollingBanner rolling,
         List<ShownFinding> findings,
         List<String> unknown,
         List<NodeStatusCard> nodes,
@@ -84,6 +86,9 @@ record DashboardViewModel(
                 verdict.level(),
                 verdict.summary(),
                 SummaryTiles.of(facts, verdict, nodes, links, story, preflight),
+                RollingFacts.of(facts)
+                        .map(each -> RollingBanner.of(each, facts.nowMs(), verdict))
+                        .orElse(null),
                 verdict.findings(),
                 verdict.unknown(),
                 nodes,

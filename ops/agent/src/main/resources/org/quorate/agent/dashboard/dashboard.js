@@ -6,7 +6,7 @@ import {logIn} from './login.js';
 import './acts.js';
 
 const QUESTIONS = ['services', 'quorate', 'members', 'links', 'changed', 'next'];
-const SECTIONS = ['chips', 'findings', 'nodes', 'ha', 'matrix', 'token', 'votes', 'files'];
+const SECTIONS = ['chips', 'rolling', 'findings', 'nodes', 'ha', 'matrix', 'token', 'votes', 'files'];
 // The stream counts as dead after this time, which allows for two of the slowest possible updates and their pauses.
 const SILENCE_MS = 13000;
 const RETRY_MS = 2000;

@@ -10,6 +10,12 @@ export function answer({level, headline, detail, atMs}, nowMs) {
   return [mark(level), html('strong', {title: headline, class: headline.length > 24 ? 'long' : ''}, headline), html('p', {title: more}, more)];
 }
 
+export const rolling = ({rolling: banner}) => banner && [
+  mark(banner.level),
+  html('div', {}, html('b', {}, banner.headline), html('p', {}, html('small', {}, banner.reason))),
+  html('progress', {value: banner.done, max: banner.nodes, 'aria-label': 'Finished nodes'}),
+];
+
 export const findings = view => [
   html('p', {class: 'verdict'}, mark(view.status), view.verdict),
   view.findings.map(finding),

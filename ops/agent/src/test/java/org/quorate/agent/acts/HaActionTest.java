@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.ha.status.Disarm;
 import org.quorate.management.OperationException;
+import org.quorate.management.rolling.state.RollingFile;
 
 /** Tests the HA actions with the real operations and the real forecast. The files are those of Proxmox's managers. */
 class HaActionTest {
@@ -101,6 +102,12 @@ class HaActionTest {
         assertThatThrownBy(() -> confirm(request, plan)).hasMessageContaining("nothing was done");
         assertThat(files.read("ha/crm_commands")).isEmpty();
         assertThat(clusterLog).isEmpty();
+    }
+
+    @Test
+    void aRollingOperationOfALaterReleaseNeedsAnAnswer() throws IOException {
+        files.write(RollingFile.NAME, "{\"format\": 99}");
+        assertThat(send("ha-move sid=vm:100 node=n3").path("question").asText()).contains("may interfere");
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.FakeHaFacts;
 import org.quorate.diagnosis.fact.CorosyncSettings;
@@ -14,6 +15,7 @@ import org.quorate.diagnosis.fact.NodeFacts;
 import org.quorate.diagnosis.fact.NodeFactsBuilder;
 import org.quorate.diagnosis.fact.PmxcfsFacts;
 import org.quorate.diagnosis.fact.RingFacts;
+import org.quorate.diagnosis.fact.RollingFacts;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 
 /** Tests the plans for the node n1 of a cluster with HA services. */
@@ -23,6 +25,7 @@ class MaintenanceActionTest {
     private final FakeHaFacts ha = new FakeHaFacts(NOW, "n");
     private final FakeHaFiles files = new FakeHaFiles();
     private UnaryOperator<NodeFactsBuilder> gaps = UnaryOperator.identity();
+    private @Nullable RollingFacts rolling;
     private PmxcfsFacts.State mount = PmxcfsFacts.State.WRITABLE;
 
     @Test
@@ -98,6 +101,13 @@ class MaintenanceActionTest {
         assertThatThrownBy(() -> plan("begin")).hasMessageStartingWith("it is unknown whether HA services run on n1");
     }
 
+    @Test
+    void corosyncIsNotStoppedDuringARollingOperation() {
+        gaps = facts -> facts.ha(null);
+        rolling = new RollingFacts("reboot", false, "n2", "check", 2, 3, "", NOW);
+        assertThatThrownBy(() -> plan("begin")).hasMessageStartingWith("a rolling operation is under way");
+    }
+
     private ActionPlan plan(String verb) throws IOException {
         RingFacts.Votes votes = new RingFacts.Votes(3, 3, 2, List.of(), 0, Map.of(1L, 1L));
         RingFacts ring = new RingFacts(
@@ -113,8 +123,11 @@ class MaintenanceActionTest {
                 Map.of());
         PmxcfsFacts tree = new PmxcfsFacts(
                 "/etc/pve", mount, CorosyncSettings.NONE, Map.of(), Map.of(), "", false, false, 0, 0, 0);
-        NodeFactsBuilder facts =
-                NodeFacts.builder("n1", NOW).nodeId(1).ring(ring).tree(tree).ha(ha.facts());
+        NodeFactsBuilder facts = NodeFacts.builder("n1", NOW)
+                .nodeId(1)
+                .ring(ring)
+                .tree(tree.with(null, null, null, rolling))
+                .ha(ha.facts());
         MaintenanceAction maintenance =
                 new MaintenanceAction(() -> gaps.apply(facts).build(), HaAction.maintenance(files.host()));
         return maintenance.plan(maintenance.parameters().check(Map.of("verb", verb)));
