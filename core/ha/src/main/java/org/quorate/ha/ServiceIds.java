@@ -1,5 +1,6 @@
 package org.quorate.ha;
 
+import java.util.Optional;
 import org.quorate.ha.ResourceType.Trait;
 
 /** Interprets service ids, which have the form {@code TYPE:NAME}, such as {@code vm:100} or {@code systemd:nginx.service}. */
@@ -39,5 +40,14 @@ public final class ServiceIds {
     /** Returns whether the service can move while it runs. */
     public static boolean migratesLive(String sid) {
         return Trait.MIGRATES_LIVE.appliesTo(sid);
+    }
+
+    /** Returns the systemd unit in which a unit or an OCF resource runs. */
+    public static Optional<String> unitOf(String sid) {
+        return switch (type(sid)) {
+            case UNIT_TYPE -> Optional.of(name(sid));
+            case OCF_TYPE -> Optional.of("quorate-ocf@" + name(sid) + ".service");
+            default -> Optional.empty();
+        };
     }
 }

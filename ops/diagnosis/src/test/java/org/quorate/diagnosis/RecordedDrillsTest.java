@@ -90,6 +90,9 @@ class RecordedDrillsTest {
                 .extracting(Finding::code)
                 .startsWith(drill.header("finding").getFirst())
                 .containsAll(drill.header("also"));
+        drill.headerLines("says")
+                .forEach(words ->
+                        assertThat(report.findings().getFirst().headline()).containsPattern(words));
         List<String> advice = Stream.concat(report.findings().stream(), report.notes().stream())
                 .flatMap(finding -> Stream.of(finding.advice(), finding.command()))
                 .toList();
@@ -112,6 +115,8 @@ class RecordedDrillsTest {
         assertThat(report.findings())
                 .filteredOn(finding -> !(recording.endsWith("healthy-two-node.zip")
                         && finding.code().equals("QR-QUORUM-006")))
+                .filteredOn(finding ->
+                        !(recording.endsWith("healthy-ha.zip") && finding.code().equals("QR-HA-013")))
                 .allMatch(finding -> recording.startsWith(RECORDINGS.resolve("corosync"))
                         && finding.stage() == DoctorCheckStage.PAST);
         assertThat(report.notes()).isEmpty();

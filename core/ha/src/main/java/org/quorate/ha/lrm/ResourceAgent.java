@@ -15,6 +15,7 @@ import org.quorate.ha.spi.HaClock;
 import org.quorate.ha.spi.HaEvent;
 import org.quorate.ha.spi.HaLog;
 import org.quorate.ha.spi.ResourceDriver;
+import org.quorate.ha.status.FailureReport;
 import org.quorate.ha.status.JobResult;
 import org.quorate.ha.status.ServiceState;
 
@@ -160,7 +161,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
         }
         // If this fails, the next start or move tries it again.
         boolean _ = stopDependents(context);
-        return fail(context, "it has exited");
+        return fail(context, FailureReport.EXITED);
     }
 
     private static int fail(JobContext context, String problem) {
@@ -189,7 +190,7 @@ record ResourceAgent(String node, HaPolicy policy, ResourceDriver driver, HaLog 
             return fail(context, "a service that depends on it could not be stopped");
         }
         log.info("starting service " + sid);
-        String failure = "it has exited right after its start";
+        String failure = FailureReport.EXITED + " right after its start";
         try {
             driver.start(sid, context.token());
         } catch (HaException refused) {

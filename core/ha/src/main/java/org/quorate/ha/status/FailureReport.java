@@ -11,4 +11,7 @@ package org.quorate.ha.status;
 public record FailureReport(int count, String reason, boolean hasGivenUp, boolean isBlocked) {
     /** A service that has worked for this many check intervals has recovered, so its next failure is dealt with at full speed. */
     public static final int STABLE_INTERVALS = 10;
+
+    /** The reason, or its beginning, for a service of which the LRM knows only that it no longer runs. */
+    public static final String EXITED = "it has exited";
 }

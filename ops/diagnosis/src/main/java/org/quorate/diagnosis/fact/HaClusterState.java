@@ -211,6 +211,18 @@ public record HaClusterState(
         return services.stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
+    /** Returns the services that must act before this one can: its dependents for a stop, and else its prerequisites. */
+    public List<String> awaitedBy(Service service) {
+        boolean isStopping =
+                service.state().equals("request_stop") || !service.target().isEmpty();
+        return isStopping
+                ? services.stream()
+                        .filter(each -> each.after().contains(service.id()))
+                        .map(Service::id)
+                        .toList()
+                : service.after();
+    }
+
     /** Returns the listed services in a state. */
     public List<Service> in(String state) {
         return services.stream().filter(each -> each.state().equals(state)).toList();

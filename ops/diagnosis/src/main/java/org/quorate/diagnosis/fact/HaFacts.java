@@ -1,7 +1,9 @@
 package org.quorate.diagnosis.fact;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.history.HaHistoryEntry;
 import org.quorate.ha.spi.HaEvent;
@@ -13,15 +15,17 @@ import org.quorate.ha.spi.HaEvent;
  * @param watchdogProblem why this node cannot use a watchdog; empty if it can, without a state, and in a local cluster
  * @param events the most recent events of this node's HA daemons, oldest first
  * @param devices {@code null} without a state, and from an earlier release
+ * @param local {@code null} without a state, in a local cluster, and from an earlier release
  */
 public record HaFacts(
         @Nullable HaClusterState state,
         String watchdogProblem,
         List<Event> events,
-        @Nullable HaDeviceFacts devices) {
-    /** Creates facts that say nothing about devices. */
+        @Nullable HaDeviceFacts devices,
+        @Nullable HaLocalFacts local) {
+    /** Creates facts that say nothing about devices and processes. */
     public HaFacts(@Nullable HaClusterState state, String watchdogProblem, List<Event> events) {
-        this(state, watchdogProblem, events, null);
+        this(state, watchdogProblem, events, null, null);
     }
 
     /**
@@ -73,9 +77,38 @@ public record HaFacts(
         /** A node has entered or left maintenance. */
         public static final String MAINTENANCE = HaHistoryEntry.kindOf(HaEvent.Kind.MAINTENANCE);
 
+        private static final List<String> OF_ALL_SERVICES = Stream.of(
+                        HaEvent.Kind.BECAME_MASTER,
+                        HaEvent.Kind.MAINTENANCE,
+                        HaEvent.Kind.DISARM,
+                        HaEvent.Kind.FENCE_REQUESTED,
+                        HaEvent.Kind.FENCE_WITHDRAWN,
+                        HaEvent.Kind.WATCHDOG_RELEASED,
+                        HaEvent.Kind.LEASE)
+                .map(HaHistoryEntry::kindOf)
+                .toList();
+
         /** Creates an event that names neither a service nor a node. */
         public Event(long atMs, String kind, String level, String text) {
             this(atMs, kind, level, text, "", "");
+        }
+
+        /** Returns whether services may have to start, stop or move after this event, although it names none. */
+        public boolean changesAllServices() {
+            return OF_ALL_SERVICES.contains(kind);
+        }
+
+        /** Returns whether the event is less than ten minutes old at this time of its node's clock. */
+        public boolean isFreshAt(long nowMs) {
+            return nowMs - atMs < Duration.ofMinutes(10).toMillis();
+        }
+
+        /** Returns whether this is a failure of the service on the node. */
+        public boolean isFailureOf(String sid, String name) {
+            return service.equals(sid)
+                    && node.equals(name)
+                    && List.of(SERVICE_UNHEALTHY, SERVICE_GIVEN_UP, ACTION_FAILED)
+                            .contains(kind);
         }
     }
 

@@ -50,7 +50,7 @@ public record HaOverview(ClusterFacts cluster, RespondingNode source, HaClusterS
 
     /** Returns the age of a time that a node has written, corrected for the difference between the clocks. */
     public long ageMs(String writer, long atMs) {
-        return cluster.nowMs()
+        return cluster.own().facts().undelayedMs()
                 - atMs
                 + answer(writer).map(NodeQueryResult::skewMs).orElse(0L);
     }
@@ -114,6 +114,65 @@ public record HaOverview(ClusterFacts cluster, RespondingNode source, HaClusterS
                         .flatMap(each -> each.facts().unit(SystemdUnitFacts.WATCHDOG_MUX))
                         .filter(unit -> !unit.isActive() || unit.ageMs() < ageMs(node.name(), node.lrmMs()))
                         .isEmpty();
+    }
+
+    /** Returns what a node shows of the services and daemons, which is empty if it has not said. */
+    public HaLocalFacts local(String name) {
+        return cluster.node(id(name)).map(node -> node.facts().haLocal()).orElse(HaLocalFacts.NONE);
+    }
+
+    /** Returns the age of the newest event of any node of which this is true, or {@link Long#MAX_VALUE}. */
+    public long ageOfLast(Predicate<HaFacts.Event> isWanted) {
+        return cluster.nodes().stream()
+                .flatMapToLong(node -> node.facts().haEvents().stream()
+                        .filter(isWanted)
+                        .mapToLong(event -> node.facts().takenMs() - event.atMs()))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /**
+     * Returns for how long nothing has been asked of a service, and nothing has happened to it or to the master.
+     * Without the master's events that is unknown, and the result is 0.
+     */
+    public long quietMs(HaClusterState.Service service) {
+        if (!state.masterIsQuorate()
+                || cluster.node(id(state.master()))
+                        .filter(master -> master.facts().haEvents().stream()
+                                .anyMatch(event -> !event.node().isEmpty()))
+                        .isEmpty()) {
+            return 0;
+        }
+        long delayMs = source.facts().takenMs() - source.facts().undelayedMs();
+        long ageMs = Math.min(
+                Math.abs(cluster.nowMs() - state.configuredMs()),
+                ageOfLast(event -> event.service().equals(service.id())
+                        || service.after().contains(event.service())
+                        || event.changesAllServices()));
+        return Math.max(0, ageMs - delayMs);
+    }
+
+    /** Returns whether a node's manager has been stopped or masked, so that there is no start to wait for. */
+    public boolean isManagerStopped(String name) {
+        return cluster.node(id(name)).stream()
+                .map(RespondingNode::facts)
+                .anyMatch(facts -> facts.haUnits().stream()
+                        .anyMatch(unit -> unit.state().equals("inactive")
+                                && (unit.masked() || facts.haLocal().managerWasStarted())
+                                && ServiceFacts.of(facts)
+                                        .unit(unit.name())
+                                        .filter(details -> !details.hasJob())
+                                        .isPresent()));
+    }
+
+    /** Returns the rules in force for a service, and for those that it starts after. */
+    public List<HaRuleFacts> rulesOf(HaClusterState.Service service) {
+        return Stream.ofNullable(state.rules())
+                .flatMap(List::stream)
+                .filter(rule -> rule.isInForce()
+                        && (rule.services().contains(service.id())
+                                || service.after().stream().anyMatch(rule.services()::contains)))
+                .toList();
     }
 
     private Optional<NodeQueryResult> answer(String name) {

@@ -24,4 +24,23 @@ public record HaRuleFacts(
     public boolean isInForce() {
         return !disabled && conflicts.isEmpty();
     }
+
+    /** Returns whether the rule forbids its services to run on this node. */
+    public boolean forbids(String node) {
+        return strict && nodes.containsKey(node) != positive;
+    }
+
+    /** Returns whether the rule can leave a service without a node, which a mere preference cannot. */
+    public boolean isBinding() {
+        return strict || nodes.isEmpty();
+    }
+
+    /** Says what a binding rule demands of one of its services, as a clause. */
+    public String demand() {
+        if (nodes.isEmpty()) {
+            return "the rule '" + id + "' keeps " + TextFormatting.all(services) + (positive ? " together" : " apart");
+        }
+        return "the strict rule '" + id + (positive ? "' allows only " : "' forbids ")
+                + TextFormatting.all(nodes.keySet());
+    }
 }

@@ -78,6 +78,9 @@ public record NodeFacts(
     public static final String DEVICE_HISTORY = "the events of the QDevice";
     public static final String PREFLIGHT = "the HA preflight";
     public static final String HA_HISTORY = "the HA events";
+    public static final String HA_UNITS = "the units of the HA services";
+    public static final String HA_SERVICES = "the HA services";
+    public static final String HA_STORAGE = "the storage of the HA services";
     public static final String INTERFACES = "the interfaces";
     public static final String PINGS = "loss, latency and MTU";
     public static final String ROUTES = "the routes";
@@ -275,6 +278,11 @@ public record NodeFacts(
     /** Returns the events of this node's HA daemons, oldest first. */
     public List<HaFacts.Event> haEvents() {
         return ha == null ? List.of() : ha.events();
+    }
+
+    /** Returns what the node shows of the HA services and daemons, which is empty if it has not said. */
+    public HaLocalFacts haLocal() {
+        return Optional.ofNullable(ha).map(HaFacts::local).orElse(HaLocalFacts.NONE);
     }
 
     /** Returns the units that run the HA managers on this node: those of Proxmox VE if it has them, and otherwise Quorate's. */

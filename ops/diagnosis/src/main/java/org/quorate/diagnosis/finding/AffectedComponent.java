@@ -11,6 +11,8 @@ public record AffectedComponent(Part part, long node, String detail) {
         /** The CPU time and the memory that the machine gives its programs. */
         MACHINE,
         DISK,
+        /** Whether programs can write to the node's file systems. */
+        SPACE,
         /** The local corosync.conf as a whole. */
         CONF,
         /** The addresses to which the names in that file resolve. */

@@ -49,6 +49,7 @@ final class CauseGraph {
         return switch (effect.part()) {
             case MACHINE,
                     DISK,
+                    SPACE,
                     CONF,
                     NAME_RESOLUTION,
                     QNETD_ADMISSION,
@@ -182,6 +183,10 @@ final class CauseGraph {
                             service.state().equals("fence")
                                     ? on(id, Part.HA_LRM, Part.HA_FENCING)
                                     : on(id, Part.HA_LRM));
+                    overview.state().awaitedBy(service).forEach(other -> needs.add(AffectedComponent.haService(other)));
+                    if (service.details() != null) {
+                        service.details().awaitedNodes().forEach(node -> needs.add(Part.HA_LRM.of(overview.id(node))));
+                    }
                 }));
         return needs;
     }

@@ -44,6 +44,7 @@ public final class DiskEffects {
 
     /** Marks the daemons as explained that need one of the directories. A node that is only out of the ring is not. */
     public static void explain(FindingBuilder finding, RespondingNode node, List<DiskFacts> directories) {
+        finding.explains(AffectedComponent.Part.SPACE.of(node.id()));
         for (DiskFacts disk : directories) {
             boolean isDatabase = disk.directory().endsWith("/pve-cluster");
             if (isVital(node, disk) && !isDatabase && MissingFacts.isCorosyncDown(node)) {

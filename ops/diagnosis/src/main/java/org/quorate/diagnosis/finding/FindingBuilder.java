@@ -22,6 +22,10 @@ public final class FindingBuilder {
     List<Observation> basis = List.of(observation);
 
     Severity severity;
+
+    /** The stage by which the finding is ranked. */
+    DoctorCheckStage rank;
+
     boolean needsSettling;
 
     private final long node;
@@ -34,6 +38,7 @@ public final class FindingBuilder {
 
     FindingBuilder(HealthCheck check, Severity severity, long node, String headline) {
         this.check = check;
+        this.rank = check.stage();
         this.severity = severity;
         this.node = node;
         this.headline = headline;
@@ -92,6 +97,11 @@ public final class FindingBuilder {
     FindingBuilder replaceFix(String words) {
         replacedFix = words;
         return this;
+    }
+
+    /** Says that a past problem is so recent that it comes before the standing risks. */
+    public void justHappened() {
+        rank = DoctorCheckStage.CONSEQUENCE;
     }
 
     /** Sets advice that needs manual action. */

@@ -2,10 +2,14 @@ package org.quorate.diagnosis.finding;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaLocalFacts;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.ha.ServiceIds;
 
 /** Builds the shell commands that the findings about high availability suggest. */
 public final class HaFixCommands {
@@ -52,12 +56,47 @@ public final class HaFixCommands {
                 ? ""
                 : commands.on(
                         id,
-                        "systemctl start "
+                        units.stream()
+                                        .filter(SystemdUnitFacts::masked)
+                                        .map(unit -> "systemctl unmask " + unit.name() + " && ")
+                                        .collect(Collectors.joining())
+                                + "systemctl start "
                                 + String.join(
                                         " ",
                                         units.stream()
                                                 .map(SystemdUnitFacts::name)
                                                 .toList()));
+    }
+
+    /** Returns the command that shows what a service and its manager have logged on a node. */
+    public String journal(String node, String sid) {
+        if (overview.cluster().practice() != null) {
+            return haManager("explain " + word(sid));
+        }
+        Stream<String> own = overview
+                .local(node)
+                .instance(sid)
+                .map(HaLocalFacts.Instance::unit)
+                .filter(unit -> !unit.isEmpty())
+                .or(() -> ServiceIds.unitOf(sid))
+                .stream();
+        Stream<String> managers = overview.cluster()
+                .node(overview.id(node))
+                .map(each -> each.facts().haUnits().stream().map(SystemdUnitFacts::name))
+                .orElseGet(() -> Stream.of(SystemdUnitFacts.HA));
+        return commands.on(
+                overview.id(node),
+                Stream.concat(own, managers)
+                        .map(unit -> " -u " + word(unit))
+                        .collect(Collectors.joining("", "journalctl --no-pager -n 60", "")));
+    }
+
+    /** Returns the command that lets a unit continue which is paused or frozen. */
+    public String resume(long node, HaLocalFacts.Impediment stall) {
+        return commands.on(
+                node,
+                (stall.kind().equals(HaLocalFacts.Impediment.FROZEN) ? "systemctl thaw " : "systemctl kill -s CONT ")
+                        + word(stall.object()));
     }
 
     /** Names a few services and counts the others, as in {@code a, b and 7 more}. */

@@ -16,7 +16,7 @@ final class ReportAssembly {
     /** The order of faults that do not depend on each other. The drafts of one check keep their order in a tie. */
     private static final Comparator<FindingBuilder> URGENCY = Comparator.<FindingBuilder, Severity>comparing(
                     draft -> draft.severity)
-            .thenComparing(draft -> draft.check.stage())
+            .thenComparing(draft -> draft.rank)
             .thenComparing(ReportAssembly::depth)
             .thenComparing(draft -> draft.check.code());
 

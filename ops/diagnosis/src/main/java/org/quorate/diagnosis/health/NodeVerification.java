@@ -27,7 +27,16 @@ import org.quorate.diagnosis.finding.Severity;
 public final class NodeVerification {
     /** The probes without whose results the functions cannot be verified. */
     private static final List<String> NEEDED_PROBES = List.of(
-            NodeFacts.RING, NodeFacts.CONF, NodeFacts.TREE, NodeFacts.UNITS, NodeFacts.DEVICE, NodeFacts.SERVICES);
+            NodeFacts.RING,
+            NodeFacts.CONF,
+            NodeFacts.TREE,
+            NodeFacts.UNITS,
+            NodeFacts.DEVICE,
+            NodeFacts.SERVICES,
+            NodeFacts.HA_FILES,
+            NodeFacts.HA_UNITS,
+            NodeFacts.HA_SERVICES,
+            NodeFacts.HA_STORAGE);
 
     private final ClusterFacts cluster;
     private final RespondingNode node;

@@ -1,12 +1,18 @@
 package org.quorate.diagnosis.probe;
 
 import java.io.IOException;
+import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.base.IpAddress;
 import org.quorate.diagnosis.fact.NetworkFacts.AddressOwner;
@@ -26,6 +32,7 @@ final class AddressOwnerProbe {
     private static final int ROUND_MS = 100;
     private static final int MAX_OWNERS = 512;
     private static final int ARP_BYTES = 28;
+    private static final int MAC_BYTES = 6;
     private static final int ARP_REPLY = 2;
     private static final int NDP_TARGET = 48;
     private static final int ICMPV6 = 58;
@@ -36,16 +43,19 @@ final class AddressOwnerProbe {
     private final Set<Question> questions = new LinkedHashSet<>();
     private final Set<AddressOwner> owners = new LinkedHashSet<>();
     private final List<InterfaceAddress> ownAddresses;
-    private final List<Device> devices;
 
-    private AddressOwnerProbe(List<Device> devices) throws IOException {
-        this.devices = devices;
+    /** The MAC addresses by interface. */
+    private final Map<String, String> macs;
+
+    private AddressOwnerProbe(Map<String, String> macs) throws IOException {
+        this.macs = macs;
         this.ownAddresses = NetworkInterfaces.addresses();
     }
 
     static List<AddressOwner> read(List<NetworkPath> paths, List<Device> devices, ProbeDeadline deadline)
             throws IOException, InterruptedException {
-        AddressOwnerProbe probe = new AddressOwnerProbe(devices);
+        AddressOwnerProbe probe = new AddressOwnerProbe(
+                devices.stream().collect(Collectors.toMap(Device::name, Device::mac, (first, _) -> first)));
         for (NetworkPath path : paths) {
             probe.questions.add(new Question(path.device(), path.from().withScope(0)));
             probe.questions.add(new Question(path.device(), path.to().withScope(0)));
@@ -53,6 +63,30 @@ final class AddressOwnerProbe {
         probe.ask(false, deadline);
         probe.ask(true, deadline);
         return List.copyOf(probe.owners);
+    }
+
+    /** Returns the other machines that answer for these addresses of this node. */
+    static List<AddressOwner> readRivals(List<InterfaceAddress> own, ProbeDeadline deadline)
+            throws IOException, InterruptedException {
+        Map<String, String> macs = new HashMap<>();
+        for (NetworkInterface device : NetworkInterface.networkInterfaces().toList()) {
+            byte[] mac = device.getHardwareAddress();
+            if (mac != null && mac.length == MAC_BYTES) {
+                macs.put(device.getName(), PacketSocket.MAC.formatHex(mac));
+            }
+        }
+        AddressOwnerProbe probe = new AddressOwnerProbe(macs);
+        own.forEach(each -> probe.questions.add(new Question(
+                NetworkPath.device(each.interfaceName()), each.address().withScope(0))));
+        probe.ask(false, deadline);
+        probe.ask(true, deadline);
+        // Another interface of this node in the same network answers too, even if it has no address.
+        Path all = Path.of("/sys/class/net");
+        Set<String> ownMacs = new HashSet<>(macs.values());
+        ProcAndSysFiles.names(all).forEach(name -> ownMacs.add(ProcAndSysFiles.text(all.resolve(name, "address"))));
+        return probe.owners.stream()
+                .filter(owner -> !ownMacs.contains(owner.mac()))
+                .toList();
     }
 
     private void ask(boolean isV6, ProbeDeadline deadline) throws IOException, InterruptedException {
@@ -86,11 +120,7 @@ final class AddressOwnerProbe {
 
     /** Sends a request if the interface can. One that the kernel refuses stays unanswered. */
     private void send(PacketSocket socket, Question question) {
-        String mac = devices.stream()
-                .filter(each -> each.name().equals(question.device))
-                .map(Device::mac)
-                .findFirst()
-                .orElse("");
+        String mac = macs.getOrDefault(question.device, "");
         InterfaceAddress sender = ownAddresses.stream()
                 .filter(each -> NetworkPath.device(each.interfaceName()).equals(question.device))
                 .filter(each ->

@@ -20,6 +20,10 @@ record NetworkPath(long node, int link, IpAddress from, IpAddress to, long port,
                 0, QNETD, IpAddress.of(from.split("%", -1)[0]), IpAddress.of(to.split("%", -1)[0]), port, "", 0);
     }
 
+    NetworkPath withPort(long other) {
+        return new NetworkPath(node, link, from, to, other, adapter, mtu);
+    }
+
     boolean isOfQnetd() {
         return link == QNETD;
     }

@@ -76,7 +76,7 @@ final class PortProbe {
                     target.address,
                     target.port,
                     "",
-                    target.isSuspect ? holder(target) : "",
+                    target.isSuspect ? holder(target.port, target.servicePid) : "",
                     certificate.getIssuerX500Principal().getName(),
                     certificate.getNotAfter().toInstant().toEpochMilli(),
                     null);
@@ -86,7 +86,7 @@ final class PortProbe {
                     target.port,
                     PortFacts.Fault.HANDSHAKE,
                     Objects.requireNonNullElse(e.getMessage(), e.toString()),
-                    holder(target));
+                    holder(target.port, target.servicePid));
         }
     }
 
@@ -104,8 +104,8 @@ final class PortProbe {
     }
 
     /** Returns a program outside the service that listens on the port, or an empty string. */
-    private static String holder(Target target) {
-        String suffix = ":%04X".formatted(target.port);
+    static String holder(int port, long servicePid) {
+        String suffix = ":%04X".formatted(port);
         Set<String> sockets = Stream.of("tcp", "tcp6")
                 .flatMap(table ->
                         ProcAndSysFiles.text(Path.of("/proc/net", table)).lines())
@@ -116,16 +116,16 @@ final class PortProbe {
         if (sockets.isEmpty()) {
             return "";
         }
-        String service = Long.toString(target.servicePid);
+        String service = Long.toString(servicePid);
         for (String pid : ProcAndSysFiles.names(Path.of("/proc"))) {
             Path process = Path.of("/proc", pid);
             if (Character.isDigit(pid.charAt(0))
                     && !pid.equals(service)
                     && ProcAndSysFiles.names(process.resolve("fd")).stream()
                             .anyMatch(fd -> sockets.contains(ProcAndSysFiles.target(process.resolve("fd", fd))))
-                    && (target.servicePid == 0
+                    && (servicePid == 0
                             || ProcAndSysFiles.number(ProcAndSysFiles.text(process.resolve("status")), "PPid")
-                                    != target.servicePid)) {
+                                    != servicePid)) {
                 return ProcAndSysFiles.text(process.resolve("comm")) + " (process " + pid + ')';
             }
         }

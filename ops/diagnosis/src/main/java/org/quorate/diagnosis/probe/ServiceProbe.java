@@ -96,7 +96,8 @@ final class ServiceProbe {
                 UnitResourceProbe.machinePressure());
     }
 
-    private static <T> Optional<T> await(Future<T> evidence, ProbeDeadline deadline) {
+    /** Waits for something that only adds evidence. */
+    static <T> Optional<T> await(Future<T> evidence, ProbeDeadline deadline) {
         try {
             return Optional.of(deadline.await(evidence));
         } catch (IOException unavailable) {

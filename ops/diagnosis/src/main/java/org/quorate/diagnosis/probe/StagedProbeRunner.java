@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.diagnosis.fact.Acknowledgement;
@@ -15,6 +16,7 @@ import org.quorate.diagnosis.fact.CorosyncSettings;
 import org.quorate.diagnosis.fact.CpuAndMemoryFacts;
 import org.quorate.diagnosis.fact.DiskFacts;
 import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaLocalFacts;
 import org.quorate.diagnosis.fact.IdentityFacts;
 import org.quorate.diagnosis.fact.InterfaceFacts;
 import org.quorate.diagnosis.fact.LinkFacts;
@@ -148,7 +150,13 @@ final class StagedProbeRunner {
         startedFirst = first;
         SecondStage second = startSecondStage(first);
         startedSecond = second;
-        return collect(first, second, startThirdStage(first, second));
+        HaLocalProbes.Pending ha = new HaLocalProbes(
+                        nodePaths.nodeName(),
+                        () -> second.haFiles().peek(Optional.empty(), whole).map(HaFilesProbe.Reading::state),
+                        () -> second.haEvents().peek(List.of(), whole),
+                        whole)
+                .start(probeExecutor, isMachine, second.setup()::ways);
+        return collect(first, second, startThirdStage(first, second), ha);
     }
 
     /** Returns the most important facts as far as they are known by now, and lists all others as unknown. Any thread may call it. */
@@ -175,7 +183,7 @@ final class StagedProbeRunner {
         SecondStage second = startedSecond;
         if (second != null) {
             second.haFiles().ifDone(Optional.empty()).ifPresent(read -> {
-                facts.ha(new HaFacts(read.state(), read.watchdogProblem(), List.of(), read.devices()));
+                facts.ha(new HaFacts(read.state(), read.watchdogProblem(), List.of(), read.devices(), null));
                 unknown.remove(NodeFacts.HA_FILES);
             });
         }
@@ -349,7 +357,7 @@ final class StagedProbeRunner {
                                 && unit.state().equals("inactive"));
     }
 
-    private NodeFacts collect(FirstStage first, SecondStage second, ThirdStage third) {
+    private NodeFacts collect(FirstStage first, SecondStage second, ThirdStage third, HaLocalProbes.Pending ha) {
         Setup setup = second.setup();
         List<CodedLogLine> log = (setup.runsCorosync()
                         ? second.journal()
@@ -385,7 +393,9 @@ final class StagedProbeRunner {
                 .log(lastOf(log, LOG_LINES).stream().map(CodedLogLine::line).toList())
                 .pveCluster(first.pveCluster().or("", whole))
                 .ha(collectHa(
-                        second, tree.filter(PmxcfsProbe.Reading::hasHaServices).isPresent()))
+                        second,
+                        tree.filter(PmxcfsProbe.Reading::hasHaServices).isPresent(),
+                        () -> ha.collect(first.units().peek(List.of(), whole), whole)))
                 .network(collectNetwork(second, rules))
                 .services(second.services().or(Optional.empty(), whole).orElse(null))
                 .identity(second.identity().or(Optional.empty(), whole).orElse(null))
@@ -421,12 +431,13 @@ final class StagedProbeRunner {
                 .orElse(null);
     }
 
-    private @Nullable HaFacts collectHa(SecondStage second, boolean hasServices) {
+    private @Nullable HaFacts collectHa(SecondStage second, boolean hasServices, Supplier<HaLocalFacts> local) {
         HaFilesProbe.Reading files =
                 hasServices ? second.haFiles().or(Optional.empty(), whole).orElse(null) : null;
         List<HaFacts.Event> events = second.haEvents().or(List.of(), whole);
         if (files != null) {
-            return new HaFacts(files.state(), files.watchdogProblem(), events, files.devices());
+            return new HaFacts(
+                    files.state(), files.watchdogProblem(), events, files.devices(), isMachine ? local.get() : null);
         }
         return events.isEmpty() ? null : new HaFacts(null, "", events);
     }

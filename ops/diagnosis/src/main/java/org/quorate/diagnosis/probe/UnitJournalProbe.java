@@ -31,6 +31,27 @@ final class UnitJournalProbe {
                 query(matches, deadline).stream().map(UnitJournalProbe::entry).toList());
     }
 
+    /** Returns the last entries of the units with these full names, as one log. */
+    static WorkloadLog readWorkload(List<String> units, ProbeDeadline deadline) throws IOException {
+        List<String> matches = new ArrayList<>();
+        units.forEach(unit -> matches.add("_SYSTEMD_UNIT=" + unit));
+        matches.addAll(List.of("+", "_UID=0"));
+        units.forEach(unit -> matches.add("UNIT=" + unit));
+        return new WorkloadLog(
+                query(matches, deadline).stream().map(UnitJournalProbe::entry).toList());
+    }
+
+    /** Returns the recent warnings and errors of several units, oldest first. */
+    static List<UnitLog.Entry> readWarnings(List<String> units, ProbeDeadline deadline) throws IOException {
+        List<String> matches = new ArrayList<>(List.of("--priority=warning"));
+        units.forEach(unit -> matches.add("_SYSTEMD_UNIT=" + unit + ".service"));
+        // With --since, journalctl would print the first lines after that time instead of the last ones.
+        return query(matches, deadline).stream()
+                .map(UnitJournalProbe::entry)
+                .filter(entry -> entry.ageMs() < UnitLog.RECENT.toMillis())
+                .toList();
+    }
+
     /** Returns the recent errors of several units, with a single process. */
     static Map<String, UnitLog> readErrors(List<String> units, ProbeDeadline deadline) throws IOException {
         List<String> matches =

@@ -13,13 +13,13 @@ import org.quorate.diagnosis.fact.SecretRedactor;
 record UnitLog(List<Entry> entries) {
     static final Duration RECENT = Duration.ofMinutes(10);
 
-    private static final int MAX_LINES = 4;
+    static final int MAX_LINES = 4;
     private static final int MAX_CHARS = 300;
     private static final int MAX_RESTARTS = 10;
     private static final int ERROR = 3;
 
     /** An error that the daemon has survived for longer than this is not why it has exited. */
-    private static final long FATAL_WITHIN_MS = 10_000;
+    static final long FATAL_WITHIN_MS = 10_000;
 
     private static final Pattern END =
             Pattern.compile("Failed with result|Dependency failed|skipped|Assertion failed|Deactivated succ");
@@ -54,7 +54,7 @@ record UnitLog(List<Entry> entries) {
             return isFromSystemd && SYSTEMD_CAUSE.matcher(text).find();
         }
 
-        private boolean isOwnError() {
+        boolean isOwnError() {
             return !isFromSystemd
                     && (priority <= ERROR
                             || (isPrinted && SOUNDS_BAD.matcher(text).find()))

@@ -75,7 +75,7 @@ public record UnitProperties(String text) {
     }
 
     /** Returns the members of these lists of names, sorted. systemctl quotes a name that has a backslash. */
-    List<String> names(String... lists) {
+    public List<String> names(String... lists) {
         return Stream.of(lists).flatMap(this::members).distinct().sorted().toList();
     }
 

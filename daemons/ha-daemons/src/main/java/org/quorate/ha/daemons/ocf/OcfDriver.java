@@ -235,6 +235,6 @@ public final class OcfDriver implements ResourceDriver {
     }
 
     static String unitOf(String sid) {
-        return ServiceIds.UNIT_TYPE + ":quorate-ocf@" + ServiceIds.name(sid) + ".service";
+        return ServiceIds.UNIT_TYPE + ':' + ServiceIds.unitOf(sid).orElseThrow();
     }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HaFixCommands;
@@ -35,13 +36,16 @@ public final class DetachedManagerCheck extends HealthCheck {
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
         for (HaClusterState.Node node : ha.state().nodes()) {
             long ageMs = ha.ageMs(node.name(), node.lrmMs());
-            if (ha.isMember(node.name()) && ha.isDetached(node) && ageMs >= RESTART.toMillis()) {
+            if (ha.isMember(node.name())
+                    && ha.isDetached(node)
+                    && (ageMs >= RESTART.toMillis() || ha.isManagerStopped(node.name()))) {
                 exam.report(
                                 Severity.WARNING,
                                 ha.id(node.name()),
                                 "the HA manager on " + ha.title(node.name()) + " is stopped")
                         .because("it left " + TextFormatting.count(node.activeServices(), "HA service")
                                 + " to the guard " + TextFormatting.duration(ageMs) + " ago")
+                        .about(AffectedComponent.Part.HA_LRM.of(ha.id(node.name())))
                         .suggestFix(
                                 "Start the HA manager there.",
                                 HaFixCommands.STARTS_DAEMONS,

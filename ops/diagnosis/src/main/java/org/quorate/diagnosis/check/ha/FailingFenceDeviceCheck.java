@@ -1,9 +1,12 @@
 package org.quorate.diagnosis.check.ha;
 
+import java.util.List;
+import java.util.function.Predicate;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaDeviceFacts;
 import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -18,7 +21,7 @@ public final class FailingFenceDeviceCheck extends HealthCheck {
     public FailingFenceDeviceCheck() {
         super("QR-HA-018", DoctorCheckStage.MACHINE, "A fence device fails to switch a node off", """
                 The master needs the node's fence device to prove that the node is off, and the fence agent has failed. The master tries
-                again every 15 seconds, and its journal has the agent's message. Usually the device cannot be reached, has lost power
+                again every 15 seconds, and the finding quotes the agent. Usually the device cannot be reached, has lost power
                 together with the node, or refuses the password. The suggested command asks the device for its status, and switches
                 nothing. A device that has failed its periodic test is reported as a warning. The master uses a device only after
                 it has reported its running node as on, and never one that only cuts storage, such as fence_scsi.
@@ -57,11 +60,31 @@ public final class FailingFenceDeviceCheck extends HealthCheck {
     }
 
     private static void report(DoctorCheckContext exam, HaOverview ha, Severity severity, String node, String summary) {
+        List<String> errors = errors(exam, ha, node);
         exam.report(severity, ha.id(node), summary)
-                .because("the journal of the master, " + ha.title(ha.state().master()) + ", has the agent's message")
+                .because(
+                        errors.isEmpty()
+                                ? List.of("the journal of the master, "
+                                        + ha.title(ha.state().master()) + ", has the agent's message")
+                                : errors)
+                .explains(AffectedComponent.Part.HA_FENCING.of(ha.id(node)))
                 .suggestFix(
                         "Repair the device, or correct it with 'quorate ha-manager fence-device set'. This command tests it.",
                         CommandRisk.ONLY_READS,
                         new HaFixCommands(ha).haManager("fence-test " + FixCommandBuilder.name(node)));
+    }
+
+    /** Returns the last error of the node's devices. An earlier master may have recorded it. */
+    private static List<String> errors(DoctorCheckContext exam, HaOverview ha, String node) {
+        Predicate<HaFacts.Event> isError = event -> event.kind().equals(HaFacts.Event.FENCE_DEVICE_FAILED)
+                && event.node().equals(node);
+        long ageMs = ha.ageOfLast(isError);
+        return exam.nodes().stream()
+                .flatMap(master -> master.facts().haEvents().stream()
+                        .filter(isError)
+                        .filter(event -> master.facts().takenMs() - event.atMs() == ageMs)
+                        .map(event ->
+                                master.name() + " logged at " + exam.when(master, event.atMs()) + ": " + event.text()))
+                .toList();
     }
 }

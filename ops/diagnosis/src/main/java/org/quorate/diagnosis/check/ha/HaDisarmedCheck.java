@@ -2,9 +2,11 @@ package org.quorate.diagnosis.check.ha;
 
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
@@ -26,15 +28,16 @@ public final class HaDisarmedCheck extends HealthCheck {
 
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
         if (ha.state().isDisarmed()) {
-            exam.report(
+            FindingBuilder finding = exam.report(
                             Severity.WARNING,
                             0,
                             "HA is " + ha.state().disarm() + ", so no service is recovered if its node fails")
-                    .because("HA has " + TextFormatting.count(ha.state().serviceCount(), "service"))
-                    .suggestFix(
-                            "Arm HA when the work on the cluster is done.",
-                            new CommandRisk("a node that loses quorum afterwards, because its watchdog resets it"),
-                            new HaFixCommands(ha).haManager("crm-command arm-ha"));
+                    .because("HA has " + TextFormatting.count(ha.state().serviceCount(), "service"));
+            ha.state().services().forEach(service -> finding.explains(AffectedComponent.haService(service.id())));
+            finding.suggestFix(
+                    "Arm HA when the work on the cluster is done.",
+                    new CommandRisk("a node that loses quorum afterwards, because its watchdog resets it"),
+                    new HaFixCommands(ha).haManager("crm-command arm-ha"));
         }
     }
 }

@@ -29,7 +29,7 @@ public final class IgnoredHaConfigCheck extends HealthCheck {
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
         List<String> problems = ha.state().problems();
         if (!problems.isEmpty()) {
-            exam.report(Severity.WARNING, 0, "HA ignores part of its files")
+            exam.report(Severity.WARNING, 0, "HA ignores part of its files: " + problems.getFirst())
                     .because(problems)
                     .suggestFix(
                             "Correct the files, or remove the rules that conflict. This command lists the rules.",

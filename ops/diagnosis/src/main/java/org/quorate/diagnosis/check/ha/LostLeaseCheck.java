@@ -6,6 +6,7 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -18,6 +19,7 @@ public final class LostLeaseCheck extends HealthCheck {
                 During the last 24 hours, the node's guard got no answer from enough other guards, and began to freeze or kill the HA
                 services. Usually the node was cut off from the network, or the other nodes were down. 'quorate history' shows what
                 happened next.
+                This is a warning for ten minutes, and then a note.
                 """);
     }
 
@@ -34,14 +36,21 @@ public final class LostLeaseCheck extends HealthCheck {
     }
 
     private static void report(DoctorCheckContext exam, RespondingNode node, HaFacts ha, HaFacts.Event lost) {
-        exam.report(Severity.NOTE, node.id(), node + " lost its HA lease at " + exam.when(node, lost.atMs()))
+        boolean isFresh = lost.isFreshAt(node.facts().takenMs());
+        FindingBuilder finding = exam.report(
+                        isFresh ? Severity.WARNING : Severity.NOTE,
+                        node.id(),
+                        node + " lost its HA lease at " + exam.when(node, lost.atMs()))
                 .because(lost.text())
                 .because(ha.last(HaFacts.Event.RESUMED).filter(resumed -> resumed.atMs() >= lost.atMs()).stream()
                         .map(resumed -> "it has had a lease again since " + exam.when(node, resumed.atMs()))
-                        .toList())
-                .suggestFix(
-                        "Look at the events that led to it.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands().quorate("history"));
+                        .toList());
+        if (isFresh) {
+            finding.justHappened();
+        }
+        finding.suggestFix(
+                "Look at the events that led to it.",
+                CommandRisk.ONLY_READS,
+                exam.commands().quorate("history"));
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.diagnosis.check.ha;
 import java.util.List;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
@@ -43,6 +44,7 @@ public final class MissingFenceProofCheck extends HealthCheck {
                     .because(node.missingProof())
                     .because(waiting.isEmpty() ? List.of() : List.of("waiting: " + HaFixCommands.some(waiting)))
                     .because(answers ? List.of("the node has just answered the doctor, so it is NOT off") : List.of())
+                    .explains(AffectedComponent.Part.HA_FENCING.of(id))
                     .suggestFix(
                             "Bring the node back into the cluster. Or power it off, check that it is off, and only then run 'quorate ha-manager confirm-off "
                                     + FixCommandBuilder.name(node.name())

@@ -3,6 +3,7 @@ package org.quorate.diagnosis.check.ha;
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HaFixCommands;
@@ -38,6 +39,10 @@ public final class NoMasterCheck extends HealthCheck {
         long ageMs = ha.ageMs(state.master(), state.masterMs());
         boolean isChanging = ageMs < TAKEOVER_MS;
         String start = new HaFixCommands(ha).startDaemons(ha.source().name());
+        // Any member could become the master, so a stopped manager explains this only if they all are.
+        if (state.nodes().stream().allMatch(node -> !ha.isMember(node.name()) || ha.isManagerStopped(node.name()))) {
+            exam.dependency(AffectedComponent.Part.HA_LRM.of(ha.source().id()), AffectedComponent.haMaster());
+        }
         exam.report(
                         isChanging ? Severity.WARNING : Severity.FAILURE,
                         0,
@@ -47,6 +52,7 @@ public final class NoMasterCheck extends HealthCheck {
                                 ? "no master has ever written a status"
                                 : "the last master, " + ha.title(state.master()) + ", wrote its status "
                                         + TextFormatting.duration(ageMs) + " ago")
+                .about(AffectedComponent.haMaster())
                 .suggestFix(
                         (isChanging
                                         ? "Another node takes over "

@@ -10,12 +10,13 @@ import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.HaFixCommands;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.health.HaServiceVerification;
 
 /** Reports services of a fenced node that no other node may take. */
 public final class NoRecoveryNodeCheck extends HealthCheck {
 
     public NoRecoveryNodeCheck() {
-        super("QR-HA-006", DoctorCheckStage.CONSEQUENCE, "An HA service has no node to recover to", """
+        super("QR-HA-006", DoctorCheckStage.MACHINE, "An HA service has no node to recover to", """
                 The service's node was fenced, and no online node may run the service. A strict node affinity rule excludes the
                 remaining nodes, a negative resource affinity rule keeps it away from their services, or they are in maintenance. The
                 master tries again in every round. Bring an allowed node back, or relax the rule.
@@ -31,7 +32,17 @@ public final class NoRecoveryNodeCheck extends HealthCheck {
         // With a recovery node, a service leaves this state in the round in which it enters it.
         List<HaClusterState.Service> stranded = ha.state().in("recovery");
         if (!stranded.isEmpty()) {
-            exam.report(Severity.FAILURE, 0, "HA finds no node for " + HaFixCommands.some(stranded))
+            List<String> limits = HaServiceVerification.limits(ha, stranded.getFirst());
+            exam.report(
+                            Severity.FAILURE,
+                            0,
+                            "HA finds no node for " + HaFixCommands.some(stranded)
+                                    + (limits.isEmpty()
+                                            ? ""
+                                            : " after the loss of "
+                                                    + ha.title(
+                                                            stranded.getFirst().node()) + ": " + limits.getFirst()))
+                    .because(limits.stream().skip(1).toList())
                     .because("fenced: "
                             + TextFormatting.all(stranded.stream()
                                     .map(service -> ha.title(service.node()))

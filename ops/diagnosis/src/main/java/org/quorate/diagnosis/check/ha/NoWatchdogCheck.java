@@ -7,6 +7,7 @@ import org.quorate.diagnosis.fact.HaGuardFacts;
 import org.quorate.diagnosis.fact.HaOverview;
 import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -43,6 +44,7 @@ public final class NoWatchdogCheck extends HealthCheck {
                             node.id(),
                             node + " has no watchdog, so it cannot run HA services")
                     .because(ha.watchdogProblem())
+                    .about(AffectedComponent.Part.HA_WATCHDOG.of(node.id()))
                     .suggestFix(
                             "Give the node a watchdog, and then restart its HA daemons. With leases, a fence device is enough. This command shows why the multiplexer has no watchdog.",
                             CommandRisk.ONLY_READS,

@@ -2,6 +2,7 @@ package org.quorate.diagnosis.check.ha;
 
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
@@ -34,6 +35,7 @@ public final class SecondCopyCheck extends HealthCheck {
                                 "A second copy of " + sid + " runs on " + ha.title(node.name()))
                         .because("the LRM of " + node.name()
                                 + " has found it running, although it belongs to another node")
+                        .explains(AffectedComponent.haService(sid))
                         .suggestFix(
                                 "If the manager does not stop this copy within 20 s, stop it by hand or power "
                                         + node.name()

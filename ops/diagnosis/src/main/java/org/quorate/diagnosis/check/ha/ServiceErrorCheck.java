@@ -1,25 +1,30 @@
 package org.quorate.diagnosis.check.ha;
 
 import java.util.List;
-import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaClusterState.Service;
 import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.fact.HaServiceDetails;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HaFixCommands;
+import org.quorate.diagnosis.finding.HaServiceFailure;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
+import org.quorate.diagnosis.health.HaServiceVerification;
 
-/** Reports services that the manager has given up on. */
+/** Reports services that their failures keep down, with their own errors. */
 public final class ServiceErrorCheck extends HealthCheck {
-    private static final int MAX_LINES = 10;
 
     public ServiceErrorCheck() {
-        super("QR-HA-004", DoctorCheckStage.CONSEQUENCE, "An HA service is in the error state", """
-                The service could not be started on any node that was tried, or could not be stopped. A unit, an address or an OCF
-                resource is tried again until it works, unless its stop has failed. In all other cases the manager no longer touches the
-                service, and does not recover it if its node fails. Find and fix the cause. Then run 'ha-manager cleanup', or request the
-                state disabled, which clears the error, and after that the state started.
+        super("QR-HA-004", DoctorCheckStage.SERVICE, "An HA service fails", """
+                The service does not start, fails its health check, keeps exiting, or could not be stopped. The finding
+                quotes the error of the unit, the agent or the check on each node. A unit, an address or an OCF resource
+                is tried again until it works, unless its stop has failed. In all other cases the state error lasts: the
+                manager no longer touches the service, and does not recover it if its node fails. Fix the cause. Then
+                run 'ha-manager cleanup', or request the state disabled, which clears the error, and after that the
+                state started.
                 """);
     }
 
@@ -29,23 +34,46 @@ public final class ServiceErrorCheck extends HealthCheck {
     }
 
     private static void examine(DoctorCheckContext exam, HaOverview ha) {
-        List<HaClusterState.Service> failed = ha.state().in("error");
-        if (failed.isEmpty()) {
-            return;
+        for (Service service : ha.state().services()) {
+            List<HaServiceFailure> failures = HaServiceFailure.all(ha, service);
+            if (HaServiceFailure.areOngoing(service, failures)) {
+                report(exam, ha, service, failures);
+            }
         }
-        String first = HaFixCommands.word(failed.getFirst());
-        exam.report(Severity.FAILURE, 0, "HA has given up on " + HaFixCommands.some(failed))
-                .because(failed.stream()
-                        .limit(MAX_LINES)
-                        .map(service -> service.id() + " is in the state error on " + ha.title(service.node()))
-                        .toList())
-                .suggestFix(
-                        "Fix the cause, which the journal of that node shows. If the error remains, run 'quorate ha-manager cleanup "
-                                + first
-                                + "'. With the master of Proxmox VE or of an earlier release, run 'quorate ha-manager set "
-                                + first
-                                + " --state disabled', wait until the service is shown as disabled, and set the state to started. This command shows what has failed.",
-                        CommandRisk.ONLY_READS,
-                        new HaFixCommands(ha).haManager("explain " + first));
+    }
+
+    private static void report(
+            DoctorCheckContext exam, HaOverview ha, Service service, List<HaServiceFailure> failures) {
+        HaFixCommands commands = new HaFixCommands(ha);
+        FindingBuilder finding = exam.report(
+                        Severity.FAILURE,
+                        0,
+                        failures.isEmpty()
+                                ? "HA has given up on " + service.id()
+                                : service.id()
+                                        + (service.running() ? " keeps failing " : " has failed ")
+                                        + HaServiceFailure.summary(ha, failures))
+                .because(service.id() + " is in the state " + service.state() + " on " + ha.title(service.node()))
+                .because(HaServiceFailure.evidence(exam, ha, service, failures))
+                .because(failures.isEmpty() ? HaServiceVerification.complaints(ha, service) : List.of());
+        HaServiceFailure.link(ha, finding, service, failures);
+        finding.suggestFix(
+                advice(service) + " This command shows more.",
+                CommandRisk.ONLY_READS,
+                failures.isEmpty()
+                        ? commands.haManager("explain " + HaFixCommands.word(service))
+                        : commands.journal(failures.getFirst().node(), service.id()));
+    }
+
+    private static String advice(Service service) {
+        String word = HaFixCommands.word(service);
+        HaServiceDetails details = service.details();
+        if (!service.state().equals("error") || (details != null && details.retried())) {
+            return "Fix the cause on each node. HA tries again by itself, or at once after 'quorate ha-manager cleanup "
+                    + word + "'.";
+        }
+        return "Fix the cause. If the error remains, run 'quorate ha-manager cleanup " + word
+                + "'. With the master of Proxmox VE or of an earlier release, run 'quorate ha-manager set " + word
+                + " --state disabled', wait until the service is shown as disabled, and set the state to started.";
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.diagnosis.check.ha;
 
 import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.finding.AffectedComponent;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
 import org.quorate.diagnosis.finding.FixCommandBuilder;
@@ -31,6 +32,7 @@ public final class StatusRebuildCheck extends HealthCheck {
                                 ha.id(node.name()),
                                 "the HA master is rebuilding its status, and waits for " + ha.title(node.name()))
                         .because("the node has not reported which services it runs")
+                        .explains(AffectedComponent.haMaster())
                         .suggestFix(
                                 ha.isMember(node.name())
                                         ? "If this lasts more than a minute, see 'journalctl -u quorate-ha' on that node."

@@ -7,6 +7,7 @@ import org.quorate.diagnosis.fact.RespondingNode;
 import org.quorate.diagnosis.finding.CommandRisk;
 import org.quorate.diagnosis.finding.DoctorCheckContext;
 import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
 import org.quorate.diagnosis.finding.HealthCheck;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -35,7 +36,7 @@ public final class WatchdogResetCheck extends HealthCheck {
 
     private static void report(DoctorCheckContext exam, RespondingNode node, HaFacts.Event event) {
         boolean isReset = event.kind().equals(HaFacts.Event.RESET);
-        exam.report(
+        FindingBuilder finding = exam.report(
                         isReset ? Severity.WARNING : Severity.NOTE,
                         node.id(),
                         node
@@ -43,10 +44,13 @@ public final class WatchdogResetCheck extends HealthCheck {
                                         ? " has restarted after its watchdog was no longer fed"
                                         : " has restarted without a clean shutdown"))
                 .because(event.text())
-                .because("this was noticed after the boot, at " + exam.when(node, event.atMs()))
-                .suggestFix(
-                        "Look at the events that led to it.",
-                        CommandRisk.ONLY_READS,
-                        exam.commands().quorate("history"));
+                .because("this was noticed after the boot, at " + exam.when(node, event.atMs()));
+        if (event.isFreshAt(node.facts().takenMs())) {
+            finding.justHappened();
+        }
+        finding.suggestFix(
+                "Look at the events that led to it.",
+                CommandRisk.ONLY_READS,
+                exam.commands().quorate("history"));
     }
 }

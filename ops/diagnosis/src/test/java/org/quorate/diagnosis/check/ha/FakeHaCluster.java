@@ -11,10 +11,13 @@ import org.quorate.diagnosis.fact.HaClusterState;
 import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.fact.HaGuardFacts;
 import org.quorate.diagnosis.fact.HaLeaseFacts;
+import org.quorate.diagnosis.fact.HaLocalFacts;
+import org.quorate.diagnosis.fact.HaServiceDetails;
 import org.quorate.diagnosis.fact.SystemdUnitFacts;
 
 /** Builds the facts of three healthy nodes. pvhp1 is the master, and {@code systemd:web.service} runs on pvhp3. */
 final class FakeHaCluster {
+    static final String WEB = "systemd:web.service";
     static final String STATE = "/ha/state/";
     static final String SERVICE = STATE + "services/0/";
     static final String PVHP3 = STATE + "nodes/2/";
@@ -83,5 +86,42 @@ final class FakeHaCluster {
                         false,
                         ""))
                 .toList();
+    }
+
+    /** Returns the healthy cluster with the facts of this release, and with these services on pvhp3. */
+    static FakeClusterFacts with(HaClusterState.Service... services) {
+        return healthy()
+                .all(STATE + "services", List.of(services))
+                .all(STATE + "states", Map.of("started", services.length))
+                .all("/ha/local", HaLocalFacts.NONE)
+                .set(1, "/ha/events", List.of(event("became-master", 86_400_000, "", "")));
+    }
+
+    static HaClusterState.Service service(String sid, boolean running, String... after) {
+        return new HaClusterState.Service(
+                sid,
+                "pvhp3",
+                "started",
+                "started",
+                running,
+                "",
+                new HaServiceDetails(List.of(after), "", "", 60, 1, List.of(), List.of(), false, List.of()));
+    }
+
+    /** Lets the first service, which must be {@link #WEB}, have failed on pvhp3 five seconds ago. */
+    static FakeClusterFacts failed(FakeClusterFacts cluster, String reason, String journal) {
+        return cluster.all(
+                        SERVICE + "details/failures",
+                        List.of(new HaServiceDetails.Failure("pvhp3", 2, reason, true, false)))
+                .set(3, "/ha/events", List.of(event(HaFacts.Event.SERVICE_GIVEN_UP, 5000, WEB, reason)))
+                .set(
+                        3,
+                        "/ha/local/instances",
+                        List.of(new HaLocalFacts.Instance(
+                                WEB, "web.service", "failed", 6000, List.of(journal), 6000, List.of())));
+    }
+
+    static HaFacts.Event event(String kind, long ageMs, String sid, String text) {
+        return new HaFacts.Event(NOW - ageMs, kind, "warning", text, sid, "pvhp3");
     }
 }

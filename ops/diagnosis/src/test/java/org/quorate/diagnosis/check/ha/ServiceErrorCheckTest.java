@@ -2,9 +2,17 @@ package org.quorate.diagnosis.check.ha;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.SERVICE;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.WEB;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.event;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.failed;
 import static org.quorate.diagnosis.check.ha.FakeHaCluster.healthy;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.service;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.with;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.fact.HaFacts;
 import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 
@@ -17,5 +25,51 @@ class ServiceErrorCheckTest {
                 .first(new ServiceErrorCheck(), Severity.FAILURE);
         assertThat(finding.headline()).isEqualTo("HA has given up on systemd:a;b");
         assertThat(finding.command()).isEqualTo("quorate ha-manager explain 'systemd:a;b'");
+    }
+
+    @Test
+    void theFirstServiceOfAnOrderIsQuotedAndExplainsTheNext() {
+        FakeClusterFacts cluster = failed(
+                with(service(WEB, false), service("ip:10.0.0.9", false, WEB)),
+                "Job for web.service failed",
+                "no such user");
+        Finding finding = cluster.first(new ServiceErrorCheck(), Severity.FAILURE);
+        assertThat(finding.headline()).isEqualTo(WEB + " has failed on pvhp3 (node 3): no such user");
+        assertThat(finding.symptoms()).extracting(Finding.Symptom::headline).contains("ip:10.0.0.9 waits for " + WEB);
+        assertThat(cluster.report().findings()).hasSize(1);
+    }
+
+    @Test
+    void aFailedCheckIsNotReplacedByTheJournal() {
+        assertThat(failed(with(service(WEB, false)), "its health check fails: 503", "stop timed out")
+                        .first(new ServiceErrorCheck(), Severity.FAILURE)
+                        .headline())
+                .endsWith("503");
+    }
+
+    @Test
+    void aFullDiskComesFirst() {
+        List<Finding> findings = failed(with(service(WEB, false)), "it has exited", "No space left on device")
+                .set(3, "/disks/0/free_bytes", 0)
+                .report()
+                .findings();
+        assertThat(findings).extracting(Finding::code).containsExactly("QR-DISK-001");
+        assertThat(findings.getFirst().symptoms())
+                .extracting(Finding.Symptom::code)
+                .contains("QR-HA-004");
+    }
+
+    @Test
+    void aGuestIsQuotedAsLongAsItsErrorLasts() {
+        FakeClusterFacts cluster = with(service("vm:100", false))
+                .all(SERVICE + "state", "error")
+                .set(
+                        3,
+                        "/ha/events",
+                        List.of(
+                                event(HaFacts.Event.ACTION_FAILED, 9_000_000, "vm:100", "no bridge vmbr1"),
+                                event(HaFacts.Event.SERVICE_GIVEN_UP, 8_999_000, "vm:100", "failed")));
+        assertThat(cluster.first(new ServiceErrorCheck(), Severity.FAILURE).headline())
+                .endsWith(": no bridge vmbr1");
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.diagnosis.check.FakeClusterFacts;
 import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.finding.Finding;
 import org.quorate.diagnosis.finding.Severity;
 import org.quorate.diagnosis.history.ClusterTimeline;
 
@@ -42,5 +43,16 @@ class WatchdogResetCheckTest {
 
     private static FakeClusterFacts after(String kind, long agoMs) {
         return healthy().set(2, "/ha/events", List.of(new HaFacts.Event(NOW - agoMs, kind, "error", "why")));
+    }
+
+    @Test
+    void aFreshResetComesBeforeAStandingRisk() {
+        assertThat(healthy()
+                        .all(FakeHaCluster.STATE + "no_takeover", "two_node is set")
+                        .set(2, "/ha/events", List.of(FakeHaCluster.event(HaFacts.Event.RESET, 60_000, "", "why")))
+                        .report()
+                        .findings())
+                .extracting(Finding::code)
+                .containsExactly("QR-HA-010", "QR-HA-008");
     }
 }

@@ -1,0 +1,134 @@
+package org.quorate.diagnosis.check.ha;
+
+import java.util.Optional;
+import java.util.function.Function;
+import org.quorate.diagnosis.fact.HaClusterState.Service;
+import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaLocalFacts.Impediment;
+import org.quorate.diagnosis.fact.HaLocalFacts.Instance;
+import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.fact.RespondingNode;
+import org.quorate.diagnosis.fact.TextFormatting;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CommandRisk;
+import org.quorate.diagnosis.finding.DoctorCheckContext;
+import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.FixCommandBuilder;
+import org.quorate.diagnosis.finding.HaFixCommands;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.finding.Severity;
+
+/** Reports services that count as running, but that something on their node keeps from working. */
+public final class ImpededServiceCheck extends HealthCheck {
+
+    public ImpededServiceCheck() {
+        super("QR-HA-027", DoctorCheckStage.STANDSTILL, "An HA service runs, but cannot work", """
+                Without a health check, the manager sees only that a unit is active or that an address is configured.
+                The doctor also finds a main process that a signal has stopped, a frozen unit, a full file system that
+                the main process uses, and another machine that answers for a floating address. A failed reload and a
+                unit that is masked or has lost its file are warnings, because the next restart is likely to fail.
+                """);
+    }
+
+    @Override
+    public void examine(DoctorCheckContext exam) {
+        HaOverview.current(exam.cluster()).ifPresent(ha -> examine(exam, ha));
+    }
+
+    private static void examine(DoctorCheckContext exam, HaOverview ha) {
+        for (RespondingNode node : exam.nodes()) {
+            for (Impediment impediment : node.facts().haLocal().impediments()) {
+                ha.state()
+                        .service(impediment.subject())
+                        .filter(service -> mayRun(node, service))
+                        .ifPresent(_ -> report(exam, new HaFixCommands(ha), node, impediment));
+            }
+        }
+    }
+
+    /** What the guard has paused must never be resumed by hand. */
+    private static boolean mayRun(RespondingNode node, Service service) {
+        boolean isContained = Optional.ofNullable(node.facts().ha())
+                .flatMap(ha -> ha.last(
+                        HaFacts.Event.LEASE_LOST,
+                        HaFacts.Event.RESUMED,
+                        HaFacts.Event.RESET,
+                        HaFacts.Event.UNEXPLAINED_STOP))
+                .filter(event -> event.kind().equals(HaFacts.Event.LEASE_LOST))
+                .isPresent();
+        return service.node().equals(node.name())
+                && !service.state().matches("fence|recovery")
+                && node.facts().isTreeWritable()
+                && !isContained;
+    }
+
+    private static void report(
+            DoctorCheckContext exam, HaFixCommands commands, RespondingNode node, Impediment impediment) {
+        String sid = impediment.subject();
+        String object = impediment.object();
+        String where = sid + " on " + node;
+        Function<String, FindingBuilder> failure = headline ->
+                exam.report(Severity.FAILURE, node.id(), headline).explains(AffectedComponent.haService(sid));
+        switch (impediment.kind()) {
+            case Impediment.PAUSED, Impediment.FROZEN ->
+                failure.apply(where + " is " + impediment.stall())
+                        .because(object + " is active, so it counts as running")
+                        .suggestFix(
+                                "Let it continue.",
+                                new CommandRisk("nothing while " + node.name()
+                                        + " has quorum and the service; otherwise it can run twice"),
+                                commands.resume(node.id(), impediment));
+            case Impediment.DISK_FULL ->
+                failure.apply("the file system " + object + ", which " + where + " uses, is full")
+                        .because("it has no inodes left, or less than 1 MiB for users other than root")
+                        .explains(AffectedComponent.Part.SPACE.of(node.id()))
+                        .suggestFix(
+                                "Free some space. This command lists the largest files and directories.",
+                                CommandRisk.ONLY_READS,
+                                exam.commands()
+                                        .on(
+                                                node.id(),
+                                                "du -ahx " + TextFormatting.quoted(FixCommandBuilder.absolute(object))
+                                                        + " | sort -h | tail -n 20"));
+            case Impediment.ADDRESS_TAKEN ->
+                failure.apply("another machine also has the address of " + where)
+                        .because("the MAC address " + object + " answers for it, so clients reach either machine")
+                        .because(exam.nodes().stream()
+                                .filter(other -> other.id() != node.id()
+                                        && other.facts()
+                                                .haLocal()
+                                                .instance(sid)
+                                                .filter(each -> !each.isDown())
+                                                .isPresent())
+                                .map(other -> other + " has the address too")
+                                .toList())
+                        .suggestFix(
+                                "Remove the address from that machine, from its network configuration and from DHCP.");
+            case Impediment.UNLOADABLE ->
+                exam.report(Severity.WARNING, node.id(), "the unit of " + where + " is masked, missing or invalid")
+                        .because("it still runs, but cannot be started there again")
+                        .suggestFix(
+                                "Unmask or restore the unit. This command shows its state.",
+                                CommandRisk.ONLY_READS,
+                                exam.commands()
+                                        .on(node.id(), "systemctl status --no-pager " + HaFixCommands.word(object)));
+            case Impediment.RELOAD_FAILED ->
+                exam.report(
+                                Severity.WARNING,
+                                node.id(),
+                                "the last reload of " + where + " has failed"
+                                        + node.facts()
+                                                .haLocal()
+                                                .instance(sid)
+                                                .map(Instance::quoteLastLine)
+                                                .orElse(""))
+                        .because("it still runs, but its next start may fail too")
+                        .suggestFix(
+                                "Correct its configuration, and reload it again. This command shows more.",
+                                CommandRisk.ONLY_READS,
+                                commands.journal(node.name(), sid));
+            default -> {}
+        }
+    }
+}

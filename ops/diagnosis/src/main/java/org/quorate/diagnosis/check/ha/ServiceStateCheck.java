@@ -1,0 +1,59 @@
+package org.quorate.diagnosis.check.ha;
+
+import org.quorate.diagnosis.fact.HaClusterState.Service;
+import org.quorate.diagnosis.fact.HaLocalFacts.Instance;
+import org.quorate.diagnosis.fact.HaOverview;
+import org.quorate.diagnosis.finding.AffectedComponent;
+import org.quorate.diagnosis.finding.CommandRisk;
+import org.quorate.diagnosis.finding.DoctorCheckContext;
+import org.quorate.diagnosis.finding.DoctorCheckStage;
+import org.quorate.diagnosis.finding.FindingBuilder;
+import org.quorate.diagnosis.finding.HaFixCommands;
+import org.quorate.diagnosis.finding.HealthCheck;
+import org.quorate.diagnosis.health.HaServiceVerification;
+
+/** Reports each service that fails its verification. */
+public final class ServiceStateCheck extends HealthCheck {
+
+    public ServiceStateCheck() {
+        super("QR-HA-029", DoctorCheckStage.VERIFICATION, "An HA service is not in its requested state", """
+                The doctor verifies that each service has reached its requested state, and that each unit, address and
+                OCF resource runs on the node that the master names. A change is a note for 30 seconds, then a warning,
+                and a failure after three minutes. A guest has three minutes without a warning, and an hour to migrate.
+                The finding has what the service and the managers have logged.
+                """);
+    }
+
+    @Override
+    public void examine(DoctorCheckContext exam) {
+        HaOverview.current(exam.cluster()).ifPresent(ha -> examine(exam, ha));
+    }
+
+    private static void examine(DoctorCheckContext exam, HaOverview ha) {
+        for (Service service : ha.state().services()) {
+            HaServiceVerification.deviation(ha, service).ifPresent(deviation -> report(exam, ha, service, deviation));
+        }
+    }
+
+    private static void report(
+            DoctorCheckContext exam, HaOverview ha, Service service, HaServiceVerification.Deviation deviation) {
+        FindingBuilder finding = exam.report(deviation.severity(), ha.id(service.node()), deviation.headline())
+                .because("its state is " + service.state() + ", and " + service.requested() + " is requested")
+                .because(HaServiceVerification.complaints(ha, service));
+        // A job that systemd has begun waits for nothing of HA.
+        boolean hasJob = ha.isMember(service.node())
+                && ha.local(service.node())
+                        .instance(service.id())
+                        .filter(Instance::isChanging)
+                        .isPresent();
+        AffectedComponent component = AffectedComponent.haService(service.id());
+        HaFixCommands commands = new HaFixCommands(ha);
+        (hasJob ? finding.explains(component) : finding.about(component))
+                .suggestFix(
+                        "If this lasts, find out what it waits for. This command shows more.",
+                        CommandRisk.ONLY_READS,
+                        hasJob
+                                ? commands.journal(service.node(), service.id())
+                                : commands.haManager("explain " + HaFixCommands.word(service)));
+    }
+}

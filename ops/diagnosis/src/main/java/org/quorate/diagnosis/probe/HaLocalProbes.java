@@ -1,0 +1,212 @@
+package org.quorate.diagnosis.probe;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.HaClusterState;
+import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaLeaseFacts;
+import org.quorate.diagnosis.fact.HaLocalFacts;
+import org.quorate.diagnosis.fact.HaLocalFacts.Complaint;
+import org.quorate.diagnosis.fact.HaLocalFacts.Impediment;
+import org.quorate.diagnosis.fact.HaLocalFacts.Instance;
+import org.quorate.diagnosis.fact.NetworkFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.fact.SuspectFirewallRule;
+import org.quorate.diagnosis.fact.SystemdUnitFacts;
+import org.quorate.diagnosis.probe.HaUnitProbe.Family;
+import org.quorate.diagnosis.probe.ProbeExecutor.PendingProbe;
+import org.quorate.ha.ServiceIds;
+import org.quorate.host.HaAutostart;
+import org.quorate.posix.net.InterfaceAddress;
+import org.quorate.posix.net.NetworkInterfaces;
+
+/** Starts and collects the probes behind {@link HaLocalFacts}. Without HA services, they start no process. */
+final class HaLocalProbes {
+    private static final List<String> DAEMONS = Stream.concat(
+                    Stream.of(SystemdUnitFacts.HA, SystemdUnitFacts.WATCHDOG_MUX), SystemdUnitFacts.PROXMOX_HA.stream())
+            .toList();
+    private static final int MAX_SERVICES = 100;
+    private static final int MAX_COMPLAINTS = 10;
+    private static final long MAX_GAP_MS = 30_000;
+
+    /** The time that is left to describe the services after a journal has not answered. */
+    private static final int RESERVE_MS = 100;
+
+    private final String node;
+    private final Supplier<Optional<HaClusterState>> state;
+    private final Supplier<List<HaFacts.Event>> events;
+    private final ProbeDeadline deadline;
+
+    /** The probes that have been started. */
+    record Pending(
+            PendingProbe<List<Family>> families,
+            PendingProbe<List<Instance>> instances,
+            PendingProbe<List<Impediment>> storage,
+            PendingProbe<List<Impediment>> rivals,
+            PendingProbe<List<Complaint>> complaints,
+            PendingProbe<List<SuspectFirewallRule>> leaseRules) {
+        HaLocalFacts collect(List<SystemdUnitProbe.Shown> units, ProbeDeadline deadline) {
+            List<Impediment> impediments = new ArrayList<>();
+            families.or(List.of(), deadline)
+                    .forEach(family -> family.impediment().ifPresent(impediments::add));
+            impediments.addAll(storage.or(List.of(), deadline));
+            impediments.addAll(rivals.peek(List.of(), deadline));
+            units.stream()
+                    .filter(unit -> DAEMONS.contains(unit.name()))
+                    .forEach(unit -> HaUnitProbe.stall(
+                                    unit.mainPid(), unit.facts().frozen())
+                            .ifPresent(kind -> impediments.add(new Impediment(unit.name(), kind, unit.name()))));
+            return new HaLocalFacts(
+                    instances.or(List.of(), deadline),
+                    impediments,
+                    complaints.peek(List.of(), deadline),
+                    Files.exists(HaAutostart.STARTED_MARKER),
+                    leaseRules.peek(List.of(), deadline));
+        }
+    }
+
+    /** The suppliers wait for other probes, and are called only in the threads of these. */
+    HaLocalProbes(
+            String node,
+            Supplier<Optional<HaClusterState>> state,
+            Supplier<List<HaFacts.Event>> events,
+            ProbeDeadline deadline) {
+        this.node = node;
+        this.state = state;
+        this.events = events;
+        this.deadline = deadline;
+    }
+
+    /** @param isMachine false in a local cluster, whose services are not those of the machine */
+    Pending start(ProbeExecutor executor, boolean isMachine, Callable<List<NetworkPath>> paths) {
+        PendingProbe<List<Family>> families = executor.askIf(isMachine, NodeFacts.HA_UNITS, this::families, List.of());
+        return new Pending(
+                families,
+                executor.askIf(
+                        isMachine,
+                        NodeFacts.HA_SERVICES,
+                        () -> instances(families.peek(List.of(), deadline)),
+                        List.of()),
+                executor.askIf(
+                        isMachine,
+                        NodeFacts.HA_STORAGE,
+                        () -> HaStorageProbe.read(families.peek(List.of(), deadline), deadline),
+                        List.of()),
+                executor.askIf(isMachine, "the floating addresses", this::rivals, List.of()),
+                executor.askIf(isMachine, "the HA journal", this::complaints, List.of()),
+                executor.askIf(isMachine, "the lease port", () -> leaseRules(paths.call()), List.of()));
+    }
+
+    private List<HaClusterState.Service> services() {
+        return state.get().stream()
+                .flatMap(each -> each.services().stream())
+                .filter(service -> ServiceIds.isHostService(service.id()))
+                .limit(MAX_SERVICES)
+                .toList();
+    }
+
+    private List<Family> families() throws IOException {
+        return HaUnitProbe.families(
+                services().stream().map(HaClusterState.Service::id).toList(),
+                (_, words) -> Optional.of(ProbeSubprocess.output(deadline, "systemctl", words.toArray(String[]::new))));
+    }
+
+    private List<Instance> instances(List<Family> families) throws IOException {
+        List<Instance> instances =
+                new ArrayList<>(HaUnitProbe.instances(families, this::isSuspect, deadline.less(RESERVE_MS)));
+        Set<String> held = heldAddresses().keySet();
+        services().stream()
+                .map(HaClusterState.Service::id)
+                .filter(ServiceIds::isAddress)
+                .forEach(sid -> instances.add(
+                        new Instance(sid, "", held.contains(sid) ? "active" : "inactive", 0, List.of(), 0, List.of())));
+        return instances;
+    }
+
+    private boolean isSuspect(Family family) {
+        HaClusterState.Service service =
+                state.get().flatMap(each -> each.service(family.service())).orElseThrow();
+        long sinceMs = System.currentTimeMillis() - Duration.ofDays(1).toMillis();
+        return family.impediment().isPresent()
+                || (service.node().equals(node)
+                        && (!service.isAsRequested()
+                                || service.running() != family.state().equals("active")))
+                || service.failures().stream()
+                        .anyMatch(failure -> failure.node().equals(node))
+                || events.get().stream()
+                        .anyMatch(event -> event.isFailureOf(service.id(), node) && event.atMs() > sinceMs);
+    }
+
+    /** Returns the floating addresses that this node has, by service. */
+    private Map<String, InterfaceAddress> heldAddresses() throws IOException {
+        List<String> floating = services().stream()
+                .map(HaClusterState.Service::id)
+                .filter(ServiceIds::isAddress)
+                .toList();
+        Map<String, InterfaceAddress> held = new TreeMap<>();
+        if (!floating.isEmpty()) {
+            NetworkInterfaces.addresses()
+                    .forEach(each -> held.put(
+                            ServiceIds.ADDRESS_TYPE + ':' + each.address().withScope(0), each));
+            held.keySet().retainAll(floating);
+        }
+        return held;
+    }
+
+    private List<Impediment> rivals() throws IOException, InterruptedException {
+        List<InterfaceAddress> held = List.copyOf(heldAddresses().values());
+        if (held.isEmpty()) {
+            return List.of();
+        }
+        List<NetworkFacts.AddressOwner> rivals = AddressOwnerProbe.readRivals(held, deadline.less(RESERVE_MS));
+        // If an address has moved meanwhile, its next node has answered.
+        Set<String> kept = heldAddresses().keySet();
+        return rivals.stream()
+                .map(owner -> new Impediment(
+                        ServiceIds.ADDRESS_TYPE + ':' + owner.address(), Impediment.ADDRESS_TAKEN, owner.mac()))
+                .filter(each -> kept.contains(each.subject()))
+                .toList();
+    }
+
+    private List<Complaint> complaints() throws IOException {
+        if (state.get().isEmpty()) {
+            return List.of();
+        }
+        Map<String, Complaint> byText = new LinkedHashMap<>();
+        for (UnitLog.Entry entry :
+                UnitJournalProbe.readWarnings(DAEMONS, deadline).reversed()) {
+            String text = UnitLog.quote(entry.text());
+            byText.merge(
+                    text,
+                    new Complaint(text, entry.ageMs(), 0),
+                    (newer, older) -> older.ageMs() - newer.ageMs() - newer.spanMs() > MAX_GAP_MS
+                            ? newer
+                            : new Complaint(text, newer.ageMs(), older.ageMs() - newer.ageMs()));
+        }
+        return byText.values().stream().limit(MAX_COMPLAINTS).toList();
+    }
+
+    private List<SuspectFirewallRule> leaseRules(List<NetworkPath> paths) throws IOException {
+        HaLeaseFacts leases = state.get()
+                .filter(each -> each.nodes().stream()
+                        .anyMatch(member ->
+                                member.hasGuard(guard -> !guard.unreachable().isEmpty())))
+                .map(HaClusterState::leases)
+                .orElse(null);
+        return leases == null
+                ? List.of()
+                : FirewallProbe.read(
+                        paths.stream().map(path -> path.withPort(leases.port())).toList(), deadline);
+    }
+}

@@ -1,0 +1,71 @@
+package org.quorate.diagnosis.probe;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.quorate.diagnosis.fact.DiskFacts;
+import org.quorate.diagnosis.fact.HaLocalFacts.Impediment;
+import org.quorate.host.Mount;
+
+/** Finds the full file systems on which the main process of an HA service works or has files open. */
+final class HaStorageProbe {
+    private static final int MAX_FILES = 64;
+    private static final int MAX_MOUNTS = 16;
+    private static final long FULL_BYTES = 1L << 20;
+
+    private HaStorageProbe() {}
+
+    static List<Impediment> read(List<HaUnitProbe.Family> families, ProbeDeadline deadline) throws IOException {
+        List<Mount> mounts = Mount.seenBy(Path.of("/proc/self"));
+        Map<String, List<String>> users = new TreeMap<>();
+        for (HaUnitProbe.Family family : families) {
+            mountsOf(family.mainPid(), mounts)
+                    .forEach(point ->
+                            users.computeIfAbsent(point, _ -> new ArrayList<>()).add(family.service()));
+        }
+        List<Impediment> full = new ArrayList<>();
+        for (Map.Entry<String, List<String>> mount :
+                users.entrySet().stream().limit(MAX_MOUNTS).toList()) {
+            if (isFull(mount.getKey(), deadline)) {
+                mount.getValue()
+                        .forEach(service -> full.add(new Impediment(service, Impediment.DISK_FULL, mount.getKey())));
+            }
+        }
+        return full;
+    }
+
+    /** Reading these links touches no file system. A daemon's working directory is the root if it needs none. */
+    private static Stream<String> mountsOf(long pid, List<Mount> mounts) {
+        Path process = Path.of("/proc/" + pid);
+        Stream<Path> files = ProcAndSysFiles.names(process.resolve("fd")).stream()
+                .limit(MAX_FILES)
+                .map(fd -> process.resolve("fd", fd));
+        return Stream.concat(Stream.of(process.resolve("cwd")), files)
+                .map(ProcAndSysFiles::target)
+                .filter(path -> path.matches("/(?!dev/|proc/|sys/|etc/pve\\b|memfd:).+"))
+                .flatMap(path -> Mount.containing(path, mounts).stream())
+                .filter(mount -> !mount.isReadOnly())
+                .map(Mount::point)
+                .distinct();
+    }
+
+    /** A child process asks, because shared storage can hang. Most services cannot use the blocks reserved for root. */
+    private static boolean isFull(String point, ProbeDeadline deadline) throws IOException {
+        if (ProbeSubprocess.isStuckOn(point)) {
+            throw new IOException(point + " does not answer");
+        }
+        String answer = ProbeSubprocess.output(deadline, "stat", "--file-system", "--format=%S %a %b %d %c", point);
+        long[] figures = Stream.of(answer.strip().split(" "))
+                .mapToLong(word -> new BigInteger(word).longValue())
+                .toArray();
+        DiskFacts disk = new DiskFacts(
+                point, point, figures[0] * figures[1], figures[0] * figures[2], false, -1, figures[3], figures[4], "");
+        return (disk.isLowOnSpace() && disk.freeBytes() < FULL_BYTES)
+                || (disk.isLowOnInodes() && disk.freeInodes() == 0);
+    }
+}

@@ -1,0 +1,114 @@
+package org.quorate.diagnosis.probe;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The journal of an HA service and of the units that it consists of or needs, oldest first. Unlike a {@link UnitLog},
+ * it is that of an arbitrary program, and the manager's stops follow the failure that is looked for.
+ */
+record WorkloadLog(List<UnitLog.Entry> entries) {
+    /** A program's output and systemd's lines reach the journal on different paths, and can overtake each other. */
+    private static final long REORDERING_MS = 200;
+
+    private static final Pattern START = Pattern.compile("^(Starting|Started|Mounting) ");
+    private static final Pattern JOB = Pattern.compile("^(Starting|Started|Mounting|Stopping|Reloading) ");
+    private static final Pattern FAILURE =
+            Pattern.compile("Failed with result|Dependency failed|unmet condition|failed condition");
+    private static final Pattern PREVENTED = Pattern.compile(
+            "Failed (at step|to (locate|execute|load|set up|determine|spawn|fork))|OOM killer|Timed out waiting|(unmet|failed) condition");
+    private static final Pattern ENDED_BY_FORCE =
+            Pattern.compile("timed out|Watchdog timeout|Main process exited, code=(killed|dumped)");
+    private static final Pattern EXITED = Pattern.compile("process exited|Dependency failed|PID file");
+    private static final Pattern DECISIVE = Pattern.compile(
+            "ocf-exit-reason|\\b(emerg|FATAL|PANIC|panic)\\b|already in use|Permission denied|No space left"
+                    + "|Read-only file|Input/output error|Cannot a(ssign|llocate)|syntax error|invalid value"
+                    + "|unrecognized|does not exist|^timeout: ");
+    private static final Pattern HARMLESS = Pattern.compile("\\b(warn|notice|INFO|DEBUG)\\b");
+
+    /** Without times and process ids, the same error reads the same on all nodes. */
+    private static final Pattern NOISE = Pattern.compile("^(ocf-exit-reason:|\\w{3} \\d\\d [\\d:]{8} |"
+            + "\\d{4}[-/]\\d\\d[-/]\\d\\d[ _T][\\d:.,]+ (\\w+ \\[\\d+] )?)|\\d+#\\d+: ");
+
+    /** Returns how long ago the last failure was, or 0 if there is none. */
+    long failureAgeMs() {
+        int end = lastIndex(FAILURE, entries.size());
+        return end < 0 ? 0 : entries.get(end).ageMs();
+    }
+
+    /** Returns the lines that say why the last failure has happened, the likeliest cause first. */
+    List<String> errorsOfLastFailure() {
+        int end = lastIndex(FAILURE, entries.size());
+        if (end < 0) {
+            return List.of();
+        }
+        List<UnitLog.Entry> run = entries.subList(Math.max(0, lastIndex(START, end)), end + 1);
+        long fatalMs = Stream.concat(ofSystemd(run, ENDED_BY_FORCE), ofSystemd(run, EXITED))
+                .mapToLong(UnitLog.Entry::ageMs)
+                .max()
+                .orElse(run.getLast().ageMs());
+        List<UnitLog.Entry> own = ownBetween(
+                Math.min(run.getFirst().ageMs(), fatalMs + UnitLog.FATAL_WITHIN_MS),
+                run.getLast().ageMs());
+        return quote(List.of(
+                // A simple service counts as started only after its process has tried to execute the program.
+                ofSystemd(entries.subList(lastIndex(FAILURE, end) + 1, end + 1), PREVENTED)
+                        .filter(entry -> entry.ageMs() <= fatalMs + UnitLog.FATAL_WITHIN_MS),
+                own.stream().filter(WorkloadLog::isDecisive),
+                ofSystemd(run, ENDED_BY_FORCE),
+                own.stream().filter(UnitLog.Entry::isOwnError),
+                own.reversed().stream().limit(1),
+                ofSystemd(run, EXITED)));
+    }
+
+    /** Returns the recent lines since the last start, stop or reload began, the likeliest error first. */
+    List<String> lastLines() {
+        int begin = lastIndex(JOB, entries.size());
+        long sinceMs =
+                begin < 0 ? UnitLog.RECENT.toMillis() : entries.get(begin).ageMs();
+        List<UnitLog.Entry> own = ownBetween(sinceMs, 0).reversed();
+        return quote(List.of(
+                own.stream().filter(WorkloadLog::isDecisive),
+                own.stream().filter(UnitLog.Entry::isOwnError),
+                own.stream().limit(1)));
+    }
+
+    private int lastIndex(Pattern ofSystemd, int before) {
+        int index = before - 1;
+        while (index >= 0 && !says(entries.get(index), ofSystemd)) {
+            index--;
+        }
+        return index;
+    }
+
+    private List<UnitLog.Entry> ownBetween(long oldestMs, long newestMs) {
+        return entries.stream()
+                .filter(entry -> !entry.isFromSystemd()
+                        && !entry.text().isBlank()
+                        && !HARMLESS.matcher(entry.text()).find())
+                .filter(entry -> entry.ageMs() <= oldestMs + REORDERING_MS && entry.ageMs() >= newestMs - REORDERING_MS)
+                .toList();
+    }
+
+    private static boolean isDecisive(UnitLog.Entry entry) {
+        return DECISIVE.matcher(entry.text()).find();
+    }
+
+    private static Stream<UnitLog.Entry> ofSystemd(List<UnitLog.Entry> run, Pattern pattern) {
+        return run.stream().filter(entry -> says(entry, pattern));
+    }
+
+    private static boolean says(UnitLog.Entry entry, Pattern ofSystemd) {
+        return entry.isFromSystemd() && ofSystemd.matcher(entry.text()).find();
+    }
+
+    private static List<String> quote(List<Stream<UnitLog.Entry>> ranks) {
+        return ranks.stream()
+                .flatMap(rank -> rank)
+                .map(entry -> UnitLog.quote(NOISE.matcher(entry.text()).replaceAll("")))
+                .distinct()
+                .limit(UnitLog.MAX_LINES)
+                .toList();
+    }
+}

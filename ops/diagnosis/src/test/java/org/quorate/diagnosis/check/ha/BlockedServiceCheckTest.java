@@ -1,0 +1,41 @@
+package org.quorate.diagnosis.check.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.PVHP3;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.STATE;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.WEB;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.service;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.with;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.fact.HaRuleFacts;
+import org.quorate.diagnosis.finding.Severity;
+
+class BlockedServiceCheckTest {
+
+    @Test
+    void aMissingPrerequisiteAndACycleAreNamed() {
+        assertThat(with(service(WEB, false, "ocf:gone"))
+                        .first(new BlockedServiceCheck(), Severity.FAILURE)
+                        .headline())
+                .endsWith("ocf:gone, which is not an HA service");
+        assertThat(with(service(WEB, false, "ocf:a"), service("ocf:a", false, WEB))
+                        .first(new BlockedServiceCheck(), Severity.FAILURE)
+                        .headline())
+                .endsWith("in turn");
+    }
+
+    @Test
+    void aRuleThatPreventsMaintenanceIsQuoted() {
+        HaRuleFacts rule = new HaRuleFacts(
+                "pin", "node-affinity", List.of(WEB), Map.of("pvhp3", 0), true, true, false, "", List.of());
+        assertThat(with(service(WEB, true))
+                        .all(STATE + "rules", List.of(rule))
+                        .all(PVHP3 + "maintenance", true)
+                        .first(new BlockedServiceCheck(), Severity.WARNING)
+                        .headline())
+                .endsWith("the strict rule 'pin' allows only pvhp3");
+    }
+}

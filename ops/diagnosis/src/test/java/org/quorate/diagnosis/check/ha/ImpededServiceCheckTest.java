@@ -1,0 +1,42 @@
+package org.quorate.diagnosis.check.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.WEB;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.assertSilent;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.event;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.service;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.with;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.fact.HaFacts;
+import org.quorate.diagnosis.fact.HaLocalFacts;
+import org.quorate.diagnosis.finding.Severity;
+
+class ImpededServiceCheckTest {
+
+    private static FakeClusterFacts impeded(String kind, String object) {
+        return with(service(WEB, true))
+                .set(3, "/ha/local/impediments", List.of(new HaLocalFacts.Impediment(WEB, kind, object)));
+    }
+
+    @Test
+    void aFrozenUnitIsThawedUnlessTheGuardHasContainedIt() {
+        FakeClusterFacts cluster = impeded("frozen", "web.service");
+        assertThat(cluster.first(new ImpededServiceCheck(), Severity.FAILURE).command())
+                .endsWith("'systemctl thaw web.service'");
+        cluster.set(3, "/ha/events", List.of(event(HaFacts.Event.LEASE_LOST, 100, "", "")));
+        assertThat(cluster.report().findings())
+                .noneMatch(finding -> finding.command().contains("thaw"));
+    }
+
+    @Test
+    void aFullFileSystemIsNamedAndAnUnknownKindIsNot() {
+        assertThat(impeded("disk-full", "/srv")
+                        .first(new ImpededServiceCheck(), Severity.FAILURE)
+                        .headline())
+                .startsWith("the file system /srv");
+        assertSilent(impeded("of-a-later-release", ""));
+    }
+}

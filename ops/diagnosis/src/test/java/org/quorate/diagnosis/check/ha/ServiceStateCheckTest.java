@@ -1,0 +1,70 @@
+package org.quorate.diagnosis.check.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.SERVICE;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.STATE;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.WEB;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.assertSilent;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.service;
+import static org.quorate.diagnosis.check.ha.FakeHaCluster.with;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.quorate.diagnosis.DoctorReport;
+import org.quorate.diagnosis.check.FakeClusterFacts;
+import org.quorate.diagnosis.fact.HaLocalFacts;
+import org.quorate.diagnosis.fact.NodeFacts;
+import org.quorate.diagnosis.finding.Finding;
+import org.quorate.diagnosis.finding.Severity;
+
+class ServiceStateCheckTest {
+
+    private static HaLocalFacts.Instance instance(String state) {
+        return new HaLocalFacts.Instance(WEB, "web.service", state, 200_000, List.of(), 0, List.of("flushing"));
+    }
+
+    @Test
+    void aStartIsNeverHealthyAndBecomesAFailure() {
+        FakeClusterFacts cluster = with(service(WEB, false));
+        cluster.first(new ServiceStateCheck(), Severity.FAILURE);
+        with(service(WEB, false)).set(1, "/ha/events", List.of()).first(new ServiceStateCheck(), Severity.NOTE);
+        cluster.all(STATE + "configured_ms", FakeClusterFacts.NOW - 5000).first(new ServiceStateCheck(), Severity.NOTE);
+        assertThat(cluster.report().status()).isEqualTo(DoctorReport.Status.UNKNOWN);
+    }
+
+    @Test
+    void aServiceMustRunWhereTheMasterSaysUnlessThatIsUnknown() {
+        FakeClusterFacts cluster = with(service(WEB, true));
+        assertSilent(cluster);
+        assertThat(with(service(WEB, true))
+                        .set(3, "/unknown", Map.of(NodeFacts.HA_UNITS, NodeFacts.LATE))
+                        .report()
+                        .status())
+                .isEqualTo(DoctorReport.Status.UNKNOWN);
+        assertThat(cluster.set(3, "/ha/local/instances", List.of(instance("inactive")))
+                        .first(new ServiceStateCheck(), Severity.FAILURE)
+                        .headline())
+                .contains("does not run on pvhp3");
+    }
+
+    @Test
+    void aStopThatHangsComesBeforeThePrerequisiteThatWaitsForIt() {
+        FakeClusterFacts cluster = with(service("ocf:disk", false), service(WEB, true, "ocf:disk"))
+                .all(SERVICE + "state", "relocate")
+                .all(SERVICE + "target", "pvhp1")
+                .set(3, "/ha/local/instances", List.of(instance("deactivating")));
+        assertThat(cluster.report().findings())
+                .extracting(Finding::headline)
+                .containsExactly(WEB + " has been stopping on pvhp3 (node 3) for 3 min: flushing");
+    }
+
+    @Test
+    void aStoppedCorosyncComesBeforeTheServicesOfItsNode() {
+        List<Finding> findings = with(service(WEB, true)).noEngine(3).report().findings();
+        assertThat(findings.getFirst().code()).isEqualTo("QR-SVC-001");
+        assertThat(findings.getFirst().symptoms())
+                .extracting(Finding.Symptom::code)
+                .contains("QR-HA-029");
+    }
+}
