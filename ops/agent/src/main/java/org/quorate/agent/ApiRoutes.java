@@ -109,7 +109,7 @@ final class ApiRoutes {
 
     /** Lists the requests of {@link #routes} without touching the machine. */
     static List<RequestDeclaration> declarations() {
-        List<RequestDeclaration> all = new ArrayList<>(List.of(FACTS, LOAD, LOGIN));
+        List<RequestDeclaration> all = new ArrayList<>(List.of(FACTS, LOAD, LOGIN, AlertService.REQUEST));
         RequestSummary action = RequestSummary.value("Act", "Plan this action of the dashboard, or perform it");
         new DashboardActionHandler(() -> NodeFacts.unknown("", 0, "not collected"), _ -> {})
                 .requests()
